@@ -51,9 +51,11 @@
     <hazelcast.version>5.3.8</hazelcast.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikaricp.version>7.1.0</hikaricp.version>
+    <jackson.version>2.23.0</jackson.version>
     <json-schema-validator.version>2.0.7</json-schema-validator.version>
     <prometheus.version>1.3.10</prometheus.version>
-    <protobuf.version>4.29.3</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <protoc.version>4.36.2</protoc.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <opentelemetry-proto.version>1.5.0-alpha</opentelemetry-proto.version>
     <openapi-generator.version>7.27.0</openapi-generator.version>
@@ -61,8 +63,9 @@
     <junit.version>6.0.0</junit.version>
     <kafka.version>4.4.0</kafka.version>
     <lsp4j.version>1.0.0</lsp4j.version>
-    <logback.version>1.5.20</logback.version>
+    <logback.version>1.6.10</logback.version>
     <micrometer.version>1.15.6</micrometer.version>
+    <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <cel.version>0.14.0</cel.version>
     <drools.version>10.2.0</drools.version>
@@ -74,11 +77,11 @@
     <ratis-thirdparty.version>1.1.0</ratis-thirdparty.version>
     <postgresql.version>42.7.15</postgresql.version>
     <rocksdb.version>11.8.1</rocksdb.version>
-    <scram.version>3.2</scram.version>
+    <scram.version>3.4</scram.version>
     <re2j.version>1.8</re2j.version>
     <slf4j.version>2.0.17</slf4j.version>
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
-    <vertx.version>5.0.7</vertx.version>
+    <vertx.version>5.2.3</vertx.version>
 
     <test.jvm.args>-XX:+UseCompactObjectHeaders -XX:+ExitOnOutOfMemoryError --enable-native-access=ALL-UNNAMED</test.jvm.args>
     <!-- What hangs is ended, with a thread dump: each method, and as a last resort each module's tests (seconds). -->
@@ -171,6 +174,21 @@
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-tracer-common</artifactId>
         <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Netty and Jackson stand before Vert.x, so that these versions replace its older ones. -->
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>

@@ -35,7 +35,8 @@ final class BlockingService {
                   }
                 });
     ((ContextInternal) context)
-        .addCloseHook(
+        .closeFuture()
+        .add(
             closed -> {
               starting.interrupt();
               var _ =

@@ -1,12 +1,11 @@
 package io.distric.verticle.launch;
 
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPipeline;
 import io.netty.util.concurrent.Future;
-import io.vertx.core.net.NetSocket;
-import io.vertx.core.net.impl.VertxHandler;
+import io.vertx.core.http.impl.tcp.Http1xOrH2CHandler;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +25,6 @@ final class Handshakes extends ChannelInboundHandlerAdapter {
   private static final String SERVER = "handler";
 
   private final int connectionsMax;
-  private final boolean http;
 
   /** Connections that may be in their handshake, with the number of checks that they have seen. */
   private final Map<Channel, Integer> open = new HashMap<>();
@@ -37,11 +35,9 @@ final class Handshakes extends ChannelInboundHandlerAdapter {
    * Creates the limits of one socket.
    *
    * @param connectionsMax maximum number of connections in their handshake; further ones are closed
-   * @param http whether the socket belongs to an HTTP server
    */
-  Handshakes(int connectionsMax, boolean http) {
+  Handshakes(int connectionsMax) {
     this.connectionsMax = connectionsMax;
-    this.http = http;
   }
 
   @Override
@@ -87,12 +83,8 @@ final class Handshakes extends ChannelInboundHandlerAdapter {
    * a plain socket, until the client has chosen a version of HTTP.
    */
   private boolean isFinished(Channel connection) {
-    ChannelHandler server = connection.pipeline().get(SERVER);
-    if (connection.isOpen() && server instanceof VertxHandler<?> handler) {
-      Object served = handler.getConnection();
-      return served != null && !(http && served instanceof NetSocket);
-    }
-    // For HTTP/2, Vert.x replaces the handler by one of another type.
-    return server != null || !connection.isOpen();
+    ChannelPipeline pipeline = connection.pipeline();
+    return !connection.isOpen()
+        || pipeline.get(SERVER) != null && pipeline.get(Http1xOrH2CHandler.class) == null;
   }
 }

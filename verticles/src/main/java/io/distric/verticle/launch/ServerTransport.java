@@ -1,11 +1,10 @@
 package io.distric.verticle.launch;
 
 import io.netty.bootstrap.ServerBootstrap;
-import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.impl.transports.EpollTransport;
 import io.vertx.core.impl.transports.NioTransport;
 import io.vertx.core.impl.transports.TransportInternal;
-import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.TcpConfig;
 import io.vertx.core.transport.Transport;
 
 /** The network transport of Vert.x, with {@link Handshakes} on each listening socket. */
@@ -27,10 +26,9 @@ final class ServerTransport {
   private static EpollTransport epoll(int handshakesMax) {
     return new EpollTransport() {
       @Override
-      public void configure(
-          NetServerOptions options, boolean domainSocket, ServerBootstrap bootstrap) {
-        super.configure(options, domainSocket, bootstrap);
-        bootstrap.handler(new Handshakes(handshakesMax, options instanceof HttpServerOptions));
+      public void configure(TcpConfig config, boolean domainSocket, ServerBootstrap bootstrap) {
+        super.configure(config, domainSocket, bootstrap);
+        bootstrap.handler(new Handshakes(handshakesMax));
       }
     };
   }
@@ -38,10 +36,9 @@ final class ServerTransport {
   private static NioTransport nio(int handshakesMax) {
     return new NioTransport() {
       @Override
-      public void configure(
-          NetServerOptions options, boolean domainSocket, ServerBootstrap bootstrap) {
-        super.configure(options, domainSocket, bootstrap);
-        bootstrap.handler(new Handshakes(handshakesMax, options instanceof HttpServerOptions));
+      public void configure(TcpConfig config, boolean domainSocket, ServerBootstrap bootstrap) {
+        super.configure(config, domainSocket, bootstrap);
+        bootstrap.handler(new Handshakes(handshakesMax));
       }
     };
   }

@@ -27,12 +27,11 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.junit5.Checkpoint;
 import io.vertx.junit5.VertxExtension;
-import io.vertx.junit5.VertxTestContext;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -133,13 +132,13 @@ final class EntriesTest {
   }
 
   @Test
-  void shouldSubmitWaitingCommandsWhenTheEntryIsApplied(VertxTestContext context) throws Exception {
+  void shouldSubmitWaitingCommandsWhenTheEntryIsApplied() throws Exception {
     // given
-    Checkpoint replied = context.checkpoint(6);
+    CountDownLatch replied = new CountDownLatch(6);
     vertx
         .eventBus()
         .<ReplyBatch>localConsumer(
-            "ingest", batch -> batch.body().replies().forEach(reply -> replied.flag()));
+            "ingest", batch -> batch.body().replies().forEach(reply -> replied.countDown()));
     send(1);
     await(() -> inflight() == 1);
     send(5);
@@ -150,7 +149,7 @@ final class EntriesTest {
     group.release();
 
     // then
-    assertTrue(context.awaitCompletion(20, TimeUnit.SECONDS));
+    assertTrue(replied.await(20, TimeUnit.SECONDS));
     assertEquals(2, group.submitted() - before);
   }
 

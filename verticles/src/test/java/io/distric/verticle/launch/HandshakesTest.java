@@ -22,7 +22,7 @@ final class HandshakesTest {
   @Test
   void shouldCloseConnectionsThatNeverFinishTheirHandshake() {
     // given: a server has the first connection
-    EmbeddedChannel socket = new EmbeddedChannel(new Handshakes(10, true));
+    EmbeddedChannel socket = new EmbeddedChannel(new Handshakes(10));
     EmbeddedChannel quiet = new EmbeddedChannel();
     quiet.pipeline().addLast("handler", new ChannelInboundHandlerAdapter());
     EmbeddedChannel silent = new EmbeddedChannel(new ChannelInboundHandlerAdapter());

@@ -39,7 +39,7 @@ record MqttSettings(MqttConfig config, String host, int port, boolean tls) {
     }
     URI url = URI.create(config.url());
     boolean tls = url.getScheme().equals("mqtts");
-    int port = tls ? MqttClientOptions.DEFAULT_TSL_PORT : MqttClientOptions.DEFAULT_PORT;
+    int port = tls ? MqttClientOptions.DEFAULT_TLS_PORT : MqttClientOptions.DEFAULT_PORT;
     return new MqttSettings(
         config,
         // The client expects IPv6 addresses without brackets.

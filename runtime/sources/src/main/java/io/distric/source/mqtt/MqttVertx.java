@@ -10,7 +10,7 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
 /** Adds {@link LongMessages} to the connections of MQTT clients, which have no option for it. */
 final class MqttVertx extends VertxWrapper {
@@ -63,8 +63,8 @@ final class MqttVertx extends VertxWrapper {
     }
 
     @Override
-    public Future<Void> shutdown(long timeout, TimeUnit unit) {
-      return client.shutdown(timeout, unit);
+    public Future<Void> shutdown(Duration timeout) {
+      return client.shutdown(timeout);
     }
 
     @Override
