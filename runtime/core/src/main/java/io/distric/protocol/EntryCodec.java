@@ -14,19 +14,14 @@ public final class EntryCodec {
   /** The format of the first release. */
   public static final int FORMAT_1 = 1;
 
-  /**
-   * The format for engine level 4 and higher, see {@link Command.RaiseLevel}. It adds {@link
-   * TaggedFields}.
-   */
+  /** The format for engine levels with {@link EngineFeature#TAGGED_FIELDS}. */
   public static final int FORMAT_2 = 2;
-
-  private static final int LEVEL_OF_FORMAT_2 = 4;
 
   private EntryCodec() {}
 
   /** Returns the newest format that all releases with an engine level can read. */
   public static int formatFor(int engineLevel) {
-    return engineLevel < LEVEL_OF_FORMAT_2 ? FORMAT_1 : FORMAT_2;
+    return EngineFeature.TAGGED_FIELDS.isIn(engineLevel) ? FORMAT_2 : FORMAT_1;
   }
 
   /**

@@ -18,6 +18,8 @@ public record OperatorCommands(int partition, List<Command> commands) {
    * Command.RaiseLevel}.
    */
   public int engineLevel() {
-    return commands.stream().allMatch(Command.CancelInstance.class::isInstance) ? 1 : 5;
+    return commands.stream().allMatch(Command.CancelInstance.class::isInstance)
+        ? EngineFeature.LEVEL_MIN
+        : EngineFeature.OPERATOR_COMMANDS.level();
   }
 }

@@ -7,6 +7,7 @@ import io.distric.protocol.ChildWorkflows;
 import io.distric.protocol.Command.AcceptMessage;
 import io.distric.protocol.Command.Emit;
 import io.distric.protocol.Command.Run;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Event;
 import io.distric.protocol.KeyText;
 import io.distric.protocol.PlannedTime;
@@ -19,12 +20,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Accepts a message, unless its id was accepted before, and starts the workflows of its rules.
- *
- * <p>{@code hasLevel} returns whether the behaviour of an engine level applies, see {@link
- * EngineState}.
- */
+/** Accepts a message, unless its id was accepted before, and starts the workflows of its rules. */
 final class AcceptMessageProcessor {
 
   private static final String MISSING =
@@ -44,7 +40,9 @@ final class AcceptMessageProcessor {
    *     this command
    */
   void decide(Decision decision, AcceptMessage message, int position, int events) {
-    SourceOffset source = decision.context.hasLevel(5) ? SourceOffset.of(message.fields()) : null;
+    EntryContext context = decision.context;
+    SourceOffset source =
+        context.has(EngineFeature.SOURCE_POSITIONS) ? SourceOffset.of(message.fields()) : null;
     if (source != null && state.sources.contains(source)) {
       decision.outcome =
           new Outcome.Accepted(
@@ -60,7 +58,8 @@ final class AcceptMessageProcessor {
       decision.source = decision.outcome instanceof Outcome.Accepted ? source : null;
       return;
     }
-    PlannedTime planned = decision.context.hasLevel(5) ? PlannedTime.of(message.fields()) : null;
+    PlannedTime planned =
+        context.has(EngineFeature.SCHEDULES) ? PlannedTime.of(message.fields()) : null;
     // The schedule has already started its workflow for this time.
     if (planned != null && !state.planned.accepts(planned)) {
       return;
@@ -69,7 +68,6 @@ final class AcceptMessageProcessor {
     if (plans.size() < message.runs().size()) {
       return;
     }
-    EntryContext context = decision.context;
     List<UUID> ids = ids(context, message, position);
     List<InstanceHeader> headers = headers(context, message, ids, plans);
     decision.events.add(
@@ -82,11 +80,7 @@ final class AcceptMessageProcessor {
             ids,
             new Event.KeptMessage(
                 message.type(), message.receivedAt(), message.payload(), message.changes())));
-    for (Emit emit : message.emits()) {
-      decision.events.add(
-          new Event.RuleEmitted(
-              context.now(), message.messageId(), emit.ruleId(), emit.topic(), emit.data()));
-    }
+    emit(decision, message);
     headers.forEach(header -> begin(decision.draft(header)));
     Outcome.Accepted receipt =
         new Outcome.Accepted(
@@ -98,6 +92,18 @@ final class AcceptMessageProcessor {
       decision.accepted =
           new DedupRecord(
               message.client(), message.messageId(), message.bodyHash(), context.now(), receipt);
+    }
+  }
+
+  private static void emit(Decision decision, AcceptMessage message) {
+    for (Emit emit : message.emits()) {
+      decision.events.add(
+          new Event.RuleEmitted(
+              decision.context.now(),
+              message.messageId(),
+              emit.ruleId(),
+              emit.topic(),
+              emit.data()));
     }
   }
 
@@ -146,7 +152,7 @@ final class AcceptMessageProcessor {
           return plans;
         }
       }
-      if (use.plan == null && decision.context.hasLevel(3)) {
+      if (use.plan == null && decision.context.has(EngineFeature.INVALID_WORKFLOW_FAILS_INSTANCE)) {
         plans.add(unusable(decision, run, "cannot be run: " + use.fault));
         continue;
       }
@@ -189,7 +195,8 @@ final class AcceptMessageProcessor {
     List<InstanceHeader> headers = new ArrayList<>(ids.size());
     for (int i = 0; i < ids.size(); i++) {
       InstanceHeader header = header(context, message, i, ids.get(i), plans.get(i));
-      UUID open = context.hasLevel(5) ? state.keys.skippedFor(header, headers) : null;
+      UUID open =
+          context.has(EngineFeature.BUSINESS_KEYS) ? state.keys.skippedFor(header, headers) : null;
       if (open == null) {
         headers.add(header);
       } else {
@@ -204,7 +211,8 @@ final class AcceptMessageProcessor {
     Run run = message.runs().get(ordinal);
     long deadline = TaskPolicy.deadlineMillis(run.options(), plan.defaults);
     TaggedFields fields = fields(context, message, run);
-    long notBefore = context.hasLevel(5) ? StartRule.of(fields).notBefore() : 0;
+    long notBefore =
+        context.has(EngineFeature.DELAYED_STARTS) ? StartRule.of(fields).notBefore() : 0;
     return new InstanceHeader(
         id,
         state.nextSequence + ordinal,
@@ -229,7 +237,9 @@ final class AcceptMessageProcessor {
             .without(TaggedFields.Field.VIOLATIONS)
             .without(TaggedFields.Field.SOURCE_OFFSET)
             .with(run.fields());
-    return context.hasLevel(5) ? fields.with(TaggedFields.Field.CLIENT, message.client()) : fields;
+    return context.has(EngineFeature.CLIENT_SHARES)
+        ? fields.with(TaggedFields.Field.CLIENT, message.client())
+        : fields;
   }
 
   /**

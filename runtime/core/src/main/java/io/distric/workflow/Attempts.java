@@ -2,16 +2,12 @@ package io.distric.workflow;
 
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskError;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Event;
 import io.distric.protocol.Status;
 import io.distric.workflow.InstanceState.Phase;
 
-/**
- * Handles task attempts that fail, time out or lose their worker.
- *
- * <p>{@code hasLevel(3)} and {@code hasLevel(5)} are false until an upgrade from an older release
- * is finished. Until then, all nodes keep the behaviour of that release.
- */
+/** Handles task attempts that fail, time out or lose their worker. */
 final class Attempts {
 
   static final String TIMEOUT = "timeout";
@@ -48,7 +44,7 @@ final class Attempts {
     int failures = task.failures() + 1;
     int attemptsMax = Math.min(policy.retry().attempts(), instance.context.limits().attemptsMax());
     boolean mayRetry =
-        instance.context.hasLevel(3)
+        instance.context.has(EngineFeature.RETRY_BY_ERROR_CODE)
             ? policy.retries(cause.code(), exactCode, retryable)
             : retryable && policy.retries(cause.code());
     // An instance in the phase SETTLING is ending, and only waits for its running tasks.
@@ -62,7 +58,7 @@ final class Attempts {
     long entropy =
         Mix.mix(instance.context.seed() ^ instance.header.low, (long) ordinal << 32 | failures);
     long wait = policy.waitMillis(failures, entropy);
-    if (instance.context.hasLevel(3)) {
+    if (instance.context.has(EngineFeature.RETRY_AFTER)) {
       wait = Math.max(wait, Math.min(retryAfterMillis, RETRY_AFTER_MILLIS_MAX));
     }
     instance.keepAttempt(ordinal, cause);
@@ -109,7 +105,7 @@ final class Attempts {
 
   /** Returns whether only an operator can start a task again, because of {@code at_most_once}. */
   static boolean startsOnce(InstanceDraft instance, int ordinal) {
-    return instance.context.hasLevel(5)
+    return instance.context.has(EngineFeature.AT_MOST_ONCE)
         && instance.plan.node(ordinal).work() instanceof PlanNode.RunTask task
         && task.options().isSet(Options.AT_MOST_ONCE);
   }
@@ -149,7 +145,8 @@ final class Attempts {
   }
 
   private static boolean isExclusive(InstanceDraft instance, int ordinal) {
-    return instance.context.hasLevel(5) && instance.header.policy(ordinal).exclusive();
+    return instance.context.has(EngineFeature.EXCLUSIVE_TASKS)
+        && instance.header.policy(ordinal).exclusive();
   }
 
   /** Handles all timers of an instance that are due. */

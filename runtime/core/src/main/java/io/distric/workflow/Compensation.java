@@ -1,6 +1,7 @@
 package io.distric.workflow;
 
 import io.distric.dsl.value.Value;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Event;
 import io.distric.protocol.Status;
 import io.distric.workflow.InstanceState.Phase;
@@ -18,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Completed nested instances, such as the elements of a loop, are held: they stay in the state
  * while their tasks may have to be undone.
  *
- * <p>From {@link EngineState#LEVEL_3} on, compensation first waits for running tasks that can be
- * undone. It also undoes tasks that may have had an effect although they returned no result.
+ * <p>With {@link EngineFeature#UNDO_OF_UNKNOWN_EFFECTS}, compensation first waits for running tasks
+ * that can be undone. It also undoes tasks that may have had an effect although they returned no
+ * result.
  */
 final class Compensation {
 
@@ -41,7 +43,7 @@ final class Compensation {
     if (task != null && task.stage() == TaskState.Stage.NESTED) {
       return !NestedSteps.runs(instance, node.ordinal()).open().isEmpty();
     }
-    return instance.context.hasLevel(3)
+    return instance.context.has(EngineFeature.UNDO_OF_UNKNOWN_EFFECTS)
         && instance.header.compensates()
         && task != null
         && task.stage() == TaskState.Stage.RUNNING
@@ -120,9 +122,9 @@ final class Compensation {
     return false;
   }
 
-  /** Continues after an undo that has failed. Up to engine level 1, compensation ends here. */
+  /** Continues after an undo that has failed. */
   static void undoFailed(InstanceDraft instance, int ordinal, Event.Failure cause) {
-    if (instance.context.hasLevel(2)) {
+    if (instance.context.has(EngineFeature.UNDO_AFTER_FAILED_UNDO)) {
       undoNext(instance);
       return;
     }
@@ -135,7 +137,7 @@ final class Compensation {
    */
   static boolean cancelled(InstanceDraft instance) {
     Event.Failure error = instance.error;
-    return instance.context.hasLevel(3)
+    return instance.context.has(EngineFeature.UNDO_AFTER_CANCELLATION)
         && instance.failedTask < 0
         && error != null
         && error.code().equals(CANCELLED);

@@ -1,6 +1,7 @@
 package io.distric.workflow;
 
 import io.distric.protocol.Assignment;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Event;
 import io.distric.protocol.InstanceRecord;
 import io.distric.protocol.Status;
@@ -94,7 +95,7 @@ final class DecisionApplier {
    * one.
    */
   private boolean isDeadLetter(InstanceRecord record, InstanceHeader header) {
-    return state.level >= EngineState.LEVEL_5
+    return state.has(EngineFeature.DEAD_LETTERS)
         && record.status() == Status.FAILED
         && header.nesting == null;
   }

@@ -1,6 +1,7 @@
 package io.distric.workflow;
 
 import io.distric.protocol.ChildWorkflows;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Entry;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,8 +24,8 @@ final class DefinitionTable {
   private final WorkflowLanguage language;
   private final ConcurrentSkipListMap<Key, Use> uses = new ConcurrentSkipListMap<>();
 
-  /** The engine level, see {@link EngineState}. */
-  private int level = EngineState.LEVEL_MIN;
+  /** The engine level, see {@link EngineFeature}. */
+  private int level = EngineFeature.LEVEL_MIN;
 
   /** Number of definitions without open instances. */
   private int idle;
@@ -95,9 +96,10 @@ final class DefinitionTable {
    * before may run now, and tasks may have an affinity.
    */
   void level(int newLevel) {
+    boolean getsAffinity = !EngineFeature.TASK_AFFINITY.isIn(level);
     level = newLevel;
     for (Use old : List.copyOf(uses.values())) {
-      if (old.plan == null || old.plan.namesAffinity()) {
+      if (old.plan == null || (getsAffinity && old.plan.namesAffinity())) {
         Use use = withPlan(old.definition, old.lastUsed);
         use.open = old.open;
         uses.put(use.key(), use);

@@ -1,5 +1,6 @@
 package io.distric.workflow;
 
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.EngineLimits;
 import io.distric.protocol.TaggedFields;
 import io.distric.protocol.TaskDemand;
@@ -7,60 +8,8 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The state of a partition. Confined to the apply thread.
- *
- * <p>An engine level is a version of the rules by which commands are processed. A log entry raises
- * it after an upgrade, so that all replicas change their behaviour at the same point.
- */
+/** The state of a partition. Confined to the apply thread. */
 final class EngineState {
-
-  static final int LEVEL_MIN = 1;
-
-  /**
-   * Engine level 2: if an internal error occurs while a task report is processed, the instance
-   * fails; level 1 dropped the report. If a task cannot be undone, the other tasks are undone
-   * nevertheless.
-   */
-  static final int LEVEL_2 = 2;
-
-  /**
-   * Engine level 3 changes the following:
-   *
-   * <ul>
-   *   <li>Compensation also undoes tasks that may have had an effect although they returned no
-   *       result. It also runs after a cancellation.
-   *   <li>{@code retry.on} alone decides which errors are retried, and retries respect {@code
-   *       Retry-After}.
-   *   <li>In {@code on_failure}, steps that depend on a failed step are skipped.
-   *   <li>A message that starts an invalid workflow is accepted, and the instance fails.
-   *   <li>Values in URLs are encoded ({@link UrlTemplate}).
-   *   <li>Tasks of the oldest instances start first ({@link ReadyQueue}).
-   *   <li>Expressions accept timestamps without seconds or time, such as {@code 2026-01-15T12:00Z}
-   *       and {@code 2026-01-15}.
-   * </ul>
-   */
-  static final int LEVEL_3 = 3;
-
-  /**
-   * Engine level 4. Log entries, instances and snapshots can have {@link TaggedFields}. Tasks run
-   * only on workers that fit their option {@code locality}, see {@link TaskDemand}. Retries run on
-   * other workers than the failed attempt. A repeated cancellation has no effect. At lower levels,
-   * it ends the instance before its tasks are undone.
-   */
-  static final int LEVEL_4 = 4;
-
-  /**
-   * Engine level 5. Workflows can contain {@code foreach}, {@code repeat}, {@code wait} and other
-   * workflows. The workflow goes on after the failure of an {@code optional} task. Clients share
-   * the worker slots, see {@link ClientUses}. The next attempt of an {@code exclusive} task starts
-   * when the last one must have ended. Tasks with equal {@code affinity} prefer the same worker.
-   * Failed instances can be retried, see {@link DeadLetters}. Operators can limit the tasks of a
-   * type, see {@link TaskLimits}.
-   */
-  static final int LEVEL_5 = 5;
-
-  static final int LEVEL_MAX = LEVEL_5;
 
   /** Number of slots. The key of a message selects its slot, and so its partition. */
   static final int SLOTS = 256;
@@ -90,7 +39,9 @@ final class EngineState {
   /** The accepted records of sources. */
   final SourcePositions sources = new SourcePositions();
 
-  int level = LEVEL_MIN;
+  /** The engine level, see {@link EngineFeature}. */
+  int level = EngineFeature.LEVEL_MIN;
+
   EngineLimits limits = EngineLimits.INITIAL;
   long index;
 
@@ -113,12 +64,19 @@ final class EngineState {
     this.definitions = new DefinitionTable(language);
   }
 
+  /** Returns whether the engine level has a feature. */
+  boolean has(EngineFeature feature) {
+    return feature.isIn(level);
+  }
+
   void raiseLevel(int newLevel) {
     if (newLevel > level) {
+      // Client shares are the last feature that changes the ready queue.
+      boolean keepsQueue = has(EngineFeature.CLIENT_SHARES);
       level = newLevel;
       definitions.level(level);
       replacePlans();
-      if (level >= LEVEL_3) {
+      if (!keepsQueue && has(EngineFeature.OLDEST_INSTANCE_FIRST)) {
         refillReadyQueue();
       }
     }
@@ -128,7 +86,7 @@ final class EngineState {
   @SuppressWarnings("ReferenceEquality") // a plan that does not depend on the level stays the same
   private void replacePlans() {
     for (InstanceState open : instances.all()) {
-      // Only the highest level has nested instances, so their plans never change.
+      // A valid plan is the same at all levels that have nested instances.
       if (open.header.nesting != null) {
         continue;
       }
@@ -237,12 +195,12 @@ final class EngineState {
             instance.high,
             instance.low,
             ordinal,
-            level >= LEVEL_3 ? instance.age() : 0,
+            has(EngineFeature.OLDEST_INSTANCE_FIRST) ? instance.age() : 0,
             task.mark()));
   }
 
   private String client(InstanceHeader instance) {
-    return level < LEVEL_5 ? "" : instance.client;
+    return has(EngineFeature.CLIENT_SHARES) ? instance.client : "";
   }
 
   private static String type(InstanceHeader instance, int ordinal) {
@@ -251,12 +209,12 @@ final class EngineState {
 
   /** Returns which workers can run a task. */
   TaskDemand demand(InstanceHeader instance, int ordinal, TaskState task) {
-    return level < LEVEL_4
-        ? new TaskDemand(type(instance, ordinal), null)
-        : demand(instance, ordinal, task, level >= LEVEL_5);
+    return has(EngineFeature.TASK_LOCALITY)
+        ? demand(instance, ordinal, task, has(EngineFeature.TASK_AFFINITY))
+        : new TaskDemand(type(instance, ordinal), null);
   }
 
-  /** Returns which workers can run a task from engine level 4 on. */
+  /** Returns which workers can run a task with {@link EngineFeature#TASK_LOCALITY}. */
   static TaskDemand demand(
       InstanceHeader instance, int ordinal, TaskState task, boolean withAffinity) {
     PlanNode.RunTask work = instance.plan.node(ordinal).task();

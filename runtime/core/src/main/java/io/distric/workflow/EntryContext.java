@@ -1,5 +1,6 @@
 package io.distric.workflow;
 
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.EngineLimits;
 
 /**
@@ -21,8 +22,8 @@ record EntryContext(
     EngineLimits limits,
     WorkflowLanguage language) {
 
-  /** Returns whether the rules of an engine level apply, see {@link EngineState}. */
-  boolean hasLevel(int wanted) {
-    return level >= wanted;
+  /** Returns whether the engine level has a feature. */
+  boolean has(EngineFeature feature) {
+    return feature.isIn(level);
   }
 }

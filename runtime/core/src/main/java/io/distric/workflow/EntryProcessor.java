@@ -1,6 +1,7 @@
 package io.distric.workflow;
 
 import io.distric.protocol.Command;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Entry;
 import io.distric.protocol.Event;
 import io.distric.protocol.Status;
@@ -153,9 +154,8 @@ final class EntryProcessor {
   }
 
   /**
-   * Processes the report of a worker. If an internal error occurs, the instance fails from {@link
-   * EngineState#LEVEL_2} on: workers send a rejected report only once, so that the instance would
-   * otherwise wait forever.
+   * Processes the report of a worker. If an internal error occurs, the instance fails: workers send
+   * a rejected report only once, so that the instance would otherwise wait forever.
    */
   private Outcome report(UUID task, byte @Nullable [] result, Consumer<Decision> processor) {
     Decision decision = decision(processor);
@@ -165,7 +165,7 @@ final class EntryProcessor {
       return decision.outcome;
     }
     InstanceState instance = state.instances.get(InstanceIds.instanceOf(task));
-    if (instance == null || !decision.context.hasLevel(2)) {
+    if (instance == null || !decision.context.has(EngineFeature.FAILURE_AFTER_INTERNAL_ERROR)) {
       return internalError();
     }
     failAt(instance, InstanceIds.ordinalOf(task), result, decision, fault);
@@ -283,7 +283,7 @@ final class EntryProcessor {
     Throwable fault = decision.fault;
     if (fault == null) {
       apply(decision);
-    } else if (decision.context.hasLevel(2)) { // see EngineState.LEVEL_2
+    } else if (decision.context.has(EngineFeature.FAILURE_AFTER_INTERNAL_ERROR)) {
       failAt(instance, decision.currentTask, null, decision, fault);
     } else {
       abort(instance, INTERNAL, fault);

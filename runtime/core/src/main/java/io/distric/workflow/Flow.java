@@ -1,6 +1,7 @@
 package io.distric.workflow;
 
 import io.distric.dsl.value.Value;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Event;
 import io.distric.protocol.Status;
 import io.distric.workflow.InstanceState.Phase;
@@ -18,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * <p>If a task fails after its last attempt, the instance fails. Running tasks are cancelled,
  * {@link Compensation} undoes completed tasks, and then the steps of {@code on_failure} run. If one
  * of these fails, only the steps that depend on it are skipped.
- *
- * <p>{@code hasLevel} returns whether the behaviour of an engine level applies, see {@link
- * EngineState}.
  */
 final class Flow {
 
@@ -94,7 +92,8 @@ final class Flow {
   }
 
   private static boolean isOptional(InstanceDraft instance, int ordinal) {
-    return instance.context.hasLevel(5) && instance.plan.node(ordinal).optional();
+    return instance.context.has(EngineFeature.OPTIONAL_STEPS)
+        && instance.plan.node(ordinal).optional();
   }
 
   /**
@@ -151,10 +150,10 @@ final class Flow {
     Event.Failure earlier = instance.error;
     boolean repeated = Compensation.cancelled(instance);
     if (now
-        || !instance.context.hasLevel(3)
+        || !instance.context.has(EngineFeature.UNDO_AFTER_CANCELLATION)
         || instance.phase == Phase.ON_FAILURE
         || Starts.isPending(instance.phase)
-        || (repeated && !instance.context.hasLevel(4))) {
+        || (repeated && !instance.context.has(EngineFeature.REPEATED_CANCELLATION))) {
       abort(instance, Status.CANCELLED, cause);
     } else if (earlier == null) {
       failInstance(instance, -1, cause);
@@ -168,15 +167,16 @@ final class Flow {
 
   /** Ends the instance immediately, without compensation. */
   static void abort(InstanceDraft instance, Status status, Event.Failure cause) {
-    Event.Failure earlier = instance.context.hasLevel(2) ? instance.error : null;
+    Event.Failure earlier =
+        instance.context.has(EngineFeature.EARLIER_FAILURE_IN_ERROR) ? instance.error : null;
     String message =
         earlier == null || Compensation.cancelled(instance)
             ? cause.message()
             : Compensation.withEarlierFailure(cause.message(), earlier);
     boolean undoes =
-        instance.context.hasLevel(4)
+        instance.context.has(EngineFeature.REMAINING_EFFECTS_IN_ERROR)
             ? instance.header.compensates()
-            : instance.context.hasLevel(3) && instance.compensating;
+            : instance.context.has(EngineFeature.UNDO_AFTER_CANCELLATION) && instance.compensating;
     List<String> notUndone = undoes ? Compensation.notUndone(instance) : List.of();
     instance.leavesEffects = !notUndone.isEmpty();
     String effects =
@@ -238,7 +238,9 @@ final class Flow {
       InstanceDraft instance, PlanNode node, ArrayDeque<Integer> ended) {
     Event.Failure cause = failureBefore(instance, node);
     if (cause != null || !shouldRun(instance, node)) {
-      instance.skip(node.ordinal(), instance.context.hasLevel(3) ? cause : null);
+      instance.skip(
+          node.ordinal(),
+          instance.context.has(EngineFeature.SKIP_AFTER_FAILED_STEP) ? cause : null);
       ended.add(node.ordinal());
       return;
     }

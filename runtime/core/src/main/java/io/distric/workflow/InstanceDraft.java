@@ -2,6 +2,7 @@ package io.distric.workflow;
 
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.value.Value;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Event;
 import io.distric.protocol.InstanceRecord;
 import io.distric.protocol.Status;
@@ -141,19 +142,16 @@ final class InstanceDraft {
     emit(ordinal, Status.FAILED, null, cause);
   }
 
-  /**
-   * From {@link EngineState#LEVEL_3} on, stores whether the attempt that just ended without a
-   * result may have had an effect.
-   */
+  /** Stores whether the attempt that just ended without a result may have had an effect. */
   void mayHaveTakenEffect(int ordinal, boolean may) {
-    if (context.hasLevel(3)) {
+    if (context.has(EngineFeature.UNDO_OF_UNKNOWN_EFFECTS)) {
       tasks[ordinal] = task(ordinal).mayHaveTakenEffect(may);
     }
   }
 
   /** Keeps the last attempt of a task for operators, before the next one begins. */
   void keepAttempt(int ordinal, Event.Failure cause) {
-    if (context.hasLevel(5)) {
+    if (context.has(EngineFeature.PAST_ATTEMPTS)) {
       pastAttempts =
           PastAttempt.add(
               pastAttempts, plan.node(ordinal).id(), task(ordinal), context.now(), cause);

@@ -1,6 +1,7 @@
 package io.distric.workflow;
 
 import io.distric.dsl.ast.Options;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Event;
 import io.distric.protocol.OptionsCodec;
 import io.distric.protocol.Repeated;
@@ -35,8 +36,8 @@ final class InstanceReader {
    */
   InstanceReader(WireReader in, int level) {
     this.in = in;
-    this.hasFields = level >= EngineState.LEVEL_4;
-    this.hasNested = level >= EngineState.LEVEL_5;
+    this.hasFields = EngineFeature.TAGGED_FIELDS.isIn(level);
+    this.hasNested = EngineFeature.ALL_STEPS.isIn(level);
   }
 
   /**

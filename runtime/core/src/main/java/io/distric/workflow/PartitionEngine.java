@@ -3,6 +3,7 @@ package io.distric.workflow;
 import io.distric.dsl.value.Times;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.Command;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Entry;
 import io.distric.protocol.InstanceRecord;
 import io.distric.protocol.RefusedRecord;
@@ -33,10 +34,7 @@ public final class PartitionEngine {
    * by which commands are processed. A new partition starts at level 1, and its leader raises the
    * level.
    */
-  public static final int LEVEL_MAX = EngineState.LEVEL_MAX;
-
-  /** Lowest engine level that runs loops, waits, child workflows and optional steps. */
-  public static final int LEVEL_OF_ALL_STEPS = EngineState.LEVEL_5;
+  public static final int LEVEL_MAX = EngineFeature.LEVEL_MAX;
 
   private final int partition;
   private final WorkflowLanguage language;
@@ -103,11 +101,11 @@ public final class PartitionEngine {
     gauges = EngineGauges.of(next);
   }
 
-  /** Calls a function. Up to engine level 2, expressions in it accept only complete timestamps. */
+  /** Calls a function whose expressions accept the timestamps of the engine level. */
   private <T> T atLevel(ScopedValue.CallableOp<T, RuntimeException> decision) {
-    return state.level < EngineState.LEVEL_3
-        ? ScopedValue.where(Times.COMPLETE_ONLY, true).call(decision)
-        : decision.call();
+    return state.has(EngineFeature.SHORT_TIMESTAMPS)
+        ? decision.call()
+        : ScopedValue.where(Times.COMPLETE_ONLY, true).call(decision);
   }
 
   /** Returns the assignments of the tasks that run in some worker sessions, to send them again. */

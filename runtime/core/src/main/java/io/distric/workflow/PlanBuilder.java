@@ -9,6 +9,7 @@ import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.expand.ResultReads;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Entry;
 import io.distric.workflow.PlanNode.Guard;
 import io.distric.workflow.PlanNode.Part;
@@ -161,7 +162,7 @@ final class PlanBuilder {
   }
 
   private void addForeach(Step.Foreach loop, Part part, @Nullable Guard guard) {
-    requireLevel5(loop, "foreach");
+    requireAllSteps(loop, "foreach");
     PlanDraft draft = draft(loop, part, guard);
     Supplier<CompiledExpression> in = compile(draft, loop.in());
     PlanBuilder inner = inside(loop);
@@ -182,7 +183,7 @@ final class PlanBuilder {
   }
 
   private void addRepeat(Step.Repeat loop, Part part, @Nullable Guard guard) {
-    requireLevel5(loop, "repeat");
+    requireAllSteps(loop, "repeat");
     PlanDraft draft = draft(loop, part, guard);
     PlanBuilder inner = inside(loop);
     WorkflowPlan body = inner.buildBody(loop.steps(), "", Optional.of(loop.until()));
@@ -223,7 +224,7 @@ final class PlanBuilder {
   }
 
   private void addWait(Step.Wait pause, Part part, @Nullable Guard guard) {
-    requireLevel5(pause, "wait");
+    requireAllSteps(pause, "wait");
     PlanDraft draft = draft(pause, part, guard);
     @Nullable Supplier<CompiledExpression> length = compile(draft, pause.length());
     long timeout = pause.timeout().map(Duration::toMillis).orElse(Long.MAX_VALUE);
@@ -234,7 +235,7 @@ final class PlanBuilder {
   }
 
   private void addChild(Step.Child child, Part part, @Nullable Guard guard) {
-    requireLevel5(child, "workflow");
+    requireAllSteps(child, "workflow");
     PlanDraft draft = draft(child, part, guard);
     draft.condition = compile(draft, child.condition());
     Supplier<Binding> input = bind(draft, child.params());
@@ -284,7 +285,7 @@ final class PlanBuilder {
    * raised.
    */
   private @Nullable Supplier<CompiledExpression> affinity(Options options) {
-    if (level < EngineState.LEVEL_5) {
+    if (!EngineFeature.TASK_AFFINITY.isIn(level)) {
       return null;
     }
     Optional<Expr> affinity = options.affinity().or(() -> workflow.defaults().affinity());
@@ -376,8 +377,8 @@ final class PlanBuilder {
   }
 
   /** Older engine levels refuse these steps with this message, which is stored in the instance. */
-  private void requireLevel5(Step step, String construct) {
-    if (level < EngineState.LEVEL_5) {
+  private void requireAllSteps(Step step, String construct) {
+    if (!EngineFeature.ALL_STEPS.isIn(level)) {
       throw new BadDefinitionException(
           "step '" + step.id() + "' uses '" + construct + "', which this release does not support");
     }

@@ -1,6 +1,7 @@
 package io.distric.workflow;
 
 import io.distric.protocol.DamagedBytesException;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.EngineLimits;
 import io.distric.protocol.Entry;
 import io.distric.protocol.WireReader;
@@ -18,7 +19,7 @@ final class SnapshotReader {
   private final int levelMax;
   private final EngineState state;
   private WireReader block = new WireReader(new byte[0]);
-  private InstanceReader instances = new InstanceReader(block, EngineState.LEVEL_MIN);
+  private InstanceReader instances = new InstanceReader(block, EngineFeature.LEVEL_MIN);
 
   SnapshotReader(InputStream in, WorkflowLanguage language, int levelMax) {
     this.in = in;
@@ -50,7 +51,7 @@ final class SnapshotReader {
     for (int i = 0; i < keys; i++) {
       state.dedup.restore(next().bytes());
     }
-    if (state.level >= EngineState.LEVEL_4) {
+    if (state.has(EngineFeature.TAGGED_FIELDS)) {
       readSections();
     }
     block.expectEnd();
@@ -107,7 +108,7 @@ final class SnapshotReader {
     if (format != SnapshotWriter.FORMAT) {
       throw header.unknown("snapshot format " + format);
     }
-    state.level = header.varintIn(EngineState.LEVEL_MIN, Integer.MAX_VALUE);
+    state.level = header.varintIn(EngineFeature.LEVEL_MIN, Integer.MAX_VALUE);
     if (state.level > levelMax) {
       throw new DamagedBytesException(UnknownLevelException.message(state.level, levelMax));
     }

@@ -1,6 +1,7 @@
 package io.distric.workflow;
 
 import io.distric.dsl.ast.Options;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Event;
 import io.distric.protocol.OptionsCodec;
 import io.distric.protocol.Repeated;
@@ -50,8 +51,8 @@ final class SnapshotWriter {
   }
 
   void write(StateView view) throws IOException {
-    hasFields = view.gauges.level() >= EngineState.LEVEL_4;
-    hasNested = view.gauges.level() >= EngineState.LEVEL_5;
+    hasFields = EngineFeature.TAGGED_FIELDS.isIn(view.gauges.level());
+    hasNested = EngineFeature.ALL_STEPS.isIn(view.gauges.level());
     writeHeader(view);
     flush();
     for (DefinitionTable.Kept kept : view.definitions) {

@@ -1,20 +1,18 @@
 package io.distric.workflow;
 
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Event;
 import io.distric.protocol.Status;
 import io.distric.workflow.InstanceState.Phase;
 
-/**
- * Starts new instances. From {@link EngineState#LEVEL_5} on, some of them wait for a time, or for
- * others with their business key.
- */
+/** Starts new instances. Some of them wait for a time, or for others with their business key. */
 final class Starts {
 
   private Starts() {}
 
   /** Starts an instance, or lets it wait. */
   static void begin(InstanceDraft instance) {
-    if (instance.context.hasLevel(5)
+    if (instance.context.has(EngineFeature.DELAYED_STARTS)
         && instance.header.start.notBefore() > instance.context.now()) {
       instance.phase = Phase.DELAYED;
       instance.decision.followUps.add(new FollowUp.Queue(instance.id()));
@@ -40,7 +38,8 @@ final class Starts {
   }
 
   private static void queue(InstanceDraft instance) {
-    if (!instance.context.hasLevel(5) || instance.header.start.limit() == null) {
+    if (!instance.context.has(EngineFeature.BUSINESS_KEYS)
+        || instance.header.start.limit() == null) {
       start(instance);
       return;
     }
@@ -89,7 +88,7 @@ final class Starts {
   /** Starts the next instance with the same key, after this one has been applied. */
   static void startNext(InstanceDraft instance) {
     String key = instance.header.start.key();
-    if (key != null && instance.context.hasLevel(5)) {
+    if (key != null && instance.context.has(EngineFeature.BUSINESS_KEYS)) {
       instance.decision.followUps.add(
           new FollowUp.StartNext(instance.id(), instance.plan.workflow, key));
     }

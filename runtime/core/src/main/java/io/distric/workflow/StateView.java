@@ -1,5 +1,6 @@
 package io.distric.workflow;
 
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.InstanceRecord;
 import io.distric.protocol.RefusedRecord;
 import java.io.IOException;
@@ -62,7 +63,8 @@ public final class StateView {
     this.salt = state.dedup.salt();
     this.definitions = state.definitions.kept();
     this.dedup = state.dedup.records();
-    this.clients = state.level >= EngineState.LEVEL_5 ? state.ready.clients.records() : List.of();
+    this.clients =
+        state.has(EngineFeature.CLIENT_SHARES) ? state.ready.clients.records() : List.of();
     this.planned = state.planned.copy();
     this.taskLimits = state.taskLimits.records();
     this.heldTypes = state.taskLimits.reasons(state.ready.clients::running, state.now);

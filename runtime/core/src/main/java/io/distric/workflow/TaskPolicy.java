@@ -3,6 +3,7 @@ package io.distric.workflow;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskError;
+import io.distric.protocol.EngineFeature;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +66,10 @@ record TaskPolicy(
             .anyMatch(named -> named.equals(code) || TaskError.selects(named, exactCode));
   }
 
-  /** Returns whether a failed attempt can be retried, up to {@link EngineState#LEVEL_2}. */
+  /**
+   * Returns whether a failed attempt can be retried, without {@link
+   * EngineFeature#RETRY_BY_ERROR_CODE}.
+   */
   boolean retries(String code) {
     return retry.on().isEmpty() || retry.on().contains(code);
   }

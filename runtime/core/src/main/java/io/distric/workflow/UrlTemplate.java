@@ -5,6 +5,7 @@ import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
+import io.distric.protocol.EngineFeature;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -13,9 +14,6 @@ import org.jspecify.annotations.Nullable;
  * The {@code url} of an HTTP task, with values inserted by <code>${…}</code>. Encodes the values,
  * so that they cannot begin another part of the URL. Two values are inserted as they are: one at
  * the beginning, which can be a whole address, and one that is the rest of the path or the query.
- *
- * <p>Used from engine level 3 on, for {@code http.request} from level 5 on, see {@link
- * EngineState}.
  *
  * @param parts literal texts and inserted values, in order
  * @param encoded for each part, whether its value is encoded
@@ -31,7 +29,8 @@ record UrlTemplate(List<CompiledExpression> parts, boolean[] encoded)
 
   /** Returns whether the values in the url of a task are encoded at the current engine level. */
   static boolean applies(String type, EntryContext context) {
-    return type.equals(REQUEST) ? context.hasLevel(5) : context.hasLevel(3);
+    return context.has(
+        type.equals(REQUEST) ? EngineFeature.URL_ENCODING_OF_REQUESTS : EngineFeature.URL_ENCODING);
   }
 
   /** Adds the expressions of a task's url. Returns null if no values are inserted into it. */

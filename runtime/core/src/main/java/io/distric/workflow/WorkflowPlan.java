@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
+import io.distric.protocol.EngineFeature;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -156,9 +157,7 @@ final class WorkflowPlan {
     return !fault.isEmpty();
   }
 
-  /**
-   * Returns whether the workflow sets an affinity, which works from {@link EngineState#LEVEL_5} on.
-   */
+  /** Returns whether the workflow sets an affinity, see {@link EngineFeature#TASK_AFFINITY}. */
   boolean namesAffinity() {
     return defaults.affinity().isPresent()
         || Arrays.stream(nodes)

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.Command;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Entry;
 import io.distric.protocol.TaggedFields;
 import io.distric.protocol.TaskDemand;
@@ -81,9 +82,9 @@ final class AffinityTest {
     // given
     rig.engine = new PartitionEngine(0, rig.language());
     rig.reservations = List.of();
-    rig.apply(new Command.RaiseLevel(EngineState.LEVEL_4));
+    rig.apply(new Command.RaiseLevel(EngineFeature.TASK_AFFINITY.level() - 1));
     rig.start("own", "{\"user\":1}");
-    rig.apply(new Command.RaiseLevel(EngineState.LEVEL_5));
+    rig.apply(new Command.RaiseLevel(EngineFeature.TASK_AFFINITY.level()));
     PartitionEngine restarted = rig.restored();
 
     // when

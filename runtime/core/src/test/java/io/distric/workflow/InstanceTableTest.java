@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.distric.dsl.ast.Options;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.TaggedFields;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ final class InstanceTableTest {
 
   private final EngineRig rig = new EngineRig();
   private final WorkflowPlan plan =
-      PlanBuilder.build(FlowSketch.flow("f").build(), 1, rig.language(), EngineState.LEVEL_MAX);
+      PlanBuilder.build(FlowSketch.flow("f").build(), 1, rig.language(), EngineFeature.LEVEL_MAX);
 
   @Test
   void shouldBehaveLikeAMapAndNotChangeItsCopies() {

@@ -10,6 +10,7 @@ import io.distric.dsl.check.Checker;
 import io.distric.dsl.check.Sources;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.protocol.EngineFeature;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -49,7 +50,7 @@ final class PlanCheckTest {
   private static String fault(Workflow workflow) {
     WorkflowLanguage language = _ -> workflow;
     try {
-      PlanBuilder.build(workflow, 1, language, EngineState.LEVEL_MAX);
+      PlanBuilder.build(workflow, 1, language, EngineFeature.LEVEL_MAX);
       return "";
     } catch (BadDefinitionException e) {
       return String.valueOf(e.getMessage());

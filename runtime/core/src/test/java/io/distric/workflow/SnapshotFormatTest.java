@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Command;
 import io.distric.protocol.DamagedBytesException;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.FieldChanges;
 import io.distric.protocol.TaggedFields;
 import io.distric.protocol.TaggedFields.Field;
@@ -44,7 +45,7 @@ final class SnapshotFormatTest {
   void shouldHaveNoFieldsBelowLevel4() throws IOException {
     // given
     rig.engine = new PartitionEngine(0, rig.language());
-    rig.apply(new Command.RaiseLevel(EngineState.LEVEL_3));
+    rig.apply(new Command.RaiseLevel(EngineFeature.TAGGED_FIELDS.level() - 1));
     start();
 
     // when

@@ -9,6 +9,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
 import io.distric.protocol.Command;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Entry;
 import java.time.Instant;
 import java.util.List;
@@ -38,7 +39,7 @@ class TimestampLevelTest {
     Applied started = rig.start("f", "{\"due\": \"2024-10-05\"}");
 
     // then
-    boolean runs = level >= EngineState.LEVEL_3;
+    boolean runs = EngineFeature.SHORT_TIMESTAMPS.isIn(level);
     assertEquals(runs ? 1 : 0, started.assignments().size());
   }
 }

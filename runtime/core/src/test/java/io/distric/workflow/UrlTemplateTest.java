@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.source.Span;
 import io.distric.protocol.Command;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Entry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ final class UrlTemplateTest {
   })
   void shouldEncodeValuesUnlessTheyAreTheStartOrTheEndOfAUrl(String url, String expected) {
     // then
-    assertEquals(expected, request("http.get", EngineState.LEVEL_MAX, url));
+    assertEquals(expected, request("http.get", EngineFeature.LEVEL_MAX, url));
   }
 
   @Test

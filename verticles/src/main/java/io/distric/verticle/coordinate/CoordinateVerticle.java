@@ -8,6 +8,7 @@ import io.distric.partition.PartitionMachine;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.ChildWorkflows;
 import io.distric.protocol.Command;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Entry;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.OperatorCommands;
@@ -50,12 +51,6 @@ public final class CoordinateVerticle extends VerticleBase {
 
   /** Applied entries that may wait for the event loop while another node leads. */
   private static final int WAITING_ENTRIES_MAX = 256;
-
-  /**
-   * The engine level from which on the engine accepts each planned time of a schedule once. An
-   * engine level is a version of the rules by which the engine processes commands.
-   */
-  private static final int SCHEDULES_LEVEL = 5;
 
   private final NodeConfig config;
   private final int partition;
@@ -193,7 +188,7 @@ public final class CoordinateVerticle extends VerticleBase {
 
   /** Starts the workflows of schedules. The first partition runs those of the whole cluster. */
   private void startScheduled(EngineClock clock) {
-    if (partition > 0 || !leader.leads() || leader.state().level() < SCHEDULES_LEVEL) {
+    if (partition > 0 || !leader.leads() || !EngineFeature.SCHEDULES.isIn(leader.state().level())) {
       return;
     }
     EvaluatedBatch due =

@@ -3,6 +3,7 @@ package io.distric.verticle.launch;
 import io.distric.partition.PartitionMachine;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Command;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.OperatorCommands;
 import io.distric.replica.ReplicaGroup;
 import io.distric.replica.Replicas;
@@ -25,11 +26,6 @@ final class ClusterTable implements Webhooks.Table {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterTable.class);
 
-  /**
-   * The first engine level, or version of the rules for commands, at which partitions store values.
-   */
-  private static final int LEVEL = 5;
-
   private static final int STORED_SECONDS_MAX = 30;
 
   private final EventBus bus;
@@ -44,7 +40,7 @@ final class ClusterTable implements Webhooks.Table {
 
   /** Returns whether the cluster can store values: no coordinator runs an older release. */
   boolean isAvailable() {
-    return machine.gauges().level() >= LEVEL;
+    return EngineFeature.CLUSTER_VALUES.isIn(machine.gauges().level());
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.distric.verticle.launch;
 
 import io.distric.protocol.ClusterStatus;
 import io.distric.protocol.Command;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Entry;
 import io.distric.protocol.EntryCodec;
 import io.distric.protocol.Problem;
@@ -32,12 +33,6 @@ final class ClusterUpgrade implements MemberRoutes.Upgrade {
   private static final long TIMEOUT_SECONDS = 30;
   private static final int RETRY_SECONDS = 5;
 
-  /**
-   * Each partition starts at this level, and its first leader raises it. So data with a higher
-   * level is not new.
-   */
-  private static final int LEVEL_OF_NEW_DATA = 1;
-
   private final ClusterView cluster;
   private final Partitions partitions;
 
@@ -57,7 +52,8 @@ final class ClusterUpgrade implements MemberRoutes.Upgrade {
   private int levelToRaiseTo(int partition) {
     String group = Partitions.group(partition);
     Map<String, Integer> levels = memberLevels(group);
-    if (levels.size() > 1 && level(partition) > LEVEL_OF_NEW_DATA) {
+    // The first leader of a partition raises its level. So data with a higher level is not new.
+    if (levels.size() > 1 && level(partition) > EngineFeature.LEVEL_MIN) {
       return 0;
     }
     cluster.link().peers().stream()
@@ -66,12 +62,10 @@ final class ClusterUpgrade implements MemberRoutes.Upgrade {
     return levels.values().stream().mapToInt(Integer::intValue).min().orElse(0);
   }
 
-  /**
-   * Returns whether the data of all partitions has an engine level, or gets it without an operator.
-   */
-  boolean reaches(int engineLevel) {
+  /** Returns whether the data of all partitions has a feature, or gets it without an operator. */
+  boolean reaches(EngineFeature feature) {
     for (int p = 0; p < partitions.size(); p++) {
-      if (level(p) < engineLevel && levelToRaiseTo(p) < engineLevel) {
+      if (!feature.isIn(level(p)) && !feature.isIn(levelToRaiseTo(p))) {
         return false;
       }
     }

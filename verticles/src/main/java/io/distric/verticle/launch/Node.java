@@ -7,6 +7,7 @@ import io.distric.catalog.UnmatchedMessages;
 import io.distric.config.HostPort;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.Addresses;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Evaluator;
 import io.distric.protocol.WorkerHello;
 import io.distric.replica.Replicas;
@@ -250,7 +251,7 @@ public final class Node implements RunningNode {
             machine,
             replicas.group("catalog"),
             tasks::find,
-            () -> upgrade.reaches(PartitionEngine.LEVEL_OF_ALL_STEPS),
+            () -> upgrade.reaches(EngineFeature.ALL_STEPS),
             config,
             InstantSource.system(),
             event -> {

@@ -3,6 +3,7 @@ package io.distric.verticle.launch;
 import io.distric.catalog.CatalogReference;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Command;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.OperatorCommands;
 import io.distric.protocol.RefusedRecord;
 import io.distric.protocol.Reply;
@@ -11,7 +12,6 @@ import io.distric.source.SourceNode;
 import io.distric.source.SourceRecord;
 import io.distric.verticle.Delivery;
 import io.distric.verticle.ingest.SourceIngest;
-import io.distric.workflow.PartitionEngine;
 import io.micrometer.core.instrument.Counter;
 import io.vertx.core.eventbus.EventBus;
 import java.util.List;
@@ -31,16 +31,13 @@ record SourceHome(
     Counter refusals)
     implements SourceNode {
 
-  /** The first engine level that stores positions of sources. */
-  private static final int LEVEL = PartitionEngine.LEVEL_OF_ALL_STEPS;
-
   @Override
   public String missing() {
     if (!catalogs.isLoaded() || catalogs.get().matcher().size() == 0) {
       return "waits for rules; add them with 'distric apply'";
     }
     for (int p = 0; p < partitions.size(); p++) {
-      if (partitions.machine(p).gauges().level() < LEVEL) {
+      if (!EngineFeature.SOURCE_POSITIONS.isIn(partitions.machine(p).gauges().level())) {
         return "waits for the end of the upgrade; see 'distric cluster finish-upgrade'";
       }
     }

@@ -34,7 +34,7 @@ final class ClusterNewsTest {
   static void start() throws Exception {
     port = FreePorts.find(1).getFirst();
     node = open();
-    // Webhooks need the newest engine level, which comes before the first message.
+    // Webhooks need a raised engine level, which comes before the first message.
     fail();
   }
 

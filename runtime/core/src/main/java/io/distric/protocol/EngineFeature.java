@@ -1,0 +1,145 @@
+package io.distric.protocol;
+
+/**
+ * A behaviour of the workflow engine, or a kind of stored data, that begins with an engine level.
+ *
+ * <p>An engine level is a version of the rules by which commands are processed. A log entry raises
+ * it after an upgrade, see {@link Command.RaiseLevel}, so that all replicas change their behaviour
+ * at the same point. Below the level of a feature, all nodes keep the behaviour of the older
+ * release.
+ *
+ * <p>Only levels are stored and sent, so the names and the order of the constants can change. The
+ * level of a released feature never changes.
+ */
+public enum EngineFeature {
+
+  /**
+   * If an internal error occurs while a task is processed, the task fails and completed tasks are
+   * undone. Without it, the report of the worker is dropped.
+   */
+  FAILURE_AFTER_INTERNAL_ERROR(2),
+
+  /** If a task cannot be undone, the other tasks are undone nevertheless. */
+  UNDO_AFTER_FAILED_UNDO(2),
+
+  /** The error of an instance that ends at once also names its earlier failure. */
+  EARLIER_FAILURE_IN_ERROR(2),
+
+  /**
+   * Compensation waits for running tasks, and undoes tasks that may have had an effect although
+   * they returned no result.
+   */
+  UNDO_OF_UNKNOWN_EFFECTS(3),
+
+  /** Compensation also runs after a cancellation. */
+  UNDO_AFTER_CANCELLATION(3),
+
+  /** {@code retry.on} alone decides which errors are retried. */
+  RETRY_BY_ERROR_CODE(3),
+
+  /** The delay before a retry respects {@code Retry-After}. */
+  RETRY_AFTER(3),
+
+  /** In {@code on_failure}, all steps that depend on a failed step are skipped. */
+  SKIP_AFTER_FAILED_STEP(3),
+
+  /** A message that starts an invalid workflow is accepted, and the instance fails. */
+  INVALID_WORKFLOW_FAILS_INSTANCE(3),
+
+  /** Values in the URLs of HTTP tasks are encoded, except for {@code http.request}. */
+  URL_ENCODING(3),
+
+  /** Tasks of the oldest instances start first. */
+  OLDEST_INSTANCE_FIRST(3),
+
+  /**
+   * Expressions accept timestamps without seconds or time, such as {@code 2026-01-15T12:00Z} and
+   * {@code 2026-01-15}.
+   */
+  SHORT_TIMESTAMPS(3),
+
+  /** Log entries, instances and snapshots can have {@link TaggedFields}. */
+  TAGGED_FIELDS(4),
+
+  /**
+   * Tasks run only on workers that fit their option {@code locality}, and retries run on other
+   * workers than the failed attempt, see {@link TaskDemand}.
+   */
+  TASK_LOCALITY(4),
+
+  /**
+   * A repeated cancellation has no effect. Without it, the instance ends before its tasks are
+   * undone.
+   */
+  REPEATED_CANCELLATION(4),
+
+  /** The error of an instance that ends at once names the tasks that were not undone. */
+  REMAINING_EFFECTS_IN_ERROR(4),
+
+  /** Workflows can contain {@code foreach}, {@code repeat}, {@code wait} and other workflows. */
+  ALL_STEPS(5),
+
+  /** A workflow continues after the failure of an {@code optional} step. */
+  OPTIONAL_STEPS(5),
+
+  /** Instances store their client, and clients share the worker slots. */
+  CLIENT_SHARES(5),
+
+  /** The next attempt of an {@code exclusive} task starts when the last one must have ended. */
+  EXCLUSIVE_TASKS(5),
+
+  /** Only an operator can start a task with the option {@code at_most_once} again. */
+  AT_MOST_ONCE(5),
+
+  /** Tasks with equal {@code affinity} prefer the same worker. */
+  TASK_AFFINITY(5),
+
+  /** Failed instances are kept as dead letters, so that an operator can retry them. */
+  DEAD_LETTERS(5),
+
+  /** Instances keep the earlier attempts of their tasks. */
+  PAST_ATTEMPTS(5),
+
+  /** Operators can signal, retry, move and discard instances, and limit the tasks of a type. */
+  OPERATOR_COMMANDS(5),
+
+  /** The start of an instance can wait for a time. */
+  DELAYED_STARTS(5),
+
+  /** Instances with the same business key wait for, skip or replace each other. */
+  BUSINESS_KEYS(5),
+
+  /** The engine accepts each {@link PlannedTime} of a schedule once. */
+  SCHEDULES(5),
+
+  /** The engine stores the positions of sources, and accepts each of their records once. */
+  SOURCE_POSITIONS(5),
+
+  /** The first partition stores values of the whole cluster, such as webhooks. */
+  CLUSTER_VALUES(5),
+
+  /** Values in the URL of {@code http.request} are encoded. */
+  URL_ENCODING_OF_REQUESTS(5);
+
+  /** The level of a new partition, before its first leader raises it. */
+  public static final int LEVEL_MIN = 1;
+
+  /** The highest level that this release supports. */
+  public static final int LEVEL_MAX = 6;
+
+  private final int level;
+
+  EngineFeature(int level) {
+    this.level = level;
+  }
+
+  /** Returns the lowest engine level that has this feature. */
+  public int level() {
+    return level;
+  }
+
+  /** Returns whether an engine level has this feature. */
+  public boolean isIn(int engineLevel) {
+    return engineLevel >= level;
+  }
+}
