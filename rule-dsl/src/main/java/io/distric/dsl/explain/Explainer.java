@@ -110,7 +110,7 @@ public final class Explainer {
   private List<Explanation> explain(
       byte[] json, long now, @Nullable String type, Set<String> requested) throws MalformedMessage {
     MessageView view = matcher.newView();
-    view.readJson(json, 0, json.length, now, type);
+    view.readData(json, 0, json.length, now, type);
     Matches matches = matcher.newMatches();
     matcher.match(view, matches);
     Fields message = (Fields) Json.trusted(json, 0, json.length);

@@ -23,6 +23,15 @@ public interface MessageView {
       throws MalformedMessage;
 
   /**
+   * Like {@link #readJson}, for a message that has its id from elsewhere. Its field {@code
+   * message_id} can have any value, so {@link #messageId} must not be called.
+   */
+  default void readData(byte[] bytes, int offset, int length, long now, @Nullable String type)
+      throws MalformedMessage {
+    readJson(bytes, offset, length, now, type);
+  }
+
+  /**
    * Returns the fields that violate the schema of the message. {@link Matcher#match} finds them.
    */
   default List<Violation> violations() {

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  *     that is started without a rule, such as its business key
  * @param format format of the payload
  * @param context source, time and headers of the message; null if it has none
+ * @param fixedId whether {@code idempotencyKey} is the id even if the payload has a {@code
+ *     message_id}, which is then an ordinary field
  */
 public record InboundMessage(
     long correlation,
@@ -35,7 +37,8 @@ public record InboundMessage(
     @Nullable String workflow,
     TaggedFields start,
     Format format,
-    @Nullable MessageContext context) {
+    @Nullable MessageContext context,
+    boolean fixedId) {
 
   /** Formats of payloads. */
   public enum Format {
@@ -61,7 +64,8 @@ public record InboundMessage(
         workflow,
         start,
         Format.JSON,
-        context);
+        context,
+        fixedId);
   }
 
   /** Returns a reference to the span of the message, or null if the message is not traced. */

@@ -61,7 +61,8 @@ final class WorkflowStarter {
               workflow,
               fields,
               InboundMessage.Format.JSON,
-              null);
+              null,
+              false);
       MessageBatch batch = new MessageBatch(address, now, List.of(message));
       bus.send(Addresses.EVALUATE, batch, Delivery.LOCAL);
       return switch (reply.get(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {

@@ -332,7 +332,7 @@ final class Evaluation {
 
   /** Returns the id that the client chose, or null. */
   private @Nullable String sentId(InboundMessage message) {
-    String id = view.messageId();
+    String id = message.fixedId() ? null : view.messageId();
     return id == null ? message.idempotencyKey() : id;
   }
 

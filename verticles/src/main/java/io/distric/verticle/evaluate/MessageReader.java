@@ -72,7 +72,11 @@ final class MessageReader {
           "");
     }
     try {
-      view.readJson(json.bytes(), json.offset(), json.length(), now, json.type());
+      if (json.fixedId()) {
+        view.readData(json.bytes(), json.offset(), json.length(), now, json.type());
+      } else {
+        view.readJson(json.bytes(), json.offset(), json.length(), now, json.type());
+      }
     } catch (MalformedMessage e) {
       throw sent.format() == InboundMessage.Format.JSON ? e : asJson(e);
     }

@@ -29,7 +29,6 @@ final class CloudEvent {
   private static final String VERSION = "1.0";
   private static final String PREFIX = "ce-";
   private static final List<String> REQUIRED = List.of("specversion", "id", "source", "type");
-  private static final byte[] NO_DATA = {'{', '}'};
 
   private CloudEvent() {}
 
@@ -49,10 +48,10 @@ final class CloudEvent {
   /** Reads an event in structured mode: a JSON object with the attributes and the data. */
   static EnvelopedMessage read(byte[] bytes, int offset, int length) throws Refused, IOException {
     Map<String, String> attributes = new TreeMap<>();
-    byte[] data = NO_DATA;
+    // Position of the data as JSON, and its bytes if it is a text or in Base64.
     int from = 0;
-    int to = NO_DATA.length;
-    boolean text = false;
+    int to = 0;
+    byte[] content = null;
     boolean encoded = false;
     try (JsonParser parser = Envelope.FACTORY.createParser(bytes, offset, length)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
@@ -61,22 +60,17 @@ final class CloudEvent {
       while (parser.nextToken() != JsonToken.END_OBJECT) {
         String name = parser.currentName();
         JsonToken value = parser.nextToken();
-        if (name.equals("data") && value == JsonToken.VALUE_STRING) {
-          text = true;
-          data = parser.getText().getBytes(StandardCharsets.UTF_8);
-          from = 0;
-          to = data.length;
-        } else if (name.equals("data") && value != JsonToken.VALUE_NULL) {
-          requireObject(value);
-          data = bytes;
-          from = offset + position(parser);
-          parser.skipChildren();
-          to = offset + position(parser) + 1;
+        if (name.equals("data") && value != JsonToken.VALUE_NULL) {
+          encoded = false;
+          from = offset + (int) parser.currentTokenLocation().getByteOffset();
+          content =
+              value == JsonToken.VALUE_STRING
+                  ? parser.getText().getBytes(StandardCharsets.UTF_8)
+                  : null;
+          to = offset + end(parser);
         } else if (name.equals("data_base64") && value != JsonToken.VALUE_NULL) {
           encoded = true;
-          data = decoded(parser.getText());
-          from = 0;
-          to = data.length;
+          content = decoded(parser.getText());
         } else if (value.isScalarValue()) {
           if (value != JsonToken.VALUE_NULL) {
             attributes.put(name, parser.getText());
@@ -91,24 +85,22 @@ final class CloudEvent {
     }
     MessageHeaders headers = describe(attributes);
     String contentType = attributes.get("datacontenttype");
-    MediaTypes binary = text || encoded ? MediaTypes.binary(contentType) : null;
-    if (text && binary == null) {
-      // Always refuses the event: only a binary content type allows data that is a text.
-      requireObject(JsonToken.VALUE_STRING);
+    if (content != null && (encoded || !EventData.isJson(contentType))) {
+      return EventData.read(headers, contentType, content, content.length);
     }
-    return new EnvelopedMessage(
-        binary == null ? headers : headers.in(binary.format(), contentType), data, from, to - from);
+    return EventData.json(headers, bytes, from, to);
   }
 
-  private static int position(JsonParser parser) {
-    return (int) parser.currentTokenLocation().getByteOffset();
-  }
-
-  private static void requireObject(JsonToken value) throws Refused {
-    if (value != JsonToken.START_OBJECT) {
-      throw new Refused(
-          "the data of a CloudEvent must be a JSON object such as {\"amount\": 5}", "/data");
+  /** Skips the current value, and returns the position after it. A text was already read. */
+  private static int end(JsonParser parser) throws IOException {
+    int start = (int) parser.currentTokenLocation().getByteOffset();
+    if (parser.currentToken().isStructStart()) {
+      parser.skipChildren();
+      return (int) parser.currentTokenLocation().getByteOffset() + 1;
     }
+    return parser.currentToken() == JsonToken.VALUE_STRING
+        ? (int) parser.currentLocation().getByteOffset()
+        : start + parser.getTextLength();
   }
 
   private static byte[] decoded(String base64) throws Refused {
@@ -142,6 +134,7 @@ final class CloudEvent {
     others.keySet().removeAll(List.of("specversion", "source", "time", "datacontenttype"));
     return MessageHeaders.of(
             messageId(id, source), attributes.get("type"), attributes.get("partitionkey"), null)
+        .identifiedBy(MessageHeaders.IdSource.EVENT)
         .with(new MessageContext(source, time, others))
         .traced(attributes.get(Tracing.HEADER));
   }

@@ -26,4 +26,9 @@ final class CollectedReplies implements PendingTable.Answer {
       complete.accept(replies);
     }
   }
+
+  @Override
+  public void replyToNone() {
+    complete.accept(replies);
+  }
 }

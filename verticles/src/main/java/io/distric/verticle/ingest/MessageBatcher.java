@@ -145,7 +145,8 @@ final class MessageBatcher {
             headers.workflow(),
             fields(span),
             headers.format(),
-            headers.context()));
+            headers.context(),
+            headers.fixedId()));
     this.bytes += length;
   }
 

@@ -39,6 +39,12 @@ record MessageBody(
       int length,
       IngestConfig config)
       throws Refused {
+    if (headers.idSource() == MessageHeaders.IdSource.EVENT
+        && EventData.isWholeBody(contentType, length)) {
+      checkEncoding(encoding);
+      Refused.ifPresent(headers.problem());
+      return of(EventData.read(headers, contentType, bytes, length), MediaTypes.CLOUD_EVENT);
+    }
     MediaTypes binary = MediaTypes.binary(contentType);
     if (binary != null) {
       checkEncoding(encoding);
@@ -49,12 +55,13 @@ record MessageBody(
       MessageSplitter.blankByteOrderMark(bytes, length);
       return readUtf8(contentType, encoding, headers, bytes, length, config);
     }
-    try {
-      byte[] utf8 = Utf16Body.toUtf8(bytes, length);
-      return readUtf8(contentType, encoding, headers, utf8, utf8.length, config);
-    } catch (IOException e) {
-      throw new Refused(ProblemCode.NOT_UTF8.problem(String.valueOf(e.getMessage())));
-    }
+    byte[] utf8 = Utf16Body.read(bytes, length);
+    return readUtf8(contentType, encoding, headers, utf8, utf8.length, config);
+  }
+
+  private static MessageBody of(EnvelopedMessage message, MediaTypes type) {
+    return new MessageBody(
+        message.headers(), message.bytes(), message.offset(), message.length(), null, type);
   }
 
   private static MessageBody readUtf8(
@@ -152,6 +159,8 @@ record MessageBody(
       MessageBatcher batcher, PendingTable.Answer answer, String client, @Nullable String sender) {
     if (items == null) {
       batcher.take(answer, client, sender, headers, bytes, offset, length);
+    } else if (items.size() == 0) {
+      answer.replyToNone();
     } else if (type == MediaTypes.CLOUD_EVENTS) {
       sendEvents(items, batcher, answer, client, sender);
     } else {
@@ -197,7 +206,7 @@ record MessageBody(
       MessageHeaders headers, MediaTypes type, byte[] bytes, int length, IngestConfig config)
       throws Refused {
     MessageSplitter items = type.split(bytes, length, config.batchItemsMax());
-    if (items.size() == 0) {
+    if (items.size() == 0 && type != MediaTypes.CLOUD_EVENTS) {
       throw new Refused(ProblemCode.EMPTY_BATCH.problem("the body contains no message"));
     }
     if (items.size() > config.inflightMax()) {

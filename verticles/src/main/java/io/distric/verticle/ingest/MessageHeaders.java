@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The headers of a request that apply to its messages.
  *
  * @param idempotencyKey id for a message without one
+ * @param idSource whether that id or the field {@code message_id} of the payload counts
  * @param type declared type
  * @param key partition key
  * @param source name of the sender, to check its length
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 record MessageHeaders(
     @Nullable String idempotencyKey,
+    IdSource idSource,
     @Nullable String type,
     @Nullable String key,
     @Nullable String source,
@@ -42,7 +44,7 @@ record MessageHeaders(
   static final int LENGTH_MAX = 128;
 
   private static final MessageHeaders NONE =
-      new MessageHeaders(null, null, null, null, null, Format.JSON, null, null);
+      new MessageHeaders(null, IdSource.PAYLOAD, null, null, null, null, Format.JSON, null, null);
 
   private static final String OTHER = "message-header-";
   private static final CharSequence MESSAGE_TIME = HttpHeaders.createOptimized("message-time");
@@ -51,6 +53,16 @@ record MessageHeaders(
   private static final CharSequence MESSAGE_TYPE = HttpHeaders.createOptimized("message-type");
   private static final CharSequence MESSAGE_KEY = HttpHeaders.createOptimized("message-key");
   private static final CharSequence MESSAGE_SOURCE = HttpHeaders.createOptimized("message-source");
+
+  /** Where the id of a message comes from. */
+  enum IdSource {
+    /** The field {@code message_id}, if the payload has it. */
+    PAYLOAD,
+    /** The headers. A field {@code message_id} is ordinary data. */
+    HEADERS,
+    /** The attributes of a CloudEvent, whose data is the payload. */
+    EVENT
+  }
 
   /**
    * Reads the headers of an HTTP request, or of a frame over TCP.
@@ -102,6 +114,7 @@ record MessageHeaders(
         ? NONE
         : new MessageHeaders(
             idempotencyKey,
+            IdSource.PAYLOAD,
             type,
             key,
             source,
@@ -115,17 +128,31 @@ record MessageHeaders(
   MessageHeaders starting(@Nullable String id) {
     return id == null
         ? this
-        : new MessageHeaders(idempotencyKey, type, key, source, id, format, context, trace);
+        : new MessageHeaders(
+            idempotencyKey, idSource, type, key, source, id, format, context, trace);
   }
 
   /** Returns a copy for several messages, which cannot have the same id. */
   MessageHeaders withoutId() {
-    return new MessageHeaders(null, type, key, source, workflow, format, context, trace);
+    return new MessageHeaders(
+        null, IdSource.PAYLOAD, type, key, source, workflow, format, context, trace);
+  }
+
+  /** Returns a copy whose id comes from another place. */
+  MessageHeaders identifiedBy(IdSource other) {
+    return new MessageHeaders(
+        idempotencyKey, other, type, key, source, workflow, format, context, trace);
+  }
+
+  /** Returns whether a field {@code message_id} of the payload is ordinary data, not the id. */
+  boolean fixedId() {
+    return idSource != IdSource.PAYLOAD;
   }
 
   /** Returns a copy with another context. */
   MessageHeaders with(@Nullable MessageContext other) {
-    return new MessageHeaders(idempotencyKey, type, key, source, workflow, format, other, trace);
+    return new MessageHeaders(
+        idempotencyKey, idSource, type, key, source, workflow, format, other, trace);
   }
 
   /** Returns a copy with a reference to the span of the client, unless it is null. */
@@ -133,7 +160,7 @@ record MessageHeaders(
     return traceparent == null
         ? this
         : new MessageHeaders(
-            idempotencyKey, type, key, source, workflow, format, context, traceparent);
+            idempotencyKey, idSource, type, key, source, workflow, format, context, traceparent);
   }
 
   /** Returns a copy with the span that the request refers to, unless the message has its own. */
@@ -154,7 +181,8 @@ record MessageHeaders(
               : new MessageContext(
                   context.source(), context.time(), context.headers(), contentType);
     }
-    return new MessageHeaders(idempotencyKey, type, key, source, workflow, other, complete, trace);
+    return new MessageHeaders(
+        idempotencyKey, idSource, type, key, source, workflow, other, complete, trace);
   }
 
   /** Returns a message with these headers that has no client. */
@@ -172,7 +200,8 @@ record MessageHeaders(
         workflow,
         TaggedFields.NONE,
         format,
-        context);
+        context,
+        fixedId());
   }
 
   /** Returns the error if a header is empty or too long. */

@@ -71,6 +71,9 @@ final class PendingTable {
      * @param item position of the message in its request, from 0
      */
     void reply(int item, Reply reply);
+
+    /** Answers a list without messages. Requests with a single message never get this call. */
+    default void replyToNone() {}
   }
 
   /** Returns the memory limit that includes waiting messages. */

@@ -88,6 +88,11 @@ final class ResultsAnswer implements PendingTable.Answer {
     }
   }
 
+  @Override
+  public void replyToNone() {
+    answer();
+  }
+
   private void onReceipts() {
     if (resultsMissing == 0 || overLimit) {
       answer();

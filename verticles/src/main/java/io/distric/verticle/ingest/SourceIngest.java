@@ -179,6 +179,7 @@ public final class SourceIngest extends VerticleBase {
         null,
         fields,
         headers.format(),
-        headers.context());
+        headers.context(),
+        headers.fixedId());
   }
 }

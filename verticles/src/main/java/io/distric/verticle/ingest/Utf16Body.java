@@ -1,6 +1,7 @@
 package io.distric.verticle.ingest;
 
 import io.distric.dsl.source.TextFiles;
+import io.distric.protocol.ProblemCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -26,10 +27,14 @@ final class Utf16Body {
   /**
    * Converts a body.
    *
-   * @throws IOException if it is not valid UTF-16; the message has the position
+   * @throws Refused if it is not valid UTF-16; the message has the position
    */
-  static byte[] toUtf8(byte[] bytes, int length) throws IOException {
-    return TextFiles.decode(Arrays.copyOf(bytes, length), "the body")
-        .getBytes(StandardCharsets.UTF_8);
+  static byte[] read(byte[] bytes, int length) throws Refused {
+    try {
+      return TextFiles.decode(Arrays.copyOf(bytes, length), "the body")
+          .getBytes(StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new Refused(ProblemCode.NOT_UTF8.problem(String.valueOf(e.getMessage())));
+    }
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.distric.protocol.InboundMessage.Format;
 import io.distric.protocol.MessageContext;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,7 @@ final class CloudEventTest {
     assertEquals("{\"ä\":[1,{}]}", payload(read));
     assertEquals(
         MessageHeaders.of("i|s", "t", "k", null)
+            .identifiedBy(MessageHeaders.IdSource.EVENT)
             .with(
                 new MessageContext(
                     "s", null, Map.of("id", "i", "type", "t", "count", "3", "partitionkey", "k"))),
@@ -42,6 +44,31 @@ final class CloudEventTest {
     // then
     assertEquals("{}", payload(read("{" + REQUIRED + "}")));
     assertEquals("{\"a\":1}", payload(read("{" + REQUIRED + ",\"data_base64\":\"eyJhIjoxfQ==\"}")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "data": [1, {}]                                             | JSON  | {"message_data":[1, {}]}
+          "data": "a\\"é" , "more": 1                                 | JSON  | {"message_data":"a\\"é"}
+          "data": -1.50 , "datacontenttype": "text/json"              | JSON  | {"message_data":-1.50}
+          "data": false                                               | JSON  | {"message_data":false}
+          "data": "hi", "datacontenttype": "text/plain"               | BYTES | hi
+          "data": "{}", "datacontenttype": "Text/Plain; charset=utf-8" | BYTES | {}
+          "data_base64": "e2hp"                                       | BYTES | {hi
+          "data_base64": "WzFd", "datacontenttype": "a/b+json"        | JSON  | {"message_data":[1]}
+          "data_base64": ""                                           | JSON  | {}
+          """)
+  void shouldReadDataByItsDeclaredType(String fields, Format format, String payload)
+      throws Exception {
+    // when
+    EnvelopedMessage read = read("{" + REQUIRED + "," + fields + "}");
+
+    // then
+    assertEquals(format, read.headers().format());
+    assertEquals(payload, payload(read));
   }
 
   @Test
@@ -59,7 +86,7 @@ final class CloudEventTest {
       delimiter = '|',
       value = {
         "{\"id\":\"1\"} | /specversion",
-        "{%s,\"data\":[1]} | /data",
+        "{%s,\"more\":[1]} | /more",
         "{%s,\"data_base64\":\"*\"} | /data_base64",
         "{%s,\"time\":\"today\"} | /time",
         "{%s,\"more\":{}} | /more",
@@ -88,8 +115,8 @@ final class CloudEventTest {
   }
 
   private static EnvelopedMessage read(String text) throws Exception {
-    byte[] bytes = text.getBytes(UTF_8);
-    return CloudEvent.read(bytes, 0, bytes.length);
+    byte[] bytes = ("[ " + text).getBytes(UTF_8);
+    return CloudEvent.read(bytes, 2, bytes.length - 2);
   }
 
   private static String payload(EnvelopedMessage message) {

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -30,6 +31,12 @@ final class MessageFormatsTest {
         - id: large
           when: {expr: "amount > 1000"}
           actions: [{emit: large}]
+        - id: text
+          when: {expr: "message_content_type == 'text/plain' and message_bytes == 'aGk='"}
+          actions: [{emit: text}]
+        - id: list
+          when: {expr: "message_data[1] == 7"}
+          actions: [{emit: list}]
         - id: dated
           when: {expr: "at == @2026-01-15T12:00:00.5Z and at < @2026-01-16"}
           actions: [{emit: dated}]
@@ -43,6 +50,7 @@ final class MessageFormatsTest {
       """;
   private static final String PATH = "/api/v1/messages";
   private static final String EVENTS = "application/cloudevents+json";
+  private static final String BATCH = "application/cloudevents-batch+json";
   private static final String EVENT =
       """
       {"specversion": "1.0", "id": "%s", "source": "%s", "type": "order", "subject": "café 100%%",
@@ -120,6 +128,67 @@ final class MessageFormatsTest {
     assertEquals(new JsonArray().add("from_shop"), first.getJsonArray("matched"));
     assertTrue(again.getBoolean("duplicate"), again::encode);
     assertEquals(new JsonArray().add("large"), other.getJsonArray("matched"), other::encode);
+  }
+
+  @Test
+  void shouldIdentifyEventsOnlyByIdAndSource() throws Exception {
+    for (String field : List.of("\"m-77\"", "77", "\"\"")) {
+      // given
+      String data = "{\"amount\": 2000, \"message_id\": " + field + "}";
+      String id = "own" + field.hashCode();
+      String event = EVENT.formatted(id + "-%s", "/mail", 0).replace("{\"amount\": 0}", data);
+      String batch = "[" + event.replace("%s", "c") + "," + event.replace("%s", "d") + "]";
+
+      // when
+      JsonArray items = array(node.post(PATH, BATCH, batch.getBytes(UTF_8)));
+      List<JsonObject> receipts =
+          List.of(
+              object(binary(id + "-a", "application/json", data)),
+              object(event(event.replace("%s", "b"))),
+              items.getJsonObject(0),
+              items.getJsonObject(1));
+
+      // then
+      for (int i = 0; i < receipts.size(); i++) {
+        JsonObject receipt = receipts.get(i);
+        assertEquals(
+            id + "-" + "abcd".charAt(i) + "|/mail",
+            receipt.getString("message_id"),
+            receipt::encode);
+        assertFalse(receipt.getBoolean("duplicate"));
+      }
+      assertTrue(node.json(PATH + "/" + id + "-a%7C%2Fmail/explain").getBoolean("agrees"));
+    }
+  }
+
+  @Test
+  void shouldAcceptAnyDataInBinaryMode() throws Exception {
+    // when
+    JsonObject none = object(binary("none", "application/json", ""));
+    JsonObject text = object(binary("text", "text/plain", "hi"));
+    JsonObject list = object(binary("list", "application/json", "[{}, 7]"));
+    HttpResponse<String> broken = binary("broken", "application/json", "7, \"amount\": 2000");
+
+    // then
+    assertEquals("none|/mail", none.getString("message_id"), none::encode);
+    assertEquals(new JsonArray().add("text"), text.getJsonArray("matched"), text::encode);
+    assertEquals(new JsonArray().add("list"), list.getJsonArray("matched"), list::encode);
+    assertEquals(400, broken.statusCode(), broken.body());
+  }
+
+  @Test
+  void shouldAcceptABatchWithoutEvents() throws Exception {
+    try (FrameClient client = FrameClient.open(node.node())) {
+      // when
+      HttpResponse<String> plain = node.post(PATH, BATCH, "[]".getBytes(UTF_8));
+      HttpResponse<String> waiting = node.post(PATH + "?wait=result", BATCH, "[]".getBytes(UTF_8));
+      FrameClient.Answer frame = client.message("content-type: " + BATCH, "[]");
+
+      // then
+      assertEquals("202 []", plain.statusCode() + " " + plain.body());
+      assertEquals("200 []", waiting.statusCode() + " " + waiting.body());
+      assertEquals("[]", frame.body());
+    }
   }
 
   @Test
@@ -228,6 +297,13 @@ final class MessageFormatsTest {
 
   private static HttpResponse<String> event(String json) throws Exception {
     return node.post(PATH, EVENTS, json.getBytes(UTF_8));
+  }
+
+  private static HttpResponse<String> binary(String id, String type, String data) throws Exception {
+    String[] attributes = {
+      "ce-specversion", "1.0", "ce-id", id, "ce-source", "/mail", "ce-type", "t"
+    };
+    return node.post(PATH, type, data.getBytes(UTF_8), attributes);
   }
 
   private static HttpResponse<String> packed(String hexadecimal) throws Exception {

@@ -49,6 +49,7 @@ final class TestBatches {
         null,
         TaggedFields.NONE,
         InboundMessage.Format.JSON,
-        null);
+        null,
+        false);
   }
 }

@@ -53,12 +53,18 @@ final class SlotView implements MessageView {
   @Override
   public void readJson(byte[] source, int from, int count, long now, @Nullable String declaredType)
       throws MalformedMessage {
+    readData(source, from, count, now, declaredType);
+    checkMessageId();
+  }
+
+  @Override
+  public void readData(byte[] source, int from, int count, long now, @Nullable String declaredType)
+      throws MalformedMessage {
     type = declaredType;
     slots.begin(source, now);
     edits.begin(source, from, count);
     stale = false;
     decoder.read(source, from, count);
-    checkMessageId();
   }
 
   @Override
