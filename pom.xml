@@ -52,6 +52,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <jackson.version>2.23.0</jackson.version>
+    <jose4j.version>0.9.6</jose4j.version>
     <json-schema-validator.version>2.0.7</json-schema-validator.version>
     <prometheus.version>1.3.10</prometheus.version>
     <protobuf.version>4.37.1</protobuf.version>
@@ -273,6 +274,11 @@
         <groupId>org.apache.kafka</groupId>
         <artifactId>kafka-clients</artifactId>
         <version>${kafka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bitbucket.b_c</groupId>
+        <artifactId>jose4j</artifactId>
+        <version>${jose4j.version}</version>
       </dependency>
       <dependency>
         <!-- The server, for tests. -->

@@ -26,6 +26,12 @@
       <artifactId>kafka-clients</artifactId>
     </dependency>
     <dependency>
+      <!-- The client of Kafka needs it for OAuth, but does not declare it. -->
+      <groupId>org.bitbucket.b_c</groupId>
+      <artifactId>jose4j</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
       <scope>provided</scope>
@@ -136,7 +142,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>kafka-clients,lz4-java,snappy-java,zstd-jni</includeArtifactIds>
+              <includeArtifactIds>kafka-clients,jose4j,lz4-java,snappy-java,zstd-jni</includeArtifactIds>
               <outputDirectory>${project.build.directory}/kafka</outputDirectory>
             </configuration>
           </execution>
