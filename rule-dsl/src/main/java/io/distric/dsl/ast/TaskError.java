@@ -49,7 +49,9 @@ public enum TaskError {
   /** The worker has no such task type. */
   UNKNOWN_TYPE("unknown_type", false),
   /** Three workers were lost during this task. */
-  WORKER_LOST("worker_lost", false);
+  WORKER_LOST("worker_lost", false),
+  /** The task failed after it may have had its effect, for example with an unreadable result. */
+  EFFECT_UNKNOWN("effect_unknown", false);
 
   private static final Pattern HTTP_STATUS = Pattern.compile("http_[45][0-9][0-9]");
 
@@ -59,8 +61,9 @@ public enum TaskError {
    */
   private static final List<String> TEMPORARY = List.of("http_408", "http_425", "http_429");
 
-  private static final Set<TaskError> EFFECT_UNKNOWN =
-      EnumSet.of(TIMEOUT, WORKER_LOST, CONNECTION_LOST, RESULT_TOO_LARGE, TOO_LARGE);
+  private static final Set<TaskError> UNDONE =
+      EnumSet.of(
+          TIMEOUT, WORKER_LOST, CONNECTION_LOST, RESULT_TOO_LARGE, TOO_LARGE, EFFECT_UNKNOWN);
 
   private final String code;
   private final boolean retryable;
@@ -109,7 +112,7 @@ public enum TaskError {
 
   /** Whether a task that failed with this exact code may have done its work all the same. */
   public static boolean leavesEffectUnknown(String code) {
-    return of(code).filter(EFFECT_UNKNOWN::contains).isPresent();
+    return of(code).filter(UNDONE::contains).isPresent();
   }
 
   /** Whether another attempt can succeed. True for unknown codes, such as those of plugins. */

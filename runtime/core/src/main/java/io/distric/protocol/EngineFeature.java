@@ -119,7 +119,10 @@ public enum EngineFeature {
   CLUSTER_VALUES(5),
 
   /** Values in the URL of {@code http.request} are encoded. */
-  URL_ENCODING_OF_REQUESTS(5);
+  URL_ENCODING_OF_REQUESTS(5),
+
+  /** Compensation undoes tasks that fail with the code {@code effect_unknown}. */
+  EFFECT_UNKNOWN_CODE(6);
 
   /** The level of a new partition, before its first leader raises it. */
   public static final int LEVEL_MIN = 1;

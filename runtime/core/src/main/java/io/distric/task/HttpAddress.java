@@ -3,11 +3,9 @@ package io.distric.task;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Locale;
-import java.util.Map;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
@@ -45,25 +43,25 @@ record HttpAddress(URI uri, String host) {
   }
 
   /**
-   * Returns the address with additional query parameters. Parameters without a value are omitted.
+   * Returns the address with additional query parameters, see {@link HttpValues#of}.
+   *
+   * @throws IllegalArgumentException if the parameters are invalid
    */
-  HttpAddress withQuery(Map<?, ?> parameters) {
+  HttpAddress withQuery(@Nullable Object parameters) {
     StringJoiner query = new StringJoiner("&");
     if (uri.getRawQuery() != null) {
       query.add(uri.getRawQuery());
     }
-    parameters.forEach(
-        (name, value) -> {
-          if (value != null) {
-            query.add(encode(name) + "=" + encode(value));
-          }
-        });
+    HttpValues.of("query", parameters)
+        .forEach(
+            (name, values) ->
+                values.forEach(value -> query.add(encode(name) + "=" + encode(value))));
     String base = uri.toString().replaceFirst("\\?.*", "");
     return query.length() == 0 ? this : new HttpAddress(URI.create(base + "?" + query), host);
   }
 
-  private static String encode(Object value) {
-    return URLEncoder.encode(String.valueOf(value), StandardCharsets.UTF_8).replace("+", "%20");
+  private static String encode(String value) {
+    return URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
   /** Returns the target of a redirect, or null if it is not an HTTP or HTTPS URL. */
@@ -82,14 +80,24 @@ record HttpAddress(URI uri, String host) {
     return host.equalsIgnoreCase(other.host) && (same || upgraded);
   }
 
-  /** Returns whether {@link URI} found no host, so that the request needs {@link #resolved()}. */
+  /** Returns whether {@link URI} found no host, so that the request needs {@link #at}. */
   boolean needsHostHeader() {
     return uri.getHost() == null;
   }
 
-  /** Returns the address with the IP address in place of the host name. */
-  URI resolved() throws UnknownHostException {
-    String ip = InetAddress.getByName(host).getHostAddress();
+  /** Returns whether the host is an IP address, for which no name server is asked. */
+  boolean isNumeric() {
+    try {
+      InetAddress.ofLiteral(host);
+      return !needsHostHeader();
+    } catch (IllegalArgumentException name) {
+      return false;
+    }
+  }
+
+  /** Returns the address with an IP address in place of the host name. */
+  URI at(InetAddress resolved) {
+    String ip = resolved.getHostAddress();
     String authority = (ip.contains(":") ? "[" + ip + "]" : ip) + ":" + port();
     String path = uri.getRawPath() == null ? "" : uri.getRawPath();
     String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
@@ -107,15 +115,44 @@ record HttpAddress(URI uri, String host) {
     return given ? Integer.parseInt(authority.substring(colon + 1)) : isSecure() ? 443 : 80;
   }
 
-  /** Returns the address without its user and query, which can contain secrets. */
-  String withoutSecrets() {
-    String path = uri.getRawPath() == null ? "" : uri.getRawPath();
-    return uri.getScheme() + "://" + uri.getRawAuthority().replaceFirst(".*@", "") + path;
+  /** Returns the value for the header {@code Host}. */
+  String hostAndPort() {
+    return uri.getRawAuthority().replaceFirst(".*@", "");
   }
 
+  /** Returns the address without its user and query, which can contain secrets. */
   @Override
   public String toString() {
-    return uri.toString();
+    String path = uri.getRawPath() == null ? "" : uri.getRawPath();
+    return uri.getScheme() + "://" + hostAndPort() + path;
+  }
+
+  /** Returns any text that was meant as a URL without its user and query. */
+  static String withoutSecrets(String url) {
+    HttpAddress valid = parse(url);
+    if (valid != null) {
+      return valid.toString();
+    }
+    // In an invalid URL, a password can contain any character.
+    return url.contains("@")
+        ? url.replaceFirst("(?s)^(\\w+://)?.*", "$1…")
+        : url.replaceFirst("(?s)[?#].*", "");
+  }
+
+  /** Removes the user and the query of this address from a text that others have written. */
+  String hideSecrets(@Nullable String text) {
+    String hidden = String.valueOf(text);
+    if (uri.getRawUserInfo() != null) {
+      hidden = hidden.replace(uri.getRawUserInfo() + "@", "");
+    }
+    String query = uri.getRawQuery();
+    if (query == null || query.isEmpty()) {
+      return hidden;
+    }
+    return hidden
+        .replace("?" + query, "")
+        .replace("?" + query.replace("&", "&amp;"), "")
+        .replace("?" + uri.getQuery(), "");
   }
 
   private static @Nullable String hostOf(URI uri) {

@@ -1,45 +1,151 @@
 package io.distric.task;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.InflaterInputStream;
 
 /**
  * The body of an HTTP response.
  *
- * @param contentType header {@code Content-Type} of the response; empty if there is none
+ * @param contentType header {@code Content-Type} in lower case; empty if there is none
+ * @param bytes the unpacked content; of one that is too large, only a byte more than the limit
+ * @param fault why the content cannot be unpacked; empty if it can
  */
-record HttpBody(String contentType, byte[] bytes) {
+record HttpBody(String contentType, byte[] bytes, String fault) {
 
-  private static final Pattern CHARSET = Pattern.compile("(?i)charset\\s*=\\s*\"?([^\\s;\"]+)");
+  private static final Pattern CHARSET = Pattern.compile("charset\\s*=\\s*\"?([^\\s;\"]+)");
+
+  /** Content types of texts. */
+  private static final Pattern TEXT =
+      Pattern.compile("^text/|json|[/+](xml|yaml)\\b|javascript|urlencoded");
+
+  private static final Pattern CODING = Pattern.compile("[^\\s,]+");
+  private static final int CODINGS_MAX = 4;
   private static final int EXCERPT_CHARS = 500;
 
-  /** Adds the field {@code body}: parsed if it is JSON, else as text. Skips an empty body. */
-  void addTo(Map<String, Object> output) {
-    if (bytes.length == 0) {
-      return;
+  /** Reads and unpacks a body, but stops soon after {@code bytesMax} bytes. */
+  static HttpBody read(HttpResponse<InputStream> response, int bytesMax) throws IOException {
+    byte[] bytes;
+    try (InputStream in = response.body()) {
+      bytes = in.readNBytes(bytesMax + 1);
     }
-    if (contentType.toLowerCase(Locale.ROOT).contains("json")) {
-      try {
-        Object value = PlainJson.readValue(bytes);
-        if (value != null) {
-          output.put("body", value);
-        }
-        return;
-      } catch (IOException e) {
-        output.put("body_error", String.valueOf(e.getMessage()));
-      }
+    String type = header(response, "content-type");
+    String codings = header(response, "content-encoding");
+    try {
+      return new HttpBody(type, unpack(bytes, codings, bytesMax), "");
+    } catch (IOException e) {
+      String fault = "its body cannot be unpacked: " + e.getMessage();
+      return new HttpBody(type, new byte[0], fault);
     }
-    output.put("body", text());
   }
 
-  /** Returns a colon and the beginning of the body for an error message; empty without a body. */
-  String excerpt() {
-    String text = text().strip();
+  private static String header(HttpResponse<?> response, String name) {
+    return String.join(", ", response.headers().allValues(name)).toLowerCase(Locale.ROOT);
+  }
+
+  private static byte[] unpack(byte[] packed, String codings, int bytesMax) throws IOException {
+    List<String> names = CODING.matcher(codings).results().map(found -> found.group()).toList();
+    if (names.size() > CODINGS_MAX) {
+      throw new IOException("it has more than " + CODINGS_MAX + " content encodings");
+    }
+    byte[] bytes = packed;
+    for (String name : names.reversed()) {
+      if (bytes.length == 0 || bytes.length > bytesMax) {
+        break;
+      }
+      try (InputStream in = unpacking(name, new ByteArrayInputStream(bytes))) {
+        bytes = in.readNBytes(bytesMax + 1);
+      }
+    }
+    return bytes;
+  }
+
+  private static InputStream unpacking(String coding, InputStream packed) throws IOException {
+    return switch (coding) {
+      case "gzip", "x-gzip" -> new GZIPInputStream(packed);
+      case "deflate" -> new InflaterInputStream(packed);
+      case "br", "zstd", "compress", "x-compress", "dcb", "dcz" ->
+          throw new IOException(
+              "it is packed with '" + coding + "'; ask for gzip with the header Accept-Encoding");
+      // Some servers write a charset or "none" into the header.
+      default -> packed;
+    };
+  }
+
+  /**
+   * Returns the result of a task: JSON and texts as {@code body}, and other content as {@code
+   * bytes}.
+   *
+   * @param bytesMax maximum size of the result as JSON
+   */
+  Map<String, Object> result(int status, int bytesMax) {
+    Map<String, Object> result = new LinkedHashMap<>();
+    result.put("status", status);
+    if (bytes.length == 0 || (contentType.contains("json") && addJson(result))) {
+      return result;
+    }
+    boolean valid = isValidText();
+    boolean announced = TEXT.matcher(contentType).find();
+    if (!valid && !announced) {
+      result.put("bytes", bytes);
+      return result;
+    }
+    result.put("body", new String(bytes, charset()));
+    if (!valid) {
+      result.putIfAbsent("body_error", "the body contains bytes that are not " + charset());
+    }
+    if (!valid || !(announced || contentType.isEmpty())) {
+      result.put("bytes", bytes);
+      if (PlainJson.write(result).length > bytesMax) {
+        result.remove("bytes");
+      }
+    }
+    return result;
+  }
+
+  /** Adds the parsed body, or the reason why it is no JSON. Returns whether it is JSON. */
+  private boolean addJson(Map<String, Object> result) {
+    try {
+      Object value = PlainJson.readValue(bytes);
+      if (value != null) {
+        result.put("body", value);
+      }
+      return true;
+    } catch (IOException | NumberFormatException e) {
+      result.put("body_error", String.valueOf(e.getMessage()));
+      return false;
+    }
+  }
+
+  private boolean isValidText() {
+    try {
+      charset().newDecoder().decode(ByteBuffer.wrap(bytes));
+      return true;
+    } catch (CharacterCodingException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Returns a colon and the beginning of the body for an error message; empty without a body.
+   *
+   * @param address of the request, which error pages often repeat
+   */
+  String excerpt(HttpAddress address) {
+    String text = address.hideSecrets(new String(bytes, charset())).strip();
     if (text.isEmpty()) {
       return "";
     }
@@ -48,10 +154,6 @@ record HttpBody(String contentType, byte[] bytes) {
       end--;
     }
     return ": " + text.substring(0, end) + (end < text.length() ? "…" : "");
-  }
-
-  private String text() {
-    return new String(bytes, charset());
   }
 
   private Charset charset() {

@@ -4,7 +4,7 @@ import io.distric.task.api.TaskContext;
 import io.distric.tracing.Tracing;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.StatusCode;
-import org.jspecify.annotations.Nullable;
+import java.net.http.HttpRequest;
 
 /**
  * The span of an HTTP request. Its name and attributes follow the conventions of OpenTelemetry for
@@ -21,14 +21,17 @@ record HttpSpan(Span span) {
       span.setAttribute("http.request.method", method);
       span.setAttribute("server.address", address.host());
       span.setAttribute("server.port", address.port());
-      span.setAttribute("url.full", address.withoutSecrets());
+      span.setAttribute("url.full", address.toString());
     }
     return new HttpSpan(span);
   }
 
-  /** Returns the value for the header {@code traceparent}, or null. */
-  @Nullable String reference() {
-    return Tracing.reference(span);
+  /** Adds the trace context to a request, unless the task names a trace itself. */
+  void setHeaders(HttpRequest.Builder request, HttpContent content) {
+    String reference = Tracing.reference(span);
+    if (reference != null && !content.hasHeader(Tracing.HEADER)) {
+      request.setHeader(Tracing.HEADER, reference);
+    }
   }
 
   void answered(int status) {
@@ -40,9 +43,9 @@ record HttpSpan(Span span) {
     span.end();
   }
 
-  void failed(Exception cause) {
+  void failed(Exception cause, String description) {
     span.setAttribute("error.type", cause.getClass().getName());
-    span.setStatus(StatusCode.ERROR, cause.toString());
+    span.setStatus(StatusCode.ERROR, description);
     span.end();
   }
 }

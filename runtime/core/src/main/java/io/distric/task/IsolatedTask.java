@@ -106,16 +106,21 @@ final class IsolatedTask implements TaskPlugin {
                   .formatted(reply.asText(), config.resultBytesMax()));
       // The task may have had its effect before the crash.
       case ENDED -> failed(TaskError.CONNECTION_LOST, reply.asText());
-      case LOADED, UNUSABLE -> failed(TaskError.PLUGIN_ERROR, "sent an unexpected response");
+      case LOADED, UNUSABLE -> failed(TaskError.CONNECTION_LOST, "sent an unexpected response");
     };
   }
 
   private TaskOutcome returned(TaskReply reply) {
     Map<String, Object> output;
     try {
-      output = PlainJson.readObject(reply.text());
+      output = output(reply.text());
     } catch (IOException e) {
-      return failed(TaskError.PLUGIN_ERROR, "returned invalid JSON: " + e.getMessage());
+      return reply.result() == TaskReply.COMPLETED
+          ? TaskOutcome.rejected(TaskError.EFFECT_UNKNOWN.code(), type + ' ' + UnusableResult.of(e))
+          : new TaskOutcome.Failed(
+              TaskError.PLUGIN_ERROR.code(),
+              type + " failed, and its output is invalid JSON: " + e.getMessage(),
+              reply.result() != TaskReply.REJECTED);
     }
     if (reply.result() == TaskReply.COMPLETED) {
       return TaskOutcome.completed(output);
@@ -126,6 +131,14 @@ final class IsolatedTask implements TaskPlugin {
             ? message
             : type + " returned " + reply.result(),
         reply.result() != TaskReply.REJECTED);
+  }
+
+  /** Unlike {@link PlainJson#readObject}, checks short texts and the text after the object. */
+  private static Map<String, Object> output(byte[] json) throws IOException {
+    if (json.length > 0 && !(PlainJson.readValue(json) instanceof Map)) {
+      throw new IOException("expected a JSON object, such as {\"total\": 5}");
+    }
+    return PlainJson.readObject(json);
   }
 
   private TaskOutcome failed(TaskError error, String predicate) {

@@ -81,7 +81,8 @@ public final class JarHost implements HostedTasks {
     TaskOutcome outcome = plugin.execute(context);
     TaskReply reply =
         switch (outcome) {
-          case TaskOutcome.Completed completed -> completed(PlainJson.write(completed.output()));
+          case null -> unusable(plugin, UnusableResult.NULL);
+          case TaskOutcome.Completed completed -> completed(plugin, completed.output());
           case TaskOutcome.Failed(String code, String message, boolean retryable) ->
               failed(code, message, retryable);
         };
@@ -99,10 +100,20 @@ public final class JarHost implements HostedTasks {
     e.printStackTrace();
   }
 
-  private TaskReply completed(byte[] json) {
+  private TaskReply completed(TaskPlugin plugin, Map<String, ?> output) {
+    byte[] json;
+    try {
+      json = PlainJson.write(output);
+    } catch (RuntimeException | StackOverflowError e) {
+      return unusable(plugin, UnusableResult.of(e));
+    }
     return json.length > resultBytesMax
         ? TaskReply.of(TaskReply.Kind.TOO_LARGE, Integer.toString(json.length))
         : new TaskReply(TaskReply.Kind.RETURNED, TaskReply.COMPLETED, json);
+  }
+
+  private static TaskReply unusable(TaskPlugin plugin, String predicate) {
+    return failed("effect_unknown", plugin.name() + ' ' + predicate, false);
   }
 
   private static TaskReply failed(String code, String message, boolean retryable) {
@@ -112,7 +123,7 @@ public final class JarHost implements HostedTasks {
         PlainJson.write(Map.of("code", code, "message", message)));
   }
 
-  private static Context context(TaskCall call, Map<String, Object> input) {
+  private Context context(TaskCall call, Map<String, Object> input) {
     // IsolatedTask.execute creates this list.
     List<String> texts = call.texts();
     return new Context(
@@ -123,6 +134,7 @@ public final class JarHost implements HostedTasks {
         Optional.of(texts.get(4)).filter(text -> !text.isEmpty()),
         call.attempt(),
         Instant.ofEpochMilli(call.deadline()),
+        resultBytesMax,
         input);
   }
 
@@ -135,6 +147,7 @@ public final class JarHost implements HostedTasks {
       Optional<String> traceparent,
       int attempt,
       Instant deadline,
+      int resultBytesMax,
       Map<String, Object> input)
       implements TaskContext {}
 }

@@ -5,6 +5,7 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
+import java.util.Optional;
 
 /** Recognizes addresses that are not public, such as those of this machine and private networks. */
 final class PrivateAddresses {
@@ -14,14 +15,15 @@ final class PrivateAddresses {
 
   private PrivateAddresses() {}
 
-  /** Returns whether a host has an address that is not public. */
-  static boolean includes(String host) throws UnknownHostException {
-    for (InetAddress address : InetAddress.getAllByName(host)) {
+  /** Resolves a host name. Returns empty if one of its addresses is not public. */
+  static Optional<InetAddress> resolvePublic(String host) throws UnknownHostException {
+    InetAddress[] addresses = InetAddress.getAllByName(host);
+    for (InetAddress address : addresses) {
       if (isPrivate(address)) {
-        return true;
+        return Optional.empty();
       }
     }
-    return false;
+    return Optional.of(addresses[0]);
   }
 
   static boolean isPrivate(InetAddress address) throws UnknownHostException {

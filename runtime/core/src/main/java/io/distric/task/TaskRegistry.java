@@ -38,8 +38,11 @@ public final class TaskRegistry {
   public static TaskRegistry load(ExecuteConfig config, List<TaskPlugin> more) {
     TaskRegistry registry = new TaskRegistry();
     List<TaskPlugin> builtIn = new ArrayList<>(BuiltInTasks.ALL);
+    HttpConnections connections =
+        new HttpConnections(
+            config.httpPrivateAllowed() ? null : PrivateAddresses::resolvePublic, null);
     for (HttpTask.Kind kind : HttpTask.Kind.values()) {
-      builtIn.add(new HttpTask(kind, config));
+      builtIn.add(new HttpTask(kind, config.resultBytesMax(), connections));
     }
     builtIn.forEach(plugin -> registry.add(plugin, "DistriC"));
     more.forEach(plugin -> registry.add(plugin, "the application"));

@@ -51,7 +51,7 @@ public final class TaskRunner {
   /** Runs an attempt and returns its report. Never throws an exception. */
   public Command run(Assignment assignment) {
     if (assignment.trace() == null) {
-      return run(assignment, Span.getInvalid());
+      return run(assignment, Span.getInvalid(), false);
     }
     Span span = tracing.start("run " + assignment.type(), SpanKind.INTERNAL, assignment.trace());
     span.setAttribute("distric.instance.id", assignment.instance().toString());
@@ -60,7 +60,7 @@ public final class TaskRunner {
     span.setAttribute("distric.task.step", assignment.step());
     span.setAttribute("distric.task.attempt", assignment.attempt());
     try (LogIds _ = LogIds.of(Tracing.reference(span))) {
-      Command report = run(assignment, span);
+      Command report = run(assignment, span, false);
       if (report instanceof Command.FailTask failed) {
         span.setAttribute("error.type", failed.exactCode());
         span.setStatus(StatusCode.ERROR, failed.message());
@@ -71,18 +71,28 @@ public final class TaskRunner {
     }
   }
 
-  private Command run(Assignment assignment, Span span) {
+  /**
+   * Sends an event to a webhook with the task {@code http.post}. The report is a completion only if
+   * the receiver itself has answered with a status from 200 to 299.
+   */
+  public Command deliver(Assignment request) {
+    return run(request, Span.getInvalid(), true);
+  }
+
+  private Command run(Assignment assignment, Span span, boolean event) {
     TaskPlugin plugin = registry.find(assignment.type());
     if (plugin == null) {
       return failure(
           assignment, "unknown_type", "this worker has no task '" + assignment.type() + "'");
     }
     try {
-      Context context = new Context(assignment, tracing, span);
+      Context context = new Context(assignment, tracing, span, resultBytesMax, event);
       TaskOutcome outcome = plugin.execute(context);
       Command report = report(assignment, outcome, context.retryAfter);
       cleanUp(plugin, outcome);
-      return report;
+      return context.effectPossible && report instanceof Command.FailTask failed
+          ? afterEffect(failed)
+          : report;
     } catch (InterruptedException e) {
       return interrupted(assignment);
     } catch (Throwable e) {
@@ -97,6 +107,21 @@ public final class TaskRunner {
           e);
       return failure(assignment, "plugin_error", assignment.type() + " threw " + e);
     }
+  }
+
+  /** Returns a failure that compensation undoes. Results show the same error code. */
+  private static Command.FailTask afterEffect(Command.FailTask failed) {
+    if (TaskError.leavesEffectUnknown(failed.exactCode())) {
+      return failed;
+    }
+    return new Command.FailTask(
+        failed.task(),
+        failed.attempt(),
+        failed.code(),
+        TaskError.EFFECT_UNKNOWN.code(),
+        failed.message(),
+        failed.retryable(),
+        failed.retryAfterMillis());
   }
 
   /** Ignores errors: the task has ended and must not run again because of its cleanup. */
@@ -114,6 +139,7 @@ public final class TaskRunner {
 
   private Command report(Assignment assignment, TaskOutcome outcome, Duration retryAfter) {
     return switch (outcome) {
+      case null -> unusable(assignment, UnusableResult.NULL);
       case TaskOutcome.Completed completed -> completed(assignment, completed.output());
       case TaskOutcome.Failed(String code, String message, boolean retryable) ->
           failure(assignment, code, message, retryable, retryAfter);
@@ -140,7 +166,12 @@ public final class TaskRunner {
   }
 
   private Command completed(Assignment assignment, Map<String, ?> output) {
-    byte[] result = output.isEmpty() ? NOTHING : PlainJson.write(output);
+    byte[] result;
+    try {
+      result = output.isEmpty() ? NOTHING : PlainJson.write(output);
+    } catch (RuntimeException | StackOverflowError e) {
+      return unusable(assignment, UnusableResult.of(e));
+    }
     if (result.length > resultBytesMax) {
       return failure(
           assignment,
@@ -149,6 +180,11 @@ public final class TaskRunner {
               .formatted(result.length, resultBytesMax));
     }
     return new Command.CompleteTask(assignment.task(), assignment.attempt(), result);
+  }
+
+  private Command unusable(Assignment assignment, String predicate) {
+    return failure(
+        assignment, TaskError.EFFECT_UNKNOWN.code(), assignment.type() + ' ' + predicate);
   }
 
   private Command interrupted(Assignment assignment) {
@@ -164,13 +200,18 @@ public final class TaskRunner {
     private final Assignment assignment;
     private final Tracing tracing;
     private final Span span;
+    private final int resultBytesMax;
+    private final boolean event;
+    private boolean effectPossible;
     private @Nullable Map<String, Object> input;
     private Duration retryAfter = Duration.ZERO;
 
-    Context(Assignment assignment, Tracing tracing, Span span) {
+    Context(Assignment assignment, Tracing tracing, Span span, int resultBytesMax, boolean event) {
       this.assignment = assignment;
       this.tracing = tracing;
       this.span = span;
+      this.event = event;
+      this.resultBytesMax = resultBytesMax;
     }
 
     /** Starts the span of a request to another system. */
@@ -181,6 +222,21 @@ public final class TaskRunner {
     /** Sets the minimum delay before the next attempt if this one fails. */
     void retryAfter(Duration wait) {
       retryAfter = wait;
+    }
+
+    /** Whether the attempt sends an event to a webhook. */
+    boolean deliversEvent() {
+      return event;
+    }
+
+    /** Records that the attempt may have had its effect, whatever error it reports. */
+    void effectPossible() {
+      effectPossible = true;
+    }
+
+    @Override
+    public int resultBytesMax() {
+      return resultBytesMax;
     }
 
     @Override

@@ -82,6 +82,7 @@ public record Webhook(
 
   /** Shortens all URLs in a text to their host, because the rest can contain secrets. */
   static String withoutSecrets(String text) {
-    return text.replaceAll("(https?://)(?:[^\\s/?#]*@)?([^\\s/?#]*)[/?#]\\S+", "$1$2/…");
+    return text.replaceAll("(?i)(https?://)[^\\s/?#]*@", "$1")
+        .replaceAll("(?i)(https?://[^\\s/?#]*)[/?#]\\S+", "$1/…");
   }
 }

@@ -12,7 +12,6 @@ import io.distric.task.TaskRunner;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -37,10 +36,6 @@ final class WebhookDelivery implements Runnable, WebhookEvents.Receiver {
   private static final long FIRST_DELAY_MILLIS = 1000;
   private static final int DOUBLINGS_MAX = 20;
   private static final String GONE = "http_410";
-
-  /** The receiver has accepted the event, but its answer is longer than a task result can be. */
-  private static final Set<String> ACCEPTED =
-      Set.of(TaskError.TOO_LARGE.code(), TaskError.RESULT_TOO_LARGE.code());
 
   private final Webhook webhook;
   private final WebhookConfig config;
@@ -108,7 +103,7 @@ final class WebhookDelivery implements Runnable, WebhookEvents.Receiver {
     for (int attempt = 1; ; attempt++) {
       Command report = send(id, event, attempt);
       long now = clock.millis();
-      if (!(report instanceof Command.FailTask failure) || ACCEPTED.contains(failure.code())) {
+      if (!(report instanceof Command.FailTask failure)) {
         requests.counter.accept(true);
         status = status.delivered(now, next);
         return true;
@@ -172,11 +167,11 @@ final class WebhookDelivery implements Runnable, WebhookEvents.Receiver {
             false,
             false,
             null);
-    Future<Command> report = requests.threads.submit(() -> requests.tasks.run(request));
+    Future<Command> report = requests.threads.submit(() -> requests.tasks.deliver(request));
     try {
       return report.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      String reason = webhook.url() + " did not answer within " + Times.spell(timeout);
+      String reason = webhook.shownUrl() + " did not answer within " + Times.spell(timeout);
       return new Command.FailTask(request.task(), attempt, TaskError.TIMEOUT.code(), reason, true);
     } catch (ExecutionException e) {
       throw new IllegalStateException("internal error: a request of a webhook failed", e);

@@ -38,7 +38,10 @@ final class Attempts {
       boolean retryable,
       long retryAfterMillis) {
     instance.decision.currentFailure = cause;
-    instance.mayHaveTakenEffect(ordinal, TaskError.leavesEffectUnknown(exactCode));
+    boolean known =
+        instance.context.has(EngineFeature.EFFECT_UNKNOWN_CODE)
+            || !exactCode.equals(TaskError.EFFECT_UNKNOWN.code());
+    instance.mayHaveTakenEffect(ordinal, known && TaskError.leavesEffectUnknown(exactCode));
     TaskPolicy policy = instance.header.policy(ordinal);
     TaskState task = instance.task(ordinal);
     int failures = task.failures() + 1;

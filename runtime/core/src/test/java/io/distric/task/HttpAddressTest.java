@@ -29,7 +29,7 @@ final class HttpAddressTest {
   })
   void shouldEncodeWhatAUrlCannotContain(String given, String expected) {
     // then
-    assertEquals(expected, parse(given).toString());
+    assertEquals(expected, parse(given).uri().toString());
   }
 
   @Test
@@ -42,10 +42,12 @@ final class HttpAddressTest {
 
     // then
     String encoded = "name=Anna%20%26%20Bob%3D1%23%C3%BC%2B%2541&page=2";
-    assertEquals("http://h/a?" + encoded, parse("http://h/a").withQuery(parameters).toString());
     assertEquals(
-        "http://h/a?x=1&" + encoded, parse("http://h/a?x=1#p").withQuery(parameters).toString());
-    assertEquals("http://h/a?x", parse("http://h/a?x").withQuery(Map.of()).toString());
+        "http://h/a?" + encoded, parse("http://h/a").withQuery(parameters).uri().toString());
+    assertEquals(
+        "http://h/a?x=1&" + encoded,
+        parse("http://h/a?x=1#p").withQuery(parameters).uri().toString());
+    assertEquals("http://h/a?x", parse("http://h/a?x").withQuery(Map.of()).uri().toString());
   }
 
   @Test

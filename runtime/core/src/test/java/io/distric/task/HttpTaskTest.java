@@ -285,7 +285,7 @@ final class HttpTaskTest {
   }
 
   private static io.distric.task.api.TaskPlugin plugin() {
-    return new HttpTask(HttpTask.Kind.GET, ConfigLoader.with(Map.of()).execute());
+    return new HttpTask(HttpTask.Kind.GET, 1000, new HttpConnections(null, null));
   }
 
   private static TaskRunner runner(Map<String, String> config) {

@@ -45,6 +45,7 @@ final class Receiver implements AutoCloseable {
               Long.parseLong(exchange.getRequestHeaders().getFirst("webhook-timestamp")),
               exchange.getRequestHeaders().getFirst("webhook-signature"),
               body));
+      exchange.getResponseHeaders().add("Location", "/login");
       exchange.sendResponseHeaders(status.applyAsInt(requests), -1);
     }
   }

@@ -239,6 +239,23 @@ final class WebhooksTest {
   }
 
   @Test
+  void shouldRepeatAnEventThatWasRedirected() throws Exception {
+    try (Receiver receiver = new Receiver(all -> all.size() == 1 ? 303 : 200)) {
+      // given
+      add("a", receiver.url());
+
+      // when
+      append(1, "node.joined");
+      await(() -> status("a").deliveredAt() > 0);
+
+      // then
+      List<Receiver.Request> sent = receiver.requests();
+      assertEquals(2, sent.size());
+      assertEquals(sent.getFirst().body(), sent.getLast().body());
+    }
+  }
+
+  @Test
   void shouldHideSecrets() {
     // given
     Webhook webhook = new Webhook("a", "http://h/p?key=k", NODES, secret(), "", 1, "ann");
@@ -246,6 +263,7 @@ final class WebhooksTest {
     // then
     assertFalse(webhook.toString().contains(webhook.secret().text()));
     assertEquals("http://h/…", webhook.shownUrl());
+    assertEquals("https://h is silent", Webhook.withoutSecrets("https://me:pw@h is silent"));
     assertEquals(
         "https://chat.example.com:8443/… answered 500",
         Webhook.withoutSecrets("https://me:pw@chat.example.com:8443/services/T0/key answered 500"));

@@ -97,6 +97,7 @@ final class CompensationTest {
     "timeout, timeout, true",
     "io_error, connection_lost, true",
     "result_too_large, result_too_large, true",
+    "http_4xx, effect_unknown, true",
     "io_error, io_error, false",
     "timeout, connect_timeout, false",
     "http_5xx, http_503, false"
@@ -112,6 +113,17 @@ final class CompensationTest {
     // then
     assertEquals(undone ? List.of("leave") : List.of(), steps(failed));
     assertEquals(undone ? 0 : 1, failed.finished().size());
+  }
+
+  @Test
+  void shouldNotKnowTheCodeEffectUnknownAtLevel5() {
+    // given
+    rig.engine = new PartitionEngine(0, rig.language());
+    rig.apply(new Command.RaiseLevel(5));
+    Assignment hotel = EngineRig.of(start("trip"), "hotel");
+
+    // then
+    assertEquals(List.of(), steps(rig.fail(hotel, "effect_unknown", false)));
   }
 
   @Test

@@ -38,6 +38,14 @@ public interface TaskContext {
   Instant deadline();
 
   /**
+   * Maximum size of the result as JSON, in bytes: the setting {@code execute.resultBytesMax}. A
+   * task can stop to collect data when it has more.
+   */
+  default int resultBytesMax() {
+    return 1 << 20;
+  }
+
+  /**
    * The input of the task: its parameters with the values for this run. Values are maps, lists,
    * strings, {@link java.math.BigDecimal}s, booleans and nulls. Unmodifiable.
    */

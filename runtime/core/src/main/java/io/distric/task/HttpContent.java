@@ -1,0 +1,102 @@
+package io.distric.task;
+
+import io.distric.task.api.TaskContext;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The headers and the body that the parameters of an HTTP task describe.
+ *
+ * @param body null if the request has none
+ */
+record HttpContent(Map<String, List<String>> headers, byte @Nullable [] body) {
+
+  /**
+   * Reads the parameters.
+   *
+   * @throws IllegalArgumentException if they are invalid
+   */
+  static HttpContent of(HttpTask.Kind kind, TaskContext context) {
+    Map<String, Object> input = context.input();
+    Map<String, List<String>> headers = HttpValues.of("headers", input.get("headers"));
+    return new HttpContent(
+        headers,
+        switch (kind) {
+          case GET -> null;
+          case POST, REQUEST -> body(kind, context, headers);
+          case WEBHOOK -> {
+            Map<String, Object> rest = new LinkedHashMap<>(input);
+            rest.remove("url");
+            rest.remove("headers");
+            yield PlainJson.write(rest);
+          }
+        });
+  }
+
+  private static byte @Nullable [] body(
+      HttpTask.Kind kind, TaskContext context, Map<String, List<String>> headers) {
+    Map<String, Object> input = context.input();
+    if (input.get("bytes") != null) {
+      return context.bytes("bytes");
+    }
+    Object body = input.get("body");
+    if (body != null) {
+      return body instanceof String text
+          ? text.getBytes(StandardCharsets.UTF_8)
+          : PlainJson.write(body);
+    }
+    if ((input.containsKey("body") || input.containsKey("bytes")) && announcesFile(headers)) {
+      throw new IllegalArgumentException(
+          "neither body nor bytes has a value, but the header Content-Type announces content; to"
+              + " pass on a response that is no text, write bytes: NAME.result.bytes");
+    }
+    return kind == HttpTask.Kind.POST ? PlainJson.write(null) : null;
+  }
+
+  /** Whether the headers name a content type in which null has no meaning. */
+  private static boolean announcesFile(Map<String, List<String>> headers) {
+    return headers.entrySet().stream()
+        .filter(header -> header.getKey().equalsIgnoreCase("Content-Type"))
+        .flatMap(header -> header.getValue().stream())
+        .anyMatch(type -> !type.toLowerCase(Locale.ROOT).contains("json"));
+  }
+
+  HttpContent withoutBody() {
+    return new HttpContent(headers, null);
+  }
+
+  boolean hasHeader(String name) {
+    return headers.entrySet().stream()
+        .anyMatch(each -> each.getKey().equalsIgnoreCase(name) && !each.getValue().isEmpty());
+  }
+
+  /**
+   * Sets the headers, in place of those with the same names.
+   *
+   * @throws IllegalArgumentException if one is not allowed
+   */
+  void setHeaders(HttpRequest.Builder request) {
+    headers.forEach(
+        (name, values) -> {
+          if (!values.isEmpty()) {
+            setHeader(request, name, String.join(", ", values));
+          }
+        });
+  }
+
+  private static void setHeader(HttpRequest.Builder request, String name, String value) {
+    // The error of the HTTP client would quote the value, which can be a secret. The client also
+    // replaces letters such as ë by a question mark.
+    if (!value.chars().allMatch(c -> c == '\t' || (c >= ' ' && c <= '~'))) {
+      throw new IllegalArgumentException(
+          "the header '%s' can contain only printable ASCII characters; send other text in query or body"
+              .formatted(name));
+    }
+    request.setHeader(name, value);
+  }
+}
