@@ -8,24 +8,33 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Driver;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The databases that tasks can use, by name. The file {@code databases.properties} has lines such
- * as {@code shop.url=jdbc:postgresql://db.example.com/shop}.
+ * as {@code shop.url=jdbc:postgresql://db.example.com/shop}. Thread-safe.
  */
 final class Databases {
 
   private static final String CONNECTIONS = "10";
 
-  private final Map<String, HikariDataSource> pools = new TreeMap<>();
+  /** Setting of the driver for PostgreSQL, which reads all rows before it returns the first. */
+  private static final String BUFFER = "maxResultBuffer";
+
+  /** The database sends bytes as hexadecimal digits, so that they are larger than in a result. */
+  private static final long BUFFER_FACTOR = 2;
+
+  private final Map<String, HikariConfig> settings = new TreeMap<>();
+  private final Map<String, HikariDataSource> pools = new ConcurrentHashMap<>();
   private final Path file;
   private final Duration connectMax;
 
@@ -40,9 +49,7 @@ final class Databases {
     this.connectMax = connectMax;
     loadDrivers();
     for (Map.Entry<String, Properties> section : readSections().entrySet()) {
-      pools.put(
-          section.getKey(),
-          new HikariDataSource(poolSettings(section.getKey(), section.getValue())));
+      settings.put(section.getKey(), poolSettings(section.getKey(), section.getValue()));
     }
   }
 
@@ -87,7 +94,9 @@ final class Databases {
           "%s: %s.url must be a JDBC URL, such as jdbc:postgresql://HOST/DATABASE"
               .formatted(file, name));
     }
+    requireDriver(name, url);
     HikariConfig pool = new HikariConfig();
+    pool.setAutoCommit(false);
     pool.setPoolName("distric-" + name);
     pool.setJdbcUrl(url);
     String connections = take(section, "connections", CONNECTIONS);
@@ -105,12 +114,29 @@ final class Databases {
     if (!passwordFile.isEmpty()) {
       section.setProperty("password", Files.readString(Path.of(passwordFile)).strip());
     }
-    if (url.startsWith("jdbc:postgresql:")) {
+    if (isPostgres(pool)) {
       // The server then converts texts to the type of the column, for example to a time.
       section.putIfAbsent("stringtype", "unspecified");
+      // Otherwise the driver writes arrays and other values differently from the sixth run on.
+      section.putIfAbsent("binaryTransfer", "false");
     }
     pool.setDataSourceProperties(section);
     return pool;
+  }
+
+  private void requireDriver(String name, String url) throws IOException {
+    try {
+      DriverManager.getDriver(url);
+    } catch (SQLException e) {
+      throw new IOException(
+          "%s: no driver accepts %s.url; correct the URL, or copy its driver to sql/driver.jar"
+              .formatted(file, name),
+          e);
+    }
+  }
+
+  private static boolean isPostgres(HikariConfig pool) {
+    return pool.getJdbcUrl().startsWith("jdbc:postgresql:");
   }
 
   private static String take(Properties section, String key, String otherwise) {
@@ -118,13 +144,51 @@ final class Databases {
   }
 
   Set<String> names() {
-    return pools.keySet();
+    return settings.keySet();
   }
 
-  /** Returns a free connection, or empty if there is no database with this name. */
-  Optional<Connection> connect(String name) throws SQLException {
-    HikariDataSource pool = pools.get(name);
-    return pool == null ? Optional.empty() : Optional.of(pool.getConnection());
+  /**
+   * Returns a free connection to one of the {@link #names}. It does not commit by itself.
+   *
+   * @param resultBytesMax maximum size of a result; equal in all calls
+   */
+  Connection connect(String name, int resultBytesMax) throws SQLException {
+    return pools.computeIfAbsent(name, _ -> open(name, resultBytesMax)).getConnection();
+  }
+
+  private HikariDataSource open(String name, int resultBytesMax) {
+    HikariConfig pool = Objects.requireNonNull(settings.get(name));
+    if (isPostgres(pool)) {
+      pool.getDataSourceProperties()
+          .putIfAbsent(BUFFER, Long.toString(BUFFER_FACTOR * resultBytesMax));
+    }
+    return new HikariDataSource(pool);
+  }
+
+  /** Whether the driver has stopped to read rows, because they are too large for a result. */
+  static boolean exceedsBuffer(SQLException failure) {
+    for (Throwable each : failure) {
+      if (each instanceof SQLException cause
+          && String.valueOf(cause.getSQLState()).startsWith("08")
+          && String.valueOf(cause.getMessage()).contains(BUFFER)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns a connection to its pool, or closes it if other tasks must not use it. */
+  void release(String name, Connection connection, boolean reusable) {
+    HikariDataSource pool = Objects.requireNonNull(pools.get(name));
+    if (!reusable) {
+      pool.evictConnection(connection);
+      return;
+    }
+    try {
+      connection.close();
+    } catch (SQLException broken) {
+      pool.evictConnection(connection);
+    }
   }
 
   String unknownMessage(String name) {

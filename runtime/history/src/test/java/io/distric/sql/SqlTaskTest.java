@@ -17,12 +17,18 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.TimeZone;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs statements on a real PostgreSQL server. */
 final class SqlTaskTest {
@@ -38,12 +44,22 @@ final class SqlTaskTest {
     server = PostgresServer.start("fsync=off");
     server.execute(
         "create table orders (id int primary key, name text, price numeric, due timestamptz)");
+    server.execute("create table notes (id int primary key)");
     Path password = Files.writeString(dir.resolve("password"), PostgresServer.PASSWORD + "\n");
     String url = "jdbc:" + server.url().replace("distric@", "");
     task =
         new SqlTask(
             new Databases(
-                write("shop.url=" + url, "shop.user=distric", "shop.passwordFile=" + password),
+                write(
+                    "shop.url=" + url,
+                    "shop.user=distric",
+                    "shop.passwordFile=" + password,
+                    // All tasks share one connection. The test watches them through the second
+                    // database.
+                    "shop.connections=1",
+                    "watch.url=" + url,
+                    "watch.user=distric",
+                    "watch.passwordFile=" + password),
                 Duration.ofMinutes(1)));
   }
 
@@ -80,6 +96,137 @@ final class SqlTaskTest {
                 "2026-01-15T12:00:00Z")),
         found.get("rows"));
     assertEquals(0L, none.get("changed"));
+  }
+
+  @Test
+  void shouldNotPassATransactionOrASettingToTheNextTask() {
+    // when
+    result("begin");
+    result("insert into notes values (1)");
+    assertFailure(
+        "sql_22012",
+        false,
+        failure("shop", "begin; insert into notes values (2); select 1 / 0; commit"));
+    result("set search_path = other");
+    result("begin; insert into notes values (3)");
+    Map<String, ?> block =
+        result("begin isolation level serializable; insert into notes values (4); commit");
+
+    // then
+    assertEquals(List.of(1, 3, 4), stored("notes where id < 10"));
+    assertEquals(1L, block.get("changed"));
+  }
+
+  @Test
+  void shouldCountChangedRowsThatAreReturned() {
+    // then
+    assertEquals(
+        Map.of("rows", List.of(Map.of("id", 10), Map.of("id", 11)), "changed", 2L),
+        result("insert into notes values (10), (11) returning id"));
+    assertEquals(
+        1L,
+        result("with a as (select 1) delete from notes where id = 10 returning id").get("changed"));
+    assertEquals(0L, result("select id from notes where id = 11 for update").get("changed"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "insert into notes values (100) returning id, id | bad_input | 0",
+        "insert into notes select generate_series(100, 20000) returning id | bad_input | 0",
+        "insert into notes values (100) returning repeat('x', 1500000) | result_too_large | 0",
+        "insert into notes values (100) returning repeat('x', 9000000) | result_too_large | 0",
+        "begin; insert into notes values (100) returning id, id; commit | effect_unknown | 1",
+        "begin; insert into notes values (100); commit; select 1 / 0 | effect_unknown | 1",
+        "do $$ begin insert into notes values (100); commit; raise 'no'; end $$ | effect_unknown |"
+            + " 1",
+        "do $$ begin insert into notes values (100); raise 'no'; end $$ | sql_P0001 | 0",
+      })
+  void shouldRollBackOrReportTheEffectOfAFailure(String sql, String code, int rows) {
+    // given
+    result("delete from notes where id >= 100");
+
+    // then
+    assertFailure(code, false, failure("shop", sql));
+    assertEquals(rows, stored("notes where id >= 100").size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "vacuum notes",
+        "create index concurrently on notes (id)",
+        "do $$ begin commit; end $$"
+      })
+  void shouldRunStatementsThatNeedNoTransaction(String sql) {
+    // then
+    assertEquals(Map.of("rows", List.of(), "changed", 0L), result(sql));
+  }
+
+  @Test
+  void shouldStopToReadRowsThatAreTooLarge() {
+    // when: the rows would have 100 GB
+    TaskOutcome.Failed failed =
+        failure("shop", "select repeat('x', 10000000) from generate_series(1, 10000)");
+
+    // then
+    assertFailure("result_too_large", false, failed);
+    for (int i = 0; i < 8; i++) {
+      assertEquals(1, ((List<?>) result("select repeat('x', 900000)").get("rows")).size());
+    }
+  }
+
+  @Test
+  void shouldStopAStatementWhenTheTaskIsCancelled() throws Exception {
+    // given
+    String running = "(select pid as id from pg_stat_activity where wait_event = 'PgSleep') a";
+    FutureTask<TaskOutcome> outcome =
+        new FutureTask<>(() -> run("shop", "insert into notes select 20 from pg_sleep(50)"));
+    Thread thread = Thread.ofPlatform().start(outcome);
+    while (stored(running).isEmpty() && !outcome.isDone()) {
+      LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+    }
+
+    // when
+    thread.interrupt();
+
+    // then
+    assertFailure("timeout", true, (TaskOutcome.Failed) outcome.get(30, TimeUnit.SECONDS));
+    assertEquals(List.of(), stored(running));
+    assertEquals(List.of(), stored("notes where id = 20"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "timestamp   | 2026-03-29 02:30    | 2026-03-29T02:30",
+        "timestamp   | infinity            | infinity",
+        "timestamptz | 0001-01-01 00:00+00 | 0001-01-01T00:00:00Z",
+        "timestamptz | -infinity           | -infinity",
+        "date        | -infinity           | -infinity",
+        "date        | 1582-10-10          | 1582-10-10",
+        "timetz      | 12:00+05            | 12:00:00+05",
+        "time        | 12:34:56.789        | 12:34:56.789",
+        "time        | 24:00               | 24:00:00",
+        "money       | 1234.56             | $1,234.56",
+        "int[]       | {1,2}               | {1,2}",
+      })
+  void shouldReturnTheStoredValueInEveryRun(String type, String given, String expected) {
+    // given
+    TimeZone zone = TimeZone.getDefault();
+    TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
+    try {
+      // then
+      for (int i = 0; i < 7; i++) {
+        assertEquals(
+            List.of(Map.of("v", expected)),
+            result("select '%s'::%s v".formatted(given, type)).get("rows"));
+      }
+    } finally {
+      TimeZone.setDefault(zone);
+    }
   }
 
   @Test
@@ -143,6 +290,7 @@ final class SqlTaskTest {
     assertMessage(
         "shop.connections must be a number from 1 to 9999, but is 'many'",
         write("shop.url=jdbc:postgresql://db/shop", "shop.connections=many"));
+    assertMessage("no driver accepts shop.url", write("shop.url=jdbc:other:shop"));
     assertMessage("'url' must begin with the name of a database", noName);
     assertMessage("does not exist", dir.resolve("nothing"));
   }
@@ -160,6 +308,14 @@ final class SqlTaskTest {
 
   private static Path write(String... lines) throws IOException {
     return Files.write(Files.createTempFile(dir, "databases", ".properties"), List.of(lines));
+  }
+
+  /** Returns the ids in a table, as another session sees them. */
+  private static List<?> stored(String from) {
+    TaskOutcome outcome = run("watch", "select id from " + from + " order by id");
+    List<?> rows =
+        (List<?>) assertInstanceOf(TaskOutcome.Completed.class, outcome).output().get("rows");
+    return rows.stream().map(row -> ((Map<?, ?>) row).get("id")).toList();
   }
 
   private static Map<String, ?> result(String sql, Object... values) {
