@@ -2,6 +2,7 @@ package io.distric.verticle.link;
 
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
+import com.google.protobuf.Duration;
 import io.distric.grpc.reflection.v1.ErrorResponse;
 import io.distric.grpc.reflection.v1.FileDescriptorResponse;
 import io.distric.grpc.reflection.v1.ListServiceResponse;
@@ -25,12 +26,14 @@ import java.util.Optional;
 /** Describes the gRPC services of a node to tools such as {@code grpcurl}. */
 public final class Reflection {
 
-  /** The files with the services. They import no others. */
+  /** The files with the services and the details of errors, and all files that they import. */
   private static final List<FileDescriptor> FILES =
       List.of(
           SendRequest.getDescriptor().getFile(),
           WorkerMessage.getDescriptor().getFile(),
-          ServerReflectionRequest.getDescriptor().getFile());
+          ServerReflectionRequest.getDescriptor().getFile(),
+          ErrorDetails.file(),
+          Duration.getDescriptor().getFile());
 
   private Reflection() {}
 

@@ -228,12 +228,16 @@ final class GrpcClientsTest {
                   ServerReflectionRequest.newBuilder()
                       .setFileContainingSymbol("distric.v1.Ingest.Send")
                       .build(),
+                  ServerReflectionRequest.newBuilder()
+                      .setFileContainingSymbol("google.rpc.ErrorInfo")
+                      .build(),
                   ServerReflectionRequest.newBuilder().setFileByFilename("x").build()));
 
       // then
       assertTrue(call.next().toString().contains("distric.v1.Results"));
       ByteString file = call.next().getFileDescriptorResponse().getFileDescriptorProto(0);
       assertEquals("distric/v1/clients.proto", FileDescriptorProto.parseFrom(file).getName());
+      assertTrue(call.next().hasFileDescriptorResponse());
       assertEquals(GrpcStatus.NOT_FOUND.code, call.next().getErrorResponse().getErrorCode());
       assertEquals(GrpcStatus.OK, call.end().status());
     }
