@@ -64,7 +64,7 @@ final class StreamSocket implements EventFeed.Connection {
                 null,
                 ProblemCode.BAD_FRAME.problem("frames of the stream must be text, not binary")));
     socket.exceptionHandler(this::onBroken);
-    socket.shutdownHandler(ignored -> socket.close(GOING_AWAY, "the node shuts down"));
+    socket.shutdownHandler(ignored -> close(GOING_AWAY, "the node shuts down"));
     socket.endHandler(
         ignored -> {
           onClosed();
@@ -98,10 +98,10 @@ final class StreamSocket implements EventFeed.Connection {
   private void onBroken(Throwable cause) {
     switch (cause) {
       case CorruptedWebSocketFrameException frame ->
-          socket.close((short) frame.closeStatus().code(), frame.closeStatus().reasonText());
+          close((short) frame.closeStatus().code(), frame.closeStatus().reasonText());
       // Vert.x uses this exception for too long messages of several frames.
-      case IllegalStateException _ -> socket.close(TOO_BIG, "the message is too long");
-      default -> socket.close();
+      case IllegalStateException _ -> close(TOO_BIG, "the message is too long");
+      default -> socket.shutdownHandler(null).close();
     }
   }
 
@@ -137,13 +137,18 @@ final class StreamSocket implements EventFeed.Connection {
     socket.resume();
     if (problem == null) {
       // The client does not read in time.
-      socket.close(TRY_AGAIN_LATER, lastCursor.length() > REASON_BYTES_MAX ? "" : lastCursor);
+      close(TRY_AGAIN_LATER, lastCursor.length() > REASON_BYTES_MAX ? "" : lastCursor);
     } else if (problem.code().equals(ProblemCode.INTERNAL.code())) {
-      socket.close(INTERNAL_ERROR, "an unexpected error; the log of the node has the cause");
+      close(INTERNAL_ERROR, "an unexpected error; the log of the node has the cause");
     } else {
-      socket.close(POLICY_VIOLATION, problem.detail());
+      close(POLICY_VIOLATION, problem.detail());
     }
     hub.disconnect(connection);
+  }
+
+  private void close(short code, String reason) {
+    // Vert.x calls the shutdown handler for each close, which would send another code first.
+    socket.shutdownHandler(null).close(code, reason);
   }
 
   private void onClosed() {

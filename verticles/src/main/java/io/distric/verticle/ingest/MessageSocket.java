@@ -85,7 +85,7 @@ final class MessageSocket {
     memory.install(pipeline, bytesMax);
     socket.frameHandler(this::onFrame);
     socket.drainHandler(drained -> readOrPause());
-    socket.exceptionHandler(broken -> socket.close());
+    socket.exceptionHandler(broken -> socket.shutdownHandler(null).close());
     socket.shutdownHandler(ignored -> shutDown());
     socket.closeHandler(ignored -> onClosed());
     pingTimer = vertx.setPeriodic(pingMillis, timer -> ping());
@@ -213,7 +213,8 @@ final class MessageSocket {
 
   private void close(int code, String reason) {
     closed = true;
-    socket.close((short) code, reason);
+    // Vert.x calls the shutdown handler for each close, which would send another code first.
+    socket.shutdownHandler(null).close((short) code, reason);
   }
 
   /** Also closes the quiet connection of a client whose key has expired or was revoked. */
@@ -237,7 +238,7 @@ final class MessageSocket {
     if (cause instanceof CorruptedWebSocketFrameException frame) {
       close(frame.closeStatus().code(), frame.closeStatus().reasonText());
     } else {
-      socket.close();
+      socket.shutdownHandler(null).close();
     }
   }
 
