@@ -74,9 +74,11 @@ ingest:
   # Maximum number of messages without a reply, for each event loop. Further ones get status 429; a
   # batch with more messages gets 413.
   inflightMax: 65536
-  # Maximum size of all messages without a reply and of bodies that are being received; further
-  # ones get status 429. Until its reply, a message needs up to five times its size in memory. A
-  # size such as `64Mi` applies to each event loop; a percentage of the heap is divided among them.
+  # Maximum size of all messages without a reply and of bodies that are being received, over all
+  # transports; further ones get status 429. Until its reply, a message needs up to five times its
+  # size in memory. One that decoding or rules make much larger counts with these bytes too. A size
+  # such as `64Mi` applies to each of the `instances`; a percentage of the heap is divided among
+  # them.
   inflightBytesMax: 4%
   # Maximum number of messages in a request.
   batchItemsMax: 10000

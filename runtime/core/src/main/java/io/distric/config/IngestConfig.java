@@ -11,9 +11,10 @@ import java.time.Duration;
  * @param inflightMax maximum number of messages without a reply, for each event loop. Further ones
  *     get status 429; a batch with more messages gets 413
  * @param inflightBytesMax maximum size of all messages without a reply and of bodies that are being
- *     received; further ones get status 429. Until its reply, a message needs up to five times its
- *     size in memory. A size such as {@code 64Mi} applies to each event loop; a percentage of the
- *     heap is divided among them
+ *     received, over all transports; further ones get status 429. Until its reply, a message needs
+ *     up to five times its size in memory. One that decoding or rules make much larger counts with
+ *     these bytes too. A size such as {@code 64Mi} applies to each of the {@code instances}; a
+ *     percentage of the heap is divided among them
  * @param batchItemsMax maximum number of messages in a request
  * @param messageBytesMax maximum size of a message
  * @param depthMax maximum nesting depth of a message

@@ -53,6 +53,12 @@ public record EvaluatedBatch(
         new Relayed(definitions, hashes));
   }
 
+  /** Returns a copy whose replies go to another address. */
+  public EvaluatedBatch withReplyTo(String address) {
+    return new EvaluatedBatch(
+        address, partition, catalogVersion, correlations, messages, receivedAt, inbound, relayed);
+  }
+
   /**
    * Returns a batch with some of the messages.
    *

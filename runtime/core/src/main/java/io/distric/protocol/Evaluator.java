@@ -12,6 +12,12 @@ public interface Evaluator {
   boolean isHere();
 
   /**
+   * Returns the memory that messages without a reply take in addition to the bytes that were sent.
+   * Any thread.
+   */
+  long expandedBytes();
+
+  /**
    * Evaluates a batch after all earlier ones. Evaluates it immediately if no other batch is waiting
    * and the time limit allows this.
    *

@@ -25,8 +25,10 @@ import io.micrometer.core.instrument.Timer;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
@@ -41,7 +43,9 @@ import org.slf4j.LoggerFactory;
  * Matches batches of messages against the current rules, in the order of their arrival. Long work
  * is split into time slices, so that other tasks of the event loop can run in between.
  *
- * <p>The queue has no limit of its own: the HTTP and gRPC servers limit the messages in flight.
+ * <p>The queue has no limit of its own: the HTTP and gRPC servers limit the messages in flight. If
+ * messages take much more memory after their evaluation, a batch is evaluated in parts, see {@link
+ * Expansions}.
  */
 public final class EvaluateVerticle extends VerticleBase implements Evaluator {
 
@@ -49,11 +53,23 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
   private static final Problem NOT_LOADED =
       ProblemCode.NOT_READY.retry("the node has not loaded its rules yet", 1);
 
+  private static final Problem NO_MEMORY =
+      ProblemCode.OVERLOADED.retry(
+          "earlier messages fill ingest.inflightBytesMax, because they are much larger as JSON"
+              + " than as they were sent; this message was not accepted, so send it again",
+          1);
+
   private final int instance;
+  private final long expandedBytesMax;
+  private final Duration proposalTimeout;
   private final CatalogReference catalogs;
   private final Evaluation.Settings settings;
   private final long sliceNanos;
   private final Deque<Waiting> queue = new ArrayDeque<>();
+
+  /** Batches that go before the queue, see {@link Expansions#isCounted}. */
+  private final Deque<Waiting> counted = new ArrayDeque<>();
+
   private final MessageIds ids =
       new MessageIds(InstantSource.system(), new SplittableRandom(new SecureRandom().nextLong()));
   private final Timer batchTime;
@@ -61,6 +77,7 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
   private final Counter matches;
   private final MeterRegistry registry;
   private volatile @Nullable Thread eventLoop;
+  private Expansions expansions;
   private boolean running;
   private @Nullable Evaluation evaluation;
   private EvaluateSpan span = new EvaluateSpan();
@@ -73,7 +90,11 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
    *
    * @param replies receives the replies; null: they go to the event-bus address in the batch
    */
-  private record Waiting(MessageBatch batch, @Nullable Consumer<ReplyBatch> replies) {}
+  private record Waiting(MessageBatch batch, @Nullable Consumer<ReplyBatch> replies) {
+    Waiting with(List<InboundMessage> messages) {
+      return new Waiting(new MessageBatch(batch.replyTo(), batch.receivedAt(), messages), replies);
+    }
+  }
 
   /**
    * Creates an evaluator.
@@ -86,6 +107,7 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
    * @param registry registry for metrics
    * @param tracing for the spans of messages
    */
+  @SuppressWarnings("NullAway.Init") // the expansions come with start()
   public EvaluateVerticle(
       NodeConfig config,
       int instance,
@@ -96,6 +118,10 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
       Tracing tracing) {
     this.instance = instance;
     this.catalogs = catalogs;
+    // The other half remains for the messages as they were sent.
+    this.expandedBytesMax =
+        config.ingest().inflightBytesMax().each(config.evaluate().instances()) / 2;
+    this.proposalTimeout = config.coordinate().proposalTimeout();
     this.settings =
         new Evaluation.Settings(
             config.ingest(),
@@ -116,6 +142,12 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
   @Override
   public Future<?> start() {
     eventLoop = Thread.currentThread();
+    expansions = new Expansions(vertx, instance, expandedBytesMax, proposalTimeout, this::resume);
+    registry.gauge(
+        Metrics.INGEST_BYTES,
+        Tags.of("instance", "evaluate-" + instance),
+        expansions,
+        Expansions::held);
     Tags tags = Tags.of("instance", Integer.toString(instance));
     registry.gauge(Metrics.EVALUATE_QUEUE, tags, this, evaluator -> evaluator.queued);
     return vertx
@@ -127,6 +159,11 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
   @Override
   public boolean isHere() {
     return Thread.currentThread().equals(eventLoop);
+  }
+
+  @Override
+  public long expandedBytes() {
+    return expansions.held();
   }
 
   @Override
@@ -147,6 +184,10 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
 
   private void take(MessageBatch batch) {
     enqueue(new Waiting(batch, null));
+    wake();
+  }
+
+  private void wake() {
     if (!running) {
       running = true;
       run(null);
@@ -155,7 +196,7 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // only the event loop writes
   private void enqueue(Waiting waiting) {
-    queue.add(waiting);
+    (Expansions.isCounted(waiting.batch()) ? counted : queue).add(waiting);
     queued += waiting.batch().messages().size();
   }
 
@@ -171,9 +212,9 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
   }
 
   private void runUntil(long deadline) {
-    while (!queue.isEmpty()) {
+    while (hasWork()) {
       if (!catalogs.isLoaded()) {
-        refuse(dequeue());
+        refuse(dequeue(), NOT_LOADED);
         continue;
       }
       MessageBatch batch = queue.element().batch();
@@ -187,6 +228,40 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
       }
     }
     running = false;
+  }
+
+  /** Returns whether the head of the queue can be evaluated. */
+  private boolean hasWork() {
+    if (hasBegun()) {
+      return true;
+    }
+    if (!counted.isEmpty()) {
+      queue.addFirst(counted.remove());
+      return true;
+    }
+    return !queue.isEmpty() && !expansions.isFull();
+  }
+
+  private boolean hasBegun() {
+    return evaluation != null && evaluation.hasBatch();
+  }
+
+  /**
+   * Continues when there is memory again. Refuses the batches that have waited for too long. If
+   * earlier messages were refused, refuses all, so that they do not overtake these.
+   */
+  private void resume(boolean refused) {
+    long oldest = InstantSource.system().millis() - proposalTimeout.toMillis();
+    Waiting begun = hasBegun() ? queue.remove() : null;
+    List<Waiting> late = new ArrayList<>();
+    while (!queue.isEmpty() && (refused || queue.element().batch().receivedAt() < oldest)) {
+      late.add(dequeue());
+    }
+    if (begun != null) {
+      queue.addFirst(begun);
+    }
+    late.forEach(waiting -> refuse(waiting, NO_MEMORY));
+    wake();
   }
 
   /**
@@ -203,7 +278,7 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
       current = new Evaluation(catalog, settings, ids, current);
       evaluation = current;
     }
-    current.begin(batch);
+    current.begin(batch, Expansions.isCounted(batch) ? Long.MAX_VALUE : expansions.room());
     span = EvaluateSpan.open();
     return current;
   }
@@ -212,7 +287,13 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
     MessageBatch batch = waiting.batch();
     ReplyBatch replies = done.replies();
     List<EvaluatedBatch> evaluated = done.evaluated(batch);
-    count(done, batch.messages().size());
+    if (done.expanded() > 0 && !Expansions.isCounted(batch)) {
+      evaluated = expansions.hold(evaluated, done.expanded());
+    }
+    if (done.position() < batch.messages().size()) {
+      postpone(waiting, done.position());
+    }
+    count(done, done.position());
     // End the batch before replying, because the reply can cause a call with the next batch.
     done.end();
     for (EvaluatedBatch kept : evaluated) {
@@ -224,12 +305,18 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
   }
 
   /** Refuses messages: without the rules, they would be answered as unmatched. */
-  private void refuse(Waiting waiting) {
+  private void refuse(Waiting waiting, Problem problem) {
     long[] correlations =
         waiting.batch().messages().stream().mapToLong(InboundMessage::correlation).toArray();
-    reply(
-        waiting,
-        new ReplyBatch(correlations, Collections.nCopies(correlations.length, NOT_LOADED)));
+    reply(waiting, new ReplyBatch(correlations, Collections.nCopies(correlations.length, problem)));
+  }
+
+  /** Returns the rest of a batch to the head of the queue. */
+  @SuppressWarnings("NonAtomicVolatileUpdate") // only the event loop writes
+  private void postpone(Waiting waiting, int from) {
+    List<InboundMessage> messages = waiting.batch().messages();
+    queue.addFirst(waiting.with(List.copyOf(messages.subList(from, messages.size()))));
+    queued += messages.size() - from;
   }
 
   private void reply(Waiting waiting, ReplyBatch replies) {

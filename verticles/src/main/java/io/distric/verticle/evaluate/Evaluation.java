@@ -8,15 +8,12 @@ import io.distric.config.IngestConfig;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
-import io.distric.dsl.value.Json;
-import io.distric.dsl.value.Value;
 import io.distric.message.JsonHash;
 import io.distric.message.MessageIds;
 import io.distric.message.PartitionSlots;
 import io.distric.protocol.Command;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.Event;
-import io.distric.protocol.FieldChanges;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
 import io.distric.protocol.Problem;
@@ -53,6 +50,7 @@ final class Evaluation {
   private final MessageIds ids;
   private final MessageView view;
   private final Matches matches;
+  private final MatchResults results;
   private final KeptMessages[] kept;
   private final JsonHash hash = new JsonHash();
   private final MessageReader reader;
@@ -62,6 +60,11 @@ final class Evaluation {
   private List<Reply> replies = new ArrayList<>();
   private long matched;
   private long nanos;
+
+  /** Bytes of the kept messages that their servers have not counted, and the limit for them. */
+  private long expanded;
+
+  private long expandedMax;
 
   /** Span of the current message; invalid if the message is not traced. */
   private Span span = Span.getInvalid();
@@ -78,6 +81,7 @@ final class Evaluation {
     this.ids = ids;
     this.view = catalog.matcher().newView(previous == null ? null : previous.view);
     this.matches = catalog.matcher().newMatches();
+    this.results = new MatchResults(matches);
     this.reader =
         new MessageReader(catalog.decoder(settings.config()), settings.config().messageBytesMax());
     this.kept = new KeptMessages[settings.partitions()];
@@ -115,8 +119,15 @@ final class Evaluation {
     return begun;
   }
 
-  void begin(MessageBatch batch) {
+  /**
+   * Begins a batch.
+   *
+   * @param room the batch ends early when {@link #expanded} exceeds this number
+   */
+  void begin(MessageBatch batch, long room) {
     begun = true;
+    expanded = 0;
+    expandedMax = room;
     position = 0;
     matched = 0;
     nanos = 0;
@@ -129,12 +140,12 @@ final class Evaluation {
   /**
    * Evaluates messages of the batch that has begun until the time is over.
    *
-   * @return whether the whole batch is evaluated
+   * @return whether the whole batch is evaluated, or as much of it as there is room for
    */
   boolean advance(MessageBatch batch, long deadline) {
     long start = System.nanoTime();
     List<InboundMessage> messages = batch.messages();
-    while (position < messages.size()) {
+    while (position < messages.size() && expanded <= expandedMax) {
       InboundMessage message = messages.get(position);
       String trace = message.trace();
       if (trace == null) {
@@ -168,6 +179,16 @@ final class Evaluation {
       }
     }
     return batches;
+  }
+
+  /** Returns the number of evaluated messages of the batch. */
+  int position() {
+    return position;
+  }
+
+  /** Returns the bytes of the kept messages that their servers have not counted. */
+  long expanded() {
+    return expanded;
   }
 
   long catalogVersion() {
@@ -242,7 +263,7 @@ final class Evaluation {
     }
     matched += matches.size();
     if (span.isRecording()) {
-      MessageSpan.matched(span, catalog.version(), ruleIds());
+      MessageSpan.matched(span, catalog.version(), results.ruleIds());
     }
     String sentId = sentId(message);
     String id = sentId == null ? ids.next().toString() : sentId;
@@ -256,7 +277,15 @@ final class Evaluation {
       reply(
           message,
           new Receipt(
-              id, false, false, catalog.version(), ruleIds(), List.of(), 0, "", view.violations()));
+              id,
+              false,
+              false,
+              catalog.version(),
+              results.ruleIds(),
+              List.of(),
+              0,
+              "",
+              view.violations()));
     }
   }
 
@@ -266,8 +295,7 @@ final class Evaluation {
     long bodyHash = bodyHash();
     Problem fault = NamedStart.fault(catalog, message, workflow);
     if (fault == null) {
-      kept[partition(message, id)].add(
-          reader.sent(), NamedStart.of(catalog, message, workflow, id, bodyHash, now));
+      keep(partition(message, id), NamedStart.of(catalog, message, workflow, id, bodyHash, now));
     } else {
       reply(message, fault);
     }
@@ -275,9 +303,10 @@ final class Evaluation {
 
   private Event.MessageAccepted unmatched(InboundMessage message, String id, long now) {
     Event.KeptMessage kept =
-        new Event.KeptMessage(message.type(), now, payload(message), changes(message));
+        new Event.KeptMessage(
+            message.type(), now, results.payload(message), results.changes(message));
     return new Event.MessageAccepted(
-        now, id, message.client(), catalog.version(), ruleIds(), List.of(), kept);
+        now, id, message.client(), catalog.version(), results.ruleIds(), List.of(), kept);
   }
 
   private void keep(InboundMessage message, String id, long now) {
@@ -298,14 +327,19 @@ final class Evaluation {
             message.type(),
             now,
             catalog.version(),
-            ruleIds(),
-            payload(message),
-            changes(message),
+            results.ruleIds(),
+            results.payload(message),
+            results.changes(message),
             runs,
-            emits(),
+            results.emits(),
             Command.AcceptMessage.fields(message.sender(), view.violations())
                 .with(message.start()));
+    keep(partition, command);
+  }
+
+  private void keep(int partition, Command.AcceptMessage command) {
     kept[partition].add(reader.sent(), command);
+    expanded += Expansions.of(reader.sent(), command);
   }
 
   /**
@@ -334,55 +368,6 @@ final class Evaluation {
   private @Nullable String sentId(InboundMessage message) {
     String id = message.fixedId() ? null : view.messageId();
     return id == null ? message.idempotencyKey() : id;
-  }
-
-  /**
-   * Returns the message with the changes of the rules. Without changes, copies it out of the
-   * request body, so that the whole body is not kept in memory.
-   */
-  private byte[] payload(InboundMessage message) {
-    if (matches.rewritten()) {
-      return matches.payload();
-    }
-    int end = message.offset() + message.length();
-    return message.offset() == 0 && end == message.bytes().length
-        ? message.bytes()
-        : Arrays.copyOfRange(message.bytes(), message.offset(), end);
-  }
-
-  private FieldChanges changes(InboundMessage message) {
-    if (!matches.rewritten()) {
-      return FieldChanges.NONE;
-    }
-    Value sent = Json.trusted(message.bytes(), message.offset(), message.length());
-    return FieldChanges.of((Value.Fields) sent, matches.edits());
-  }
-
-  private List<String> ruleIds() {
-    int size = matches.size();
-    if (size == 0) {
-      return List.of();
-    }
-    if (size == 1) {
-      return List.of(matches.ruleId(0));
-    }
-    String[] rules = new String[size];
-    for (int i = 0; i < size; i++) {
-      rules[i] = matches.ruleId(i);
-    }
-    return List.of(rules);
-  }
-
-  private List<Command.Emit> emits() {
-    if (matches.emits() == 0) {
-      return List.of();
-    }
-    List<Command.Emit> emits = new ArrayList<>(matches.emits());
-    for (int i = 0; i < matches.emits(); i++) {
-      Matches.Emit emit = matches.emit(i);
-      emits.add(new Command.Emit(emit.ruleId(), emit.topic(), emit.data()));
-    }
-    return emits;
   }
 
   private void reply(InboundMessage message, Reply reply) {

@@ -73,8 +73,8 @@ public final class GrpcIngest {
     this.config = config.ingest();
     meters = new IngestMeters(registry);
     int servers = config.ingest().instances();
-    MemoryBudget memory = new MemoryBudget(config.ingest().inflightBytesMax().each(servers + 1));
-    pending = new PendingTable(config.ingest().inflightMax(), memory);
+
+    pending = new PendingTable(config.ingest().inflightMax(), gate.memory().addServer(evaluators));
     // The HTTP servers have the numbers from 0.
     meters.watch(pending, servers);
     limits = new IngestLimits(config.ingest(), gate.rates(), pending, meters);

@@ -83,9 +83,9 @@ public final class IngestVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    long bytesMax = config.ingest().inflightBytesMax().each(config.ingest().instances());
+
     PendingTable pending =
-        new PendingTable(config.ingest().inflightMax(), new MemoryBudget(bytesMax));
+        new PendingTable(config.ingest().inflightMax(), gate.memory().addServer(evaluators));
     IngestMeters meters = new IngestMeters(registry);
     meters.watch(pending, instance);
     String address = Addresses.replies("http-" + instance);

@@ -39,6 +39,7 @@ public final class KeyGate {
   private final Tickets tickets;
   private final @Nullable NodeTls tls;
   private final RateLimits rates;
+  private final NodeMemory memory;
 
   /**
    * Creates the gate of a node.
@@ -48,7 +49,7 @@ public final class KeyGate {
    *     Client#UNCHECKED} if this is not known yet
    * @param tickets finds clients by their tickets
    * @param tls finds clients by their certificates; null if the node has no TLS
-   * @param config configuration with the rate limits
+   * @param config configuration with the limits
    */
   public KeyGate(
       @Nullable String key,
@@ -62,6 +63,7 @@ public final class KeyGate {
     this.tickets = tickets;
     this.tls = tls;
     this.rates = new RateLimits(config.ratePerSecond(), config.rateBurst());
+    this.memory = new NodeMemory(config);
   }
 
   /** Returns the client that has the key of the node. If the key is null, this is each client. */
@@ -87,6 +89,11 @@ public final class KeyGate {
   /** Returns the rate limits of the clients, which all servers of the node share. */
   public RateLimits rates() {
     return rates;
+  }
+
+  /** Returns the memory for messages, which all servers of the node share. */
+  NodeMemory memory() {
+    return memory;
   }
 
   /** Returns the client of a request, or null if its key or ticket is invalid. */

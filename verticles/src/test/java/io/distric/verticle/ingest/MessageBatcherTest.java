@@ -134,6 +134,11 @@ final class MessageBatcherTest {
     private long takes;
 
     @Override
+    public long expandedBytes() {
+      return 0;
+    }
+
+    @Override
     public boolean isHere() {
       return true;
     }

@@ -2,14 +2,18 @@ package io.distric.verticle.launch;
 
 import static io.distric.verticle.launch.LocalNode.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.protocol.Cursor;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
@@ -80,6 +84,33 @@ final class MemoryLimitsTest {
       assertEquals(202, over.statusCode());
       assertEquals(15, LocalNode.lines(over).size());
       awaitResults(node, message);
+    }
+  }
+
+  @Test
+  void shouldStoreMessagesThatExpandInParts() throws Exception {
+    String catalog = "rules: [{id: r, when: {expr: n >= 0}, actions: [{emit: e}]}]";
+    try (LocalNode node = LocalNode.start(dir, catalog, "ingest.inflightBytesMax", "64Ki")) {
+      // given: each message of 7 bytes gets the header, and 32 KiB have room for 7 of them
+      String lines = String.join("\n", Collections.nCopies(70, "{\"n\":1}"));
+
+      // when
+      HttpResponse<String> answer =
+          node.post(
+              "/api/v1/messages",
+              "application/x-ndjson",
+              lines.getBytes(UTF_8),
+              "Message-Header-Long",
+              "x".repeat(6000));
+
+      // then
+      Map<Long, Long> byEntry =
+          LocalNode.lines(answer).stream()
+              .map(item -> Cursor.parse(item.getString("position")).orElseThrow())
+              .collect(groupingBy(cursor -> cursor.position(0).orElseThrow().index(), counting()));
+      assertEquals(70, byEntry.values().stream().mapToLong(Long::longValue).sum());
+      assertTrue(Collections.max(byEntry.values()) <= 7, byEntry::toString);
+      awaitStatus(node, 202);
     }
   }
 
