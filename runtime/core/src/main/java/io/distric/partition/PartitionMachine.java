@@ -11,6 +11,7 @@ import io.distric.workflow.Applied;
 import io.distric.workflow.EngineGauges;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.StateView;
+import io.distric.workflow.UnknownLevelException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -88,7 +89,11 @@ public final class PartitionMachine implements LogMachine {
 
   @Override
   public Object apply(long index, ByteBuffer bytes) {
-    return apply(index, EntryCodec.decode(bytes));
+    try {
+      return apply(index, EntryCodec.decode(bytes));
+    } catch (UnknownLevelException newer) {
+      throw new NewerDataException(newer);
+    }
   }
 
   private synchronized Applied apply(long index, Entry entry) {

@@ -81,6 +81,7 @@ final class GroupFolders {
       if (formatted) {
         InstalledSnapshot.recover(folder);
         TermFile.repair(folder, local);
+        MetadataCheck.repairMembers(folder);
       }
       for (LogSegment segment : LogSegment.of(folder)) {
         longestEntry = Math.max(longestEntry, segment.longestEntry());
@@ -98,6 +99,11 @@ final class GroupFolders {
    */
   int longestEntry() {
     return longestEntry;
+  }
+
+  /** Counts an entry that the leader sends again after the logs were opened again. */
+  void expectEntry(int bytes) {
+    longestEntry = Math.max(longestEntry, bytes);
   }
 
   /**

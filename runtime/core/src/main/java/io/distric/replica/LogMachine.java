@@ -49,6 +49,16 @@ public interface LogMachine {
     return "";
   }
 
+  /** An entry needs a newer release. Skipping it would not help. */
+  final class NewerDataException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    /** Creates the exception. The message of the cause tells operators what to do. */
+    public NewerDataException(RuntimeException cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
+
   /** An immutable view of the state. */
   @FunctionalInterface
   interface Snapshot {

@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,7 @@ final class OpenLogs {
   private final Duration proposalTimeout;
   private final ExecutorService snapshots;
   private final Relay relay;
+  private final PeerGuard guard;
   private final GroupFolders folders;
   private final ClientId client = ClientId.randomId();
   private final Map<String, RatisGroup> groups = new LinkedHashMap<>();
@@ -85,20 +87,21 @@ final class OpenLogs {
       GroupFolders folders,
       Duration proposalTimeout,
       ExecutorService snapshots,
-      Relay relay)
+      Peers peers)
       throws IOException {
     this.config = config;
     this.local = local;
     this.folders = folders;
     this.proposalTimeout = proposalTimeout;
     this.snapshots = snapshots;
-    this.relay = relay;
+    this.relay = peers;
+    this.guard = new PeerGuard(peers);
     requireFree(port);
     RaftProperties properties =
         RatisSettings.of(config, port, local.dir(), folders.longestEntry(), local.alone());
     Parameters parameters = new Parameters();
     GrpcConfigKeys.Server.setServicesCustomizer(
-        parameters, new PeersOnly(local.alone(), local.tls()));
+        parameters, new PeersOnly(local.alone(), local.tls(), guard));
     if (local.tls() != null) {
       GrpcConfigKeys.TLS.setConf(parameters, RatisSettings.tls(local.tls()));
     }
@@ -141,13 +144,15 @@ final class OpenLogs {
               .formatted(local.dir(), causes(failed)),
           failed);
     }
+    Map<RaftGroupId, RatisGroup> open = new HashMap<>();
     for (GroupSpec spec : specs) {
-      start(spec);
+      RaftGroupId id = RaftGroupId.valueOf(folders.id(spec.name()));
+      open.put(id, start(spec, id));
     }
+    guard.serve(open);
   }
 
-  private void start(GroupSpec spec) throws IOException {
-    RaftGroupId id = RaftGroupId.valueOf(folders.id(spec.name()));
+  private RatisGroup start(GroupSpec spec, RaftGroupId id) throws IOException {
     ExecutorService submitter =
         Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("replica-submit-" + spec.name()).daemon().factory());
@@ -158,6 +163,7 @@ final class OpenLogs {
     machines.put(id, group.machine());
     add(RaftGroup.valueOf(id, peers()), spec.name());
     groups.put(spec.name(), group);
+    return group;
   }
 
   private void add(RaftGroup group, String name) throws IOException {
@@ -221,6 +227,7 @@ final class OpenLogs {
   void tick() {
     for (RatisGroup group : groups.values()) {
       try {
+        MetadataCheck.run(group);
         group.tick();
       } catch (RuntimeException | Error bug) {
         LOG.error(
@@ -258,6 +265,11 @@ final class OpenLogs {
     return flushed;
   }
 
+  /** Size in bytes of the longest entry whose write has failed; 0 if none has. */
+  int longestFailedEntry() {
+    return machines.values().stream().mapToInt(ReplicatedMachine::failedEntryBytes).max().orElse(0);
+  }
+
   /** Whether this node leads a log that has other members. */
   boolean leadsOthers() {
     return groups.values().stream().anyMatch(RatisGroup::leadsOthers);
@@ -290,6 +302,7 @@ final class OpenLogs {
    */
   boolean close(Duration timeout) throws InterruptedException {
     if (closing == null) {
+      guard.serve(Map.of());
       submitters.forEach(ExecutorService::shutdown);
       closing = Thread.ofPlatform().name("replica-close").daemon().start(this::closeServer);
     }

@@ -24,14 +24,17 @@ final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor {
 
   private final boolean alone;
   private final @Nullable NodeTls tls;
+  private final ServerInterceptor accepted;
 
   /**
    * Creates the filter.
    *
    * @param alone whether there are no other members, so that all requests are refused
    * @param tls recognises members by their certificates; null: connections have no TLS
+   * @param accepted gets the requests of members
    */
-  PeersOnly(boolean alone, @Nullable NodeTls tls) {
+  PeersOnly(boolean alone, @Nullable NodeTls tls, ServerInterceptor accepted) {
+    this.accepted = accepted;
     this.alone = alone;
     this.tls = tls;
   }
@@ -54,7 +57,7 @@ final class PeersOnly implements GrpcServices.Customizer, ServerInterceptor {
           call,
           "the certificate of %s is not in tls.coordinators".formatted(NodeTls.names(session)));
     }
-    return next.startCall(call, headers);
+    return accepted.interceptCall(call, headers, next);
   }
 
   private static <Q, A> ServerCall.Listener<Q> refuse(ServerCall<Q, A> call, String why) {

@@ -3,8 +3,12 @@ package io.distric.replica;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
@@ -45,6 +49,36 @@ record RatisMembers(
           .toList();
     } catch (IOException notOpen) {
       return List.of();
+    }
+  }
+
+  /** The progress of this node, with the commit indexes that the other members have reported. */
+  Optional<LogProgress> progress(TermIndex applied) {
+    Map<String, Long> confirmed = new HashMap<>();
+    try {
+      for (CommitInfoProto info : server.getDivision(id).getCommitInfos()) {
+        confirmed.put(info.getServer().getId().toStringUtf8(), info.getCommitIndex());
+      }
+    } catch (IOException | IllegalStateException notOpen) {
+      return Optional.empty();
+    }
+    confirmed.remove(server.getId().toString());
+    return Optional.of(new LogProgress(applied.getTerm(), applied.getIndex(), confirmed));
+  }
+
+  /** See {@link SupervisedGroup#contradicts}. In one log, the terms never decrease. */
+  boolean contradicts(TermIndex applied, LogProgress other) {
+    if (other.index() < 0) {
+      return false;
+    }
+    if (other.index() > applied.getIndex()) {
+      return other.term() < applied.getTerm();
+    }
+    try {
+      TermIndex own = server.getDivision(id).getRaftLog().getTermIndex(other.index());
+      return own == null ? other.term() > applied.getTerm() : other.term() != own.getTerm();
+    } catch (IOException | IllegalStateException notOpen) {
+      return false;
     }
   }
 

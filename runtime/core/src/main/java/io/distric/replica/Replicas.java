@@ -52,11 +52,11 @@ public final class Replicas implements AutoCloseable {
       List<GroupSpec> specs,
       Duration proposalTimeout,
       Supplier<String> folderFault,
-      Relay relay) {
+      Peers peers) {
     this.config = config;
     accepting = new AtomicBoolean(local.start() != LocalMember.Start.CREATE);
     supervisor =
-        new Supervisor(config, local, specs, proposalTimeout, folderFault, snapshots, relay);
+        new Supervisor(config, local, specs, proposalTimeout, folderFault, snapshots, peers);
     Duration hang = config.electionTimeoutMax().multipliedBy(HANG_ELECTION_TIMEOUTS);
     for (GroupSpec spec : specs) {
       groups.put(
@@ -66,6 +66,7 @@ public final class Replicas implements AutoCloseable {
               List.of(local.nodeId()),
               supervisor,
               this::refusal,
+              peers,
               new HangingWrites(spec.name(), hang)));
     }
   }
@@ -91,7 +92,7 @@ public final class Replicas implements AutoCloseable {
    * @param proposalTimeout time after which a proposal fails with an unknown outcome
    * @param folderFault returns why the folder of the logs cannot be used, or an empty text; must
    *     not block
-   * @param relay sends entries to other members
+   * @param peers sends entries to other members, and knows their limits and progress
    * @throws IOException if a log cannot be opened; the message tells operators what to do
    */
   public static Replicas open(
@@ -100,13 +101,13 @@ public final class Replicas implements AutoCloseable {
       List<GroupSpec> groups,
       Duration proposalTimeout,
       Supplier<String> folderFault,
-      Relay relay)
+      Peers peers)
       throws IOException {
     if (config.port() == 0 && !local.alone()) {
       throw new IOException(
           "replica.port is 0, but the other members of a cluster must know the port; set one");
     }
-    Replicas replicas = new Replicas(config, local, groups, proposalTimeout, folderFault, relay);
+    Replicas replicas = new Replicas(config, local, groups, proposalTimeout, folderFault, peers);
     try {
       replicas.start();
       return replicas;
@@ -208,6 +209,11 @@ public final class Replicas implements AutoCloseable {
     if (logs != null) {
       logs.reconnect(running, silenceMax);
     }
+  }
+
+  /** The reason why the logs have stopped within the last ten minutes; empty if they have not. */
+  public String recentFault() {
+    return supervisor.recentFault();
   }
 
   /** Whether the other members have removed this one. Its logs then stay closed. */

@@ -8,6 +8,7 @@ import java.lang.management.ThreadMXBean;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongUnaryOperator;
@@ -18,6 +19,8 @@ import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -53,6 +56,8 @@ final class ReplicatedMachine extends BaseStateMachine {
   private volatile Runnable onApplied = () -> {};
   private volatile LongUnaryOperator deletable = index -> index;
   private @Nullable RaftStorage storage;
+  private volatile @Nullable TermCopy termCopy;
+  private volatile int failedEntryBytes;
 
   /** Term of the last entry with the members. Each leader begins its term with such an entry. */
   private long confTerm;
@@ -97,6 +102,8 @@ final class ReplicatedMachine extends BaseStateMachine {
     super.initialize(server, groupId, raftStorage);
     getLifeCycle().transition(LifeCycle.State.STARTING);
     storage = raftStorage;
+    termCopy = new TermCopy(raftStorage);
+    term().keep();
     files.init(raftStorage);
     machine.reset();
     recover(raftStorage);
@@ -106,6 +113,20 @@ final class ReplicatedMachine extends BaseStateMachine {
   @Override
   public LogWriterThread data() {
     return writer;
+  }
+
+  TermCopy term() {
+    return Objects.requireNonNull(termCopy, "the term is used before the log is open");
+  }
+
+  /** Called before a new leader sends or writes its first entry. */
+  @Override
+  public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
+    try {
+      term().keep();
+    } catch (IOException failed) {
+      notifyLogFailed(failed, null);
+    }
   }
 
   /** Unlocks the folder. Ratis does not do this if the group did not open. */
@@ -132,6 +153,7 @@ final class ReplicatedMachine extends BaseStateMachine {
             failed);
       }
     }
+    writer.replacedBySnapshot();
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
   }
@@ -214,6 +236,9 @@ final class ReplicatedMachine extends BaseStateMachine {
     if (causedByFiles(failed)) {
       return Fault.ofEnvironment("applying entry " + entry + " failed: " + failed);
     }
+    if (failed instanceof LogMachine.NewerDataException) {
+      return new Fault(String.valueOf(failed.getMessage()), entry, false);
+    }
     // Errors of the JVM, such as a class that could not be loaded, do not come from the entry.
     String advice =
         failed instanceof Error
@@ -273,12 +298,20 @@ final class ReplicatedMachine extends BaseStateMachine {
 
   @Override
   public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
+    if (entry != null) {
+      failedEntryBytes = Math.max(failedEntryBytes, entry.getSerializedSize());
+    }
     Throwable first = cause;
     while (first.getCause() != null) {
       first = first.getCause();
     }
     String why = "writing replicated log '%s' failed (%s); check the disk".formatted(group, first);
     fail(Fault.ofEnvironment(why), cause);
+  }
+
+  /** Size of the longest entry whose write has failed; 0 if none has. */
+  int failedEntryBytes() {
+    return failedEntryBytes;
   }
 
   /**

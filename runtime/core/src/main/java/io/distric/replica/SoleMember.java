@@ -22,9 +22,6 @@ import org.apache.ratis.server.protocol.TermIndex;
  */
 public final class SoleMember {
 
-  /** The file in which Ratis stores the members of a group. */
-  private static final String MEMBERS = "raft-meta.conf";
-
   private SoleMember() {}
 
   /**
@@ -94,7 +91,7 @@ public final class SoleMember {
       if (damage.isPresent()) {
         throw new IOException(damage.get());
       }
-      Path file = log.getValue().resolve("current").resolve(MEMBERS);
+      Path file = MetadataCheck.membersFile(log.getValue());
       RaftPeerProto node = find(log.getKey(), file, member.nodeId());
       files.put(file, onlyMember(node, last(log.getValue())));
     }

@@ -1,6 +1,8 @@
 package io.distric.replica;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -16,6 +18,7 @@ public final class SupervisedGroup implements ReplicaGroup {
   private final List<String> members;
   private final Supervisor supervisor;
   private final Supplier<String> refusal;
+  private final Peers peers;
   private final HangingWrites hangingWrites;
 
   /**
@@ -24,6 +27,7 @@ public final class SupervisedGroup implements ReplicaGroup {
    * @param members node ids for the {@link #status} while the log is closed
    * @param supervisor opens and closes the log
    * @param refusal returns why the log refuses entries, or an empty text
+   * @param peers knows the limits of the other members
    * @param hangingWrites notices that the disk does not finish the writes of the log
    */
   SupervisedGroup(
@@ -31,11 +35,13 @@ public final class SupervisedGroup implements ReplicaGroup {
       List<String> members,
       Supervisor supervisor,
       Supplier<String> refusal,
+      Peers peers,
       HangingWrites hangingWrites) {
     this.name = name;
     this.members = members;
     this.supervisor = supervisor;
     this.refusal = refusal;
+    this.peers = peers;
     this.hangingWrites = hangingWrites;
   }
 
@@ -46,12 +52,12 @@ public final class SupervisedGroup implements ReplicaGroup {
 
   @Override
   public CompletableFuture<Object> submit(byte[] entry) {
-    return propose(group -> group.submit(entry));
+    return propose(entry, group -> group.submit(entry));
   }
 
   @Override
   public CompletableFuture<Object> submitToLeader(byte[] entry) {
-    return propose(group -> group.submitToLeader(entry));
+    return propose(entry, group -> group.submitToLeader(entry));
   }
 
   /**
@@ -59,7 +65,7 @@ public final class SupervisedGroup implements ReplicaGroup {
    * the entry is committed, and fails as {@link ReplicaGroup#submit} does.
    */
   public CompletableFuture<Void> submitFor(RelayedEntry entry) {
-    return propose(group -> group.submitFor(entry));
+    return propose(entry.bytes(), group -> group.submitFor(entry));
   }
 
   /**
@@ -97,6 +103,30 @@ public final class SupervisedGroup implements ReplicaGroup {
   public long lastEntry() {
     RatisGroup group = group();
     return group == null ? -1 : group.members().lastEntry();
+  }
+
+  /** The progress of this node and the others; empty if the log does not run. */
+  public Optional<LogProgress> progress() {
+    RatisGroup group = group();
+    return group == null
+        ? Optional.empty()
+        : group.members().progress(group.machine().getLastAppliedTermIndex());
+  }
+
+  /** Whether the log runs, and this node does not have an entry on its disk. */
+  public boolean lacks(long index) {
+    RatisGroup group = group();
+    return group != null && group.fault() == null && group.members().lastEntryOnDisk() < index;
+  }
+
+  /**
+   * Whether this node and another member have applied different entries, which Raft excludes as
+   * long as no member loses entries that it has confirmed.
+   */
+  public boolean contradicts(LogProgress other) {
+    RatisGroup group = group();
+    return group != null
+        && group.members().contradicts(group.machine().getLastAppliedTermIndex(), other);
   }
 
   /**
@@ -137,11 +167,26 @@ public final class SupervisedGroup implements ReplicaGroup {
     return ask(RatisGroup::takeSnapshot);
   }
 
-  private <T> CompletableFuture<T> propose(Function<RatisGroup, CompletableFuture<T>> proposal) {
+  private <T> CompletableFuture<T> propose(
+      byte[] entry, Function<RatisGroup, CompletableFuture<T>> proposal) {
+    for (Map.Entry<String, Integer> limit : peers.entryLimits().entrySet()) {
+      if (entry.length > limit.getValue() && isMember(limit.getKey())) {
+        return CompletableFuture.failedFuture(
+            new EntryTooLargeException(
+                ("an entry of %d bytes for replicated log '%s' exceeds the limit of %d bytes of"
+                     + " coordinator '%s' (replica.entryBytesMax); set the same value on all"
+                     + " coordinators")
+                    .formatted(entry.length, name, limit.getValue(), limit.getKey())));
+      }
+    }
     String refused = refusal.get();
     return refused.isEmpty()
         ? ask(proposal)
         : CompletableFuture.failedFuture(new NotLeadingException(refused));
+  }
+
+  private boolean isMember(String node) {
+    return members().stream().anyMatch(member -> member.nodeId().equals(node));
   }
 
   private <T> CompletableFuture<T> ask(Function<RatisGroup, CompletableFuture<T>> question) {

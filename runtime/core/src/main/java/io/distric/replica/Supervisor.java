@@ -31,13 +31,16 @@ final class Supervisor {
   /** With less free space on the disk, a log cannot be opened. */
   private static final long FREE_BYTES_MIN = 8L << 20;
 
+  /** How long a fault is reported after the logs work again. */
+  private static final Duration REMEMBERED = Duration.ofMinutes(10);
+
   private final ReplicaConfig config;
   private final LocalMember local;
   private final List<GroupSpec> specs;
   private final Duration proposalTimeout;
   private final Supplier<String> folderFault;
   private final ExecutorService snapshots;
-  private final Relay relay;
+  private final Peers peers;
   private final GroupFolders folders;
   private volatile @Nullable OpenLogs logs;
 
@@ -45,6 +48,11 @@ final class Supervisor {
   private @Nullable OpenLogs toClose;
 
   private volatile String stopped = "";
+
+  /** The first reason of the last fault, and when the logs were opened again after it. */
+  private volatile String lastFault = "";
+
+  private volatile long recoveredAt;
   private volatile boolean gaveUp;
   private volatile boolean removed;
   private volatile String address = "";
@@ -73,14 +81,14 @@ final class Supervisor {
       Duration proposalTimeout,
       Supplier<String> folderFault,
       ExecutorService snapshots,
-      Relay relay) {
+      Peers peers) {
     this.config = config;
     this.local = local;
     this.specs = List.copyOf(specs);
     this.proposalTimeout = proposalTimeout;
     this.folderFault = folderFault;
     this.snapshots = snapshots;
-    this.relay = relay;
+    this.peers = peers;
     this.port = config.port();
     this.folders = new GroupFolders(local);
   }
@@ -93,6 +101,12 @@ final class Supervisor {
   /** The reason why the logs do not run, or an empty text. Any thread. */
   String stopped() {
     return stopped;
+  }
+
+  /** The reason why the logs have stopped within the last minutes, or an empty text. Any thread. */
+  String recentFault() {
+    boolean recent = !stopped.isEmpty() || System.nanoTime() - recoveredAt < REMEMBERED.toNanos();
+    return recent ? lastFault : "";
   }
 
   /** Whether only a restart of the process can help. Any thread. */
@@ -125,12 +139,12 @@ final class Supervisor {
   /** Opens the logs with the same port as before, unless another process uses it. */
   private OpenLogs createServer() throws IOException {
     try {
-      return new OpenLogs(config, port, local, folders, proposalTimeout, snapshots, relay);
+      return new OpenLogs(config, port, local, folders, proposalTimeout, snapshots, peers);
     } catch (IOException taken) {
       if (port == config.port()) {
         throw taken;
       }
-      return new OpenLogs(config, config.port(), local, folders, proposalTimeout, snapshots, relay);
+      return new OpenLogs(config, config.port(), local, folders, proposalTimeout, snapshots, peers);
     }
   }
 
@@ -163,6 +177,7 @@ final class Supervisor {
   private void stop(Fault fault) {
     stopped = fault.why();
     removed = fault.removed();
+    lastFault = removed ? "" : fault.why();
     wait = WAIT_MIN;
     waited = Duration.ZERO;
     retryAt = System.nanoTime();
@@ -192,6 +207,7 @@ final class Supervisor {
         throw new IOException("the disk of '" + local.dir() + "' is full; free some space");
       }
       open();
+      recoveredAt = System.nanoTime();
       stopped = "";
       LOG.warn("The replicated logs are open again");
     } catch (IOException | RuntimeException | Error failed) {
@@ -246,6 +262,8 @@ final class Supervisor {
       throw new IOException("the logs do not close within " + timeout.toSeconds() + " s");
     }
     flushed = wellWritten ? Map.of() : open.flushed();
+    // A leader with a higher replica.entryBytesMax can send an entry that the buffers do not hold.
+    folders.expectEntry(open.longestFailedEntry());
     toClose = null;
   }
 

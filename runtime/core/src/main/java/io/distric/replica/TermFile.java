@@ -4,6 +4,7 @@ import io.distric.storage.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
@@ -26,25 +27,26 @@ final class TermFile {
   }
 
   /**
-   * Repairs the file if it is damaged. This is safe if the group has no other members: the node
-   * votes for itself, in a term that is at least as high as that of its last entry.
+   * Repairs the file if it is damaged. The node votes for itself, in a term that is at least as
+   * high as that of its last entry and that of the {@link TermCopy}. So it gives no second vote.
    *
    * @param group folder of a group that is not open
-   * @throws IOException if there are other members, because this node may have voted for one of
-   *     them
+   * @throws IOException if there are other members but no copy, because this node may have voted
+   *     for one of them
    */
   static void repair(Path group, LocalMember local) throws IOException {
     if (TERM.matcher(Files.readString(file(group))).find()) {
       return;
     }
-    if (!local.alone()) {
+    OptionalLong copy = TermCopy.read(group);
+    if (copy.isEmpty() && !local.alone()) {
       throw new IOException(
           ("'%s' is damaged, so that this node could vote twice in the election of a leader. Run"
                   + " 'distric cluster remove %s' on another coordinator, delete the data folder of"
                   + " this node, and start it again: it joins as a new member")
               .formatted(file(group), local.nodeId()));
     }
-    long term = 1;
+    long term = Math.max(1, copy.orElse(1));
     for (LogSegment segment : LogSegment.of(group)) {
       term = Math.max(term, segment.lastTerm());
     }

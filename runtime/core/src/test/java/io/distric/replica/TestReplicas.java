@@ -19,7 +19,7 @@ final class TestReplicas {
   static final Duration ELECTION_TIMEOUT_MAX = Duration.ofSeconds(2);
 
   /** For a node without other members. */
-  static final Relay NO_RELAY =
+  static final Peers NO_RELAY =
       (leader, entry) ->
           CompletableFuture.failedFuture(
               new ReplicaGroup.NotLeadingException("this node has no connection to " + leader));
@@ -36,6 +36,10 @@ final class TestReplicas {
   /** A member whose disk hangs after three times {@code electionTimeoutMax}. */
   static ReplicaConfig member(int port, Duration electionTimeoutMax) {
     return config(1L << 40, 64 << 10, port, 1 << 20, "", electionTimeoutMax);
+  }
+
+  static ReplicaConfig member(int port, int entryBytesMax) {
+    return config(1L << 40, 1 << 20, port, entryBytesMax, "", ELECTION_TIMEOUT_MAX);
   }
 
   static ReplicaConfig allowing(int entryBytesMax) {

@@ -169,7 +169,7 @@ final class Partitions implements AutoCloseable {
         new LocalMember(folder.raft(), identity.clusterId(), identity.nodeId(), start, tls);
     Duration timeout = config.coordinate().proposalTimeout();
     Replicas replicas =
-        Replicas.open(config.replica(), local, groups, timeout, folder::fault, relay);
+        Replicas.open(config.replica(), local, groups, timeout, folder::fault, relay::send);
     folder.watch(folder.raft());
     folder.watch(folder.journal());
     return replicas;

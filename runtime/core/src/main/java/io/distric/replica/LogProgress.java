@@ -1,0 +1,22 @@
+package io.distric.replica;
+
+import java.util.Map;
+
+/**
+ * How far a member has come in a replicated log, and what it knows of the others.
+ *
+ * @param term term of the last entry that it has applied
+ * @param index index of this entry; -1: none
+ * @param confirmed for each other member, the last committed entry that this member had on its disk
+ */
+public record LogProgress(long term, long index, Map<String, Long> confirmed) {
+
+  public LogProgress {
+    confirmed = Map.copyOf(confirmed);
+  }
+
+  /** Whether a log with this last entry lacks entries that the member has applied. */
+  public boolean isAheadOf(long lastTerm, long lastIndex) {
+    return term > lastTerm || (term == lastTerm && index > lastIndex);
+  }
+}

@@ -1,0 +1,24 @@
+package io.distric.replica;
+
+import java.util.Map;
+
+/** The other members, as this node knows them apart from the logs. Thread-safe; never blocks. */
+@FunctionalInterface
+public interface Peers extends Relay {
+
+  /** The value of {@code replica.entryBytesMax} of each node that has reported it, by node id. */
+  default Map<String, Integer> entryLimits() {
+    return Map.of();
+  }
+
+  /**
+   * Whether this node may vote for a candidate. Raft's own conditions apply in addition.
+   *
+   * @param log name of the log
+   * @param term term of the candidate's last entry
+   * @param index index of this entry
+   */
+  default boolean allowVote(String log, long term, long index) {
+    return true;
+  }
+}

@@ -1,0 +1,204 @@
+package io.distric.replica;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An acknowledged entry stays on a majority of three members, whatever their disks do. */
+@Tag("system")
+class MajorityTest implements Peers {
+
+  private static final int MEMBERS = 3;
+  private static final int SMALL = 64 << 10;
+
+  @TempDir private Path dir;
+
+  private final int[] ports = TestReplicas.freePorts(MEMBERS);
+  private final Replicas[] replicas = new Replicas[MEMBERS];
+  private final LedgerMachine[] machines = new LedgerMachine[MEMBERS];
+  private final AtomicInteger refusedVotes = new AtomicInteger();
+  private volatile Map<String, Integer> limits = Map.of();
+  private volatile LogProgress applied = new LogProgress(0, -1, Map.of());
+
+  /** Starts the leader m0, and two followers with a lower limit for entries. */
+  @BeforeEach
+  void startAll() throws IOException {
+    List<Member> members = new ArrayList<>();
+    for (int i = 0; i < MEMBERS; i++) {
+      start(i);
+      members.add(new Member("m" + i, "127.0.0.1:" + ports[i]));
+      Waiting.untilLeads(log(0));
+      if (i > 0) {
+        log(0).setMembers(members).join();
+      }
+    }
+    TestReplicas.apply(replicas[0], "first");
+    awaitEverywhere("first");
+  }
+
+  @AfterEach
+  void closeAll() {
+    Arrays.stream(replicas).parallel().filter(Objects::nonNull).forEach(Replicas::close);
+    Arrays.fill(replicas, null);
+  }
+
+  @Test
+  void shouldAcknowledgeAnEntryWhoseWritesFailOnlyAfterAFollowerHasStoredIt() {
+    // given: the leader does not know that the entry is too large for the buffers of the followers
+    String large = "x".repeat(3 * SMALL);
+
+    // when
+    CompletableFuture<Boolean> stored =
+        TestReplicas.submit(replicas[0], large)
+            .thenApply(entry -> ((LedgerMachine.Applied) entry).index())
+            .thenApply(index -> hasOnDisk(1, index) || hasOnDisk(2, index));
+
+    // then: on a busy machine, the leader can lose its majority before a follower is back
+    assertTrue(stored.exceptionally(unknown -> true).join());
+    Waiting.until("the followers report it", () -> all(i -> i == 0 || failedToWrite(i)));
+    if (!stored.isCompletedExceptionally()) {
+      awaitEverywhere("first", large);
+    }
+  }
+
+  private boolean hasOnDisk(int member, long index) {
+    return log(member).status().running() && !log(member).lacks(index);
+  }
+
+  private boolean failedToWrite(int member) {
+    return replicas[member].recentFault().contains("writing replicated log 'ledger' failed");
+  }
+
+  @Test
+  void shouldRefuseAnEntryAboveTheLimitOfAnotherMember() {
+    // given
+    limits = Map.of("m2", SMALL, "stranger", 1);
+
+    // when
+    CompletableFuture<Object> large = TestReplicas.submit(replicas[0], "x".repeat(SMALL + 1));
+
+    // then
+    Throwable refusal = assertThrows(CompletionException.class, large::join).getCause();
+    assertInstanceOf(ReplicaGroup.EntryTooLargeException.class, refusal);
+    assertTrue(refusal.getMessage().contains("coordinator 'm2'"), refusal::getMessage);
+    TestReplicas.apply(replicas[0], "x".repeat(SMALL));
+  }
+
+  @Test
+  void shouldRepairTheFilesThatAFullDiskHasEmptiedOnAllMembers() throws IOException {
+    // given
+    log(0).transferLeadership("m1").join();
+    Waiting.until("all know the leader", () -> all(i -> log(i).status().leader().equals("m1")));
+    long term = log(1).status().term();
+    closeAll();
+    for (int i = 0; i < MEMBERS; i++) {
+      assertTrue(TermCopy.read(folder(i)).orElseThrow() >= term);
+      Files.write(folder(i).resolve("current/raft-meta"), new byte[0]);
+      Files.write(folder(i).resolve("current/raft-meta.conf"), new byte[0]);
+    }
+
+    // when
+    for (int i = 0; i < MEMBERS; i++) {
+      start(i);
+    }
+
+    // then
+    awaitEverywhere("first");
+    assertTrue(all(i -> log(i).status().term() > term && log(i).members().size() == MEMBERS));
+  }
+
+  @Test
+  void shouldElectNoMemberThatLacksEntriesWhichAnotherOneHasApplied() throws IOException {
+    // given
+    LogProgress own = log(1).progress().orElseThrow();
+    closeAll();
+    applied = new LogProgress(own.term(), own.index() + 1000, Map.of());
+
+    // when
+    start(1);
+    start(2);
+
+    // then
+    Waiting.until("several elections fail", () -> refusedVotes.get() >= 3);
+    assertTrue(log(1).status().leader().isEmpty() && log(2).status().leader().isEmpty());
+    assertFalse(log(1).contradicts(applied));
+
+    // when: the members are not told about the entries
+    LogProgress lost = applied;
+    applied = own;
+
+    // then
+    Waiting.until("they notice the loss", () -> log(1).contradicts(lost));
+    assertFalse(log(1).contradicts(own));
+    assertTrue(log(1).contradicts(new LogProgress(own.term() + 1, own.index(), Map.of())));
+  }
+
+  @Override
+  public CompletableFuture<Void> send(String leader, RelayedEntry entry) {
+    return TestReplicas.NO_RELAY.send(leader, entry);
+  }
+
+  @Override
+  public Map<String, Integer> entryLimits() {
+    return limits;
+  }
+
+  @Override
+  public boolean allowVote(String log, long term, long index) {
+    if (applied.isAheadOf(term, index)) {
+      refusedVotes.incrementAndGet();
+      return false;
+    }
+    return true;
+  }
+
+  private void start(int i) throws IOException {
+    machines[i] = new LedgerMachine();
+    LocalMember.Start start = i == 0 ? LocalMember.Start.FOUNDER : LocalMember.Start.JOIN;
+    replicas[i] =
+        Replicas.open(
+            TestReplicas.member(ports[i], i == 0 ? 1 << 20 : SMALL),
+            new LocalMember(dir.resolve("m" + i), "test", "m" + i, start, null),
+            List.of(new GroupSpec("ledger", machines[i])),
+            TestReplicas.PROPOSAL_TIMEOUT,
+            () -> "",
+            this);
+  }
+
+  private SupervisedGroup log(int i) {
+    return replicas[i].group("ledger");
+  }
+
+  private Path folder(int i) throws IOException {
+    return GroupFolders.stored(dir.resolve("m" + i)).get("ledger");
+  }
+
+  private void awaitEverywhere(String... texts) {
+    Waiting.until(
+        "all have the entries", () -> all(i -> machines[i].texts().equals(List.of(texts))));
+  }
+
+  private static boolean all(IntPredicate holds) {
+    return IntStream.range(0, MEMBERS).allMatch(holds);
+  }
+}

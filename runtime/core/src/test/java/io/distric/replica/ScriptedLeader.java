@@ -1,0 +1,102 @@
+package io.distric.replica;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+
+/** Sends the requests of a leader to one follower of the log "ledger", in the order of a test. */
+final class ScriptedLeader implements AutoCloseable {
+
+  private final ManagedChannel channel;
+  private final RaftRpcRequestProto header;
+
+  ScriptedLeader(LocalMember follower, String address) {
+    channel = NettyChannelBuilder.forTarget(address).usePlaintext().build();
+    RaftGroupId group = RaftGroupId.valueOf(new GroupFolders(follower).id("ledger"));
+    header =
+        RaftRpcRequestProto.newBuilder()
+            .setRequestorId(ByteString.copyFromUtf8("leader"))
+            .setReplyId(ByteString.copyFromUtf8(follower.nodeId()))
+            .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(group.toByteString()))
+            .build();
+  }
+
+  /** Sends the first entry of the log, and waits until the follower has put it into its cache. */
+  CompletableFuture<AppendEntriesReplyProto> sendFirstEntry(long term) throws Exception {
+    Replies replies = new Replies(new CompletableFuture<>(), new CompletableFuture<>());
+    StreamObserver<AppendEntriesRequestProto> stream = send(term, replies);
+    // The follower handles the requests of a stream in order, and answers heartbeats at once.
+    stream.onNext(request(term).build());
+    CompletableFuture.anyOf(replies.heartbeat(), replies.entry())
+        .handle((_, _) -> term)
+        .get(30, TimeUnit.SECONDS);
+    return replies.entry();
+  }
+
+  /** Sends the entry again on a new stream, as a leader does after a broken one. */
+  CompletableFuture<AppendEntriesReplyProto> repeatFirstEntry(long term) {
+    Replies replies = new Replies(new CompletableFuture<>(), new CompletableFuture<>());
+    send(term, replies);
+    return replies.entry();
+  }
+
+  private StreamObserver<AppendEntriesRequestProto> send(long term, Replies replies) {
+    StateMachineLogEntryProto.Builder content =
+        StateMachineLogEntryProto.newBuilder()
+            .setClientId(ClientId.randomId().toByteString())
+            .setLogData(ByteString.copyFromUtf8("entry of term " + term));
+    StreamObserver<AppendEntriesRequestProto> stream =
+        RaftServerProtocolServiceGrpc.newStub(channel).appendEntries(replies);
+    stream.onNext(
+        request(term)
+            .addEntries(LogEntryProto.newBuilder().setTerm(term).setStateMachineLogEntry(content))
+            .build());
+    return stream;
+  }
+
+  private AppendEntriesRequestProto.Builder request(long term) {
+    return AppendEntriesRequestProto.newBuilder()
+        .setServerRequest(header)
+        .setLeaderTerm(term)
+        .setLeaderCommit(-1)
+        .setInitializing(true);
+  }
+
+  private record Replies(
+      CompletableFuture<AppendEntriesReplyProto> entry,
+      CompletableFuture<AppendEntriesReplyProto> heartbeat)
+      implements StreamObserver<AppendEntriesReplyProto> {
+
+    @Override
+    public void onNext(AppendEntriesReplyProto reply) {
+      (reply.getIsHearbeat() ? heartbeat : entry).complete(reply);
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+      entry.completeExceptionally(failure);
+    }
+
+    @Override
+    public void onCompleted() {
+      entry.cancel(false);
+    }
+  }
+
+  @Override
+  public void close() {
+    channel.shutdownNow();
+  }
+}
