@@ -2,6 +2,7 @@ package io.distric.config;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The connections between nodes. Section {@code cluster}.
@@ -21,17 +22,23 @@ public record ClusterConfig(
     @Default("false") boolean insecure,
     @Default("30s") Duration balanceDelay) {
 
-  private static final String ADDRESS = "(\\[[0-9a-fA-F:.]+]|[^:\\s]+):[0-9]{1,5}";
+  private static final Pattern ADDRESS =
+      Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^:\\s]+):[0-9]{1,5}");
 
   public ClusterConfig {
     new Constraints()
         .require(
-            ValueParser.list(coordinators).stream().allMatch(address -> address.matches(ADDRESS)),
+            ValueParser.list(coordinators).stream().allMatch(ClusterConfig::isAddress),
             "coordinators",
             "must be host:port, separated by commas, e.g. node1:9090,node2:9090")
         .filled("host", host)
         .positive("balanceDelay", balanceDelay)
         .verify();
+  }
+
+  /** Returns whether a text has the form {@code host:port}. */
+  public static boolean isAddress(String text) {
+    return ADDRESS.matcher(text).matches();
   }
 
   /** Returns the addresses in {@code coordinators}. */

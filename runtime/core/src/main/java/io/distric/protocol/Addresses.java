@@ -24,6 +24,9 @@ public final class Addresses {
    */
   public static final String LOST_WORKERS = "distric.workers.lost";
 
+  /** Publishes {@code WorkerContacts} several times a second. */
+  public static final String WORKER_CONTACTS = "distric.workers.contacts";
+
   /**
    * Publishes the number of a partition if this node's worker could not reach its leader for the
    * length of a lease. The worker then returns the tasks of the partition.

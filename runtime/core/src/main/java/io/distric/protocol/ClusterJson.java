@@ -42,6 +42,13 @@ public final class ClusterJson {
     out.name("older").texts(level.older());
     out.name("unreachable").texts(level.unreachable());
     out.endObject();
+    out.name("missing_workers").object();
+    for (ClusterStatus.Coordinator coordinator : status.coordinators()) {
+      if (!coordinator.missingWorkers().isEmpty()) {
+        out.name(coordinator.id()).texts(coordinator.missingWorkers());
+      }
+    }
+    out.endObject();
     out.endObject();
   }
 

@@ -3,6 +3,7 @@ package io.distric.protocol;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -48,8 +49,23 @@ public record ClusterStatus(
    * A coordinator that answers.
    *
    * @param resources its CPU and memory; null if it does not report them
+   * @param missingWorkers workers that are connected to other coordinators, but not to this one
    */
-  public record Coordinator(String id, @Nullable NodeResources resources) {}
+  public record Coordinator(
+      String id, @Nullable NodeResources resources, List<String> missingWorkers) {
+
+    public Coordinator {
+      missingWorkers = List.copyOf(missingWorkers);
+    }
+  }
+
+  /** Returns the leader of a partition, if it answers. */
+  public Optional<Coordinator> leader(int partition) {
+    return groups.stream()
+        .filter(group -> group.id().equals("tasks-" + partition))
+        .flatMap(group -> coordinators.stream().filter(it -> it.id().equals(group.leader())))
+        .findFirst();
+  }
 
   /**
    * The engine level of the data, which is a version of the engine's behaviour. A release cannot

@@ -42,8 +42,7 @@ public final class AdminRoutes {
     BlockingReads reads = new BlockingReads(parts.config().http().readsInflightMax());
     workers = new ConnectedWorkers(parts.config().coordinate().leaseDuration());
     InstanceQueries queries = parts.queries();
-    InstanceRoutes instances =
-        new InstanceRoutes(queries, reads, workers, () -> parts.cluster().get().pausedWorkers());
+    InstanceRoutes instances = new InstanceRoutes(queries, reads, workers, parts.cluster());
     routes =
         List.of(
             new NodeRoutes(parts, reads, workers)::mount,

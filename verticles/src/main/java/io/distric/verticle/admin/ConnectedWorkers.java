@@ -87,10 +87,7 @@ final class ConnectedWorkers {
       return Optional.empty();
     }
     String type = task.type();
-    List<WorkerHello> offers =
-        workers.stream()
-            .filter(hello -> hello.types().isEmpty() || hello.types().contains(type))
-            .toList();
+    List<WorkerHello> offers = workers.stream().filter(hello -> offers(hello, type)).toList();
     if (offers.isEmpty()) {
       return Optional.of("a worker that can run the task type '" + type + "'");
     }
@@ -110,6 +107,38 @@ final class ConnectedWorkers {
       return Optional.of("worker '%s', which is paused: %s".formatted(worker, paused.get(worker)));
     }
     return Optional.of("a free slot for '%s' on %s".formatted(type, names(active)));
+  }
+
+  /**
+   * Returns the connection for which a ready task waits, if all workers that may be able to run it
+   * are connected only to other coordinators than the leader of its partition.
+   *
+   * @param nanos current time, by {@link System#nanoTime}
+   */
+  Optional<String> waitingForConnection(
+      TaskRecord task, ClusterStatus.Coordinator leader, long nanos) {
+    TaskDemand demand = task.demand();
+    if (task.status() != Status.PENDING || task.waitingFor() != null || demand == null) {
+      return Optional.empty();
+    }
+    List<String> candidates = new ArrayList<>(leader.missingWorkers());
+    for (WorkerHello hello : all(nanos)) {
+      if (!offers(hello, task.type()) || !demand.allows(hello.labels())) {
+        candidates.remove(hello.worker());
+      } else if (!candidates.contains(hello.worker())) {
+        return Optional.empty();
+      }
+    }
+    return candidates.stream()
+        .findFirst()
+        .map(
+            worker ->
+                "a connection of worker '%s' to coordinator '%s', which assigns the task"
+                    .formatted(worker, leader.id()));
+  }
+
+  private static boolean offers(WorkerHello hello, String type) {
+    return hello.types().isEmpty() || hello.types().contains(type);
   }
 
   private static String names(List<WorkerHello> workers) {

@@ -1,5 +1,6 @@
 package io.distric.verticle.admin;
 
+import io.distric.protocol.ClusterStatus;
 import io.distric.protocol.InstanceFilter;
 import io.distric.protocol.InstanceJson;
 import io.distric.protocol.InstanceRecord;
@@ -11,9 +12,11 @@ import io.distric.workflow.InstanceQueries;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Routes to read workflow instances and tasks. */
@@ -22,20 +25,20 @@ final class InstanceRoutes {
   private final InstanceQueries queries;
   private final BlockingReads reads;
   private final ConnectedWorkers workers;
-  private final Supplier<Map<String, String>> paused;
+  private final Supplier<ClusterStatus> cluster;
 
   /**
    * Creates the routes.
    *
-   * @param paused returns the workers that get no new tasks, with the reason
+   * @param cluster returns the state of the cluster
    */
   InstanceRoutes(
       InstanceQueries queries,
       BlockingReads reads,
       ConnectedWorkers workers,
-      Supplier<Map<String, String>> paused) {
+      Supplier<ClusterStatus> cluster) {
     this.workers = workers;
-    this.paused = paused;
+    this.cluster = cluster;
     this.queries = queries;
     this.reads = reads;
   }
@@ -65,10 +68,23 @@ final class InstanceRoutes {
 
   JsonText json(InstanceRecord instance) {
     JsonText out = new JsonText(1024);
-    Map<String, String> pausedWorkers = paused.get();
-    InstanceJson.write(
-        out, instance, task -> workers.waitingFor(task, pausedWorkers, System.nanoTime()));
+    InstanceJson.write(out, instance, waitingFor(instance.id()));
     return out;
+  }
+
+  /** Returns a function that says what a task of an instance waits for. */
+  private Function<TaskRecord, Optional<String>> waitingFor(UUID instance) {
+    ClusterStatus status = cluster.get();
+    boolean workersMissing =
+        status.coordinators().stream().anyMatch(it -> !it.missingWorkers().isEmpty());
+    OptionalInt partition = workersMissing ? queries.partition(instance) : OptionalInt.empty();
+    Optional<ClusterStatus.Coordinator> leader =
+        partition.isPresent() ? status.leader(partition.getAsInt()) : Optional.empty();
+    long now = System.nanoTime();
+    return task ->
+        leader
+            .flatMap(known -> workers.waitingForConnection(task, known, now))
+            .or(() -> workers.waitingFor(task, status.pausedWorkers(), now));
   }
 
   /** Returns a note for error messages if this node does not have all finished instances. */
@@ -95,8 +111,7 @@ final class InstanceRoutes {
                         ProblemCode.TASK_NOT_FOUND.problem(
                             "there is no task with the id " + id + missing())));
     JsonText out = new JsonText(512);
-    InstanceJson.write(
-        out, instance, task, workers.waitingFor(task, paused.get(), System.nanoTime()));
+    InstanceJson.write(out, instance, task, waitingFor(instance).apply(task));
     return out;
   }
 

@@ -5,6 +5,7 @@ import io.distric.config.NodeConfig;
 import io.distric.membership.MemberEvent;
 import io.distric.membership.MemberNews;
 import io.distric.partition.PartitionMachine;
+import io.distric.placement.WorkerContacts;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.ChildWorkflows;
 import io.distric.protocol.Command;
@@ -160,6 +161,8 @@ public final class CoordinateVerticle extends VerticleBase {
         Addresses.WORKERS, message -> leader.onHeartbeat(message.body()));
     bus.<String>localConsumer(
         Addresses.LOST_WORKERS, message -> leader.onDisconnected(message.body()));
+    bus.<WorkerContacts>localConsumer(
+        Addresses.WORKER_CONTACTS, message -> workers.setContacts(message.body()));
     bus.<MemberNews>localConsumer(
         Addresses.MEMBERS,
         message -> {

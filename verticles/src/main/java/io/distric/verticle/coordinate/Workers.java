@@ -1,5 +1,6 @@
 package io.distric.verticle.coordinate;
 
+import io.distric.placement.WorkerContacts;
 import io.distric.placement.WorkerLoads;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.Command;
@@ -34,6 +35,7 @@ final class Workers {
   private final Map<String, Session> sessions = new LinkedHashMap<>();
   private final WorkerLoads loads;
   private volatile Map<String, String> paused = Map.of();
+  private WorkerContacts contacts = WorkerContacts.UNKNOWN;
   private boolean gainedFreeSlots;
   private long leadsSince;
 
@@ -63,9 +65,15 @@ final class Workers {
     }
   }
 
+  /** Takes over what this node knows about the workers of all coordinators. */
+  void setContacts(WorkerContacts latest) {
+    contacts = latest;
+  }
+
   /**
-   * Prepares for a new term as leader. Forgets which tasks were running, and gives the workers the
-   * time of one lease to connect to this node, except those that have probably failed.
+   * Prepares for a new term as leader, and forgets which tasks were running. A lease lasts from the
+   * last contact that an earlier leader can have had with the worker, unless the worker has
+   * probably failed. A session that this node does not know gets a whole lease to connect.
    *
    * @param running sessions that run tasks, according to the replicated state
    * @return sessions that have ended, because their worker has started again
@@ -73,13 +81,17 @@ final class Workers {
   List<String> beginLeadership(Collection<String> running, long nanos) {
     leadsSince = nanos;
     loads.clear();
-    sessions.values().removeIf(session -> session.heartbeat == null);
+    sessions.values().removeIf(it -> it.heartbeat == null && !running.contains(it.name));
     for (Session session : sessions.values()) {
-      if (session.leaseUntil - nanos >= 0 && !session.suspected) {
+      if (session.suspected) {
+        continue;
+      }
+      if (session.leaseUntil - nanos >= 0) {
         offerSlots(session.heartbeat);
       }
-      if (!session.suspected) {
-        session.leaseUntil = nanos + leaseNanos;
+      long until = contacts.lastContact(session.worker, nanos) + leaseNanos;
+      if (until - session.leaseUntil > 0) {
+        session.leaseUntil = until;
       }
     }
     List<String> ended = new ArrayList<>();

@@ -6,6 +6,7 @@ import io.distric.config.NodeConfig;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.ClusterStatus;
 import io.distric.protocol.Evaluator;
+import io.distric.protocol.NodeResources;
 import io.distric.replica.LocalMember;
 import io.distric.replica.Replicas;
 import io.distric.security.NodeTls;
@@ -23,11 +24,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Connects a node to the other nodes of its cluster. */
 final class Cluster {
+
+  /** Time in which a worker connects to all coordinators. */
+  private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final NodeConfig config;
   private final DataFolder folder;
@@ -130,16 +135,24 @@ final class Cluster {
     member.addPartition(pausedWorkers);
   }
 
-  /** Adds the paused workers, CPU and memory that this coordinator and the others report. */
+  /**
+   * Adds the paused and missing workers, CPU and memory that this coordinator and the others
+   * report.
+   */
   ClusterStatus addReports(ClusterStatus status) {
     Map<String, String> paused = new TreeMap<>(member.pausedWorkers());
     List<ClusterStatus.Coordinator> coordinators = new ArrayList<>();
-    coordinators.add(member.report());
+    coordinators.add(report(folder.identity().nodeId(), member.resources()));
     for (PeerStatus peer : link.peers()) {
       paused.putAll(peer.pausedWorkers());
-      coordinators.add(new ClusterStatus.Coordinator(peer.node(), peer.resources()));
+      coordinators.add(report(peer.node(), peer.resources()));
     }
     return status.withReports(paused, coordinators);
+  }
+
+  private ClusterStatus.Coordinator report(String node, @Nullable NodeResources resources) {
+    List<String> missing = link.workers().missing(node, System.nanoTime() - CONNECT_NANOS);
+    return new ClusterStatus.Coordinator(node, resources, missing);
   }
 
   /** Returns the names of the other coordinators that answer. */

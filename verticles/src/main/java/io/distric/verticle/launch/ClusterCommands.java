@@ -1,5 +1,6 @@
 package io.distric.verticle.launch;
 
+import io.distric.placement.WorkerLists;
 import io.distric.protocol.MemberChange;
 import io.distric.protocol.MemberChange.Action;
 import io.distric.protocol.Problem;
@@ -7,6 +8,7 @@ import io.distric.protocol.ProblemCode;
 import io.distric.replica.ReplicaGroup;
 import io.distric.verticle.FailureText;
 import io.distric.verticle.admin.MemberRoutes;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +28,9 @@ final class ClusterCommands implements MemberRoutes.Commands {
   private static final long TIMEOUT_SECONDS = 30;
   private static final long POLL_MILLIS = 100;
   private static final int RETRY_SECONDS = 5;
+
+  /** Time in which workers connect to a coordinator that has just started or joined. */
+  private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final ClusterView cluster;
   private final ClusterMember self;
@@ -114,11 +119,32 @@ final class ClusterCommands implements MemberRoutes.Commands {
     List<String> connected = cluster.connected();
     return cluster.members(group).stream()
         .filter(member -> !member.equals(leader) && connected.contains(member))
-        .findFirst()
+        .min(Comparator.comparingInt(it -> cluster.link().workers().leftBehind(leader, it).size()))
         .orElse("");
   }
 
+  /** The workers that get tasks from a leader, and are not connected to a node. */
+  private List<String> leftBehind(String node) {
+    WorkerLists workers = cluster.link().workers();
+    return groupsOf(node).stream()
+        .filter(group -> !group.equals("catalog"))
+        .flatMap(group -> workers.leftBehind(leader(group), node).stream())
+        .distinct()
+        .toList();
+  }
+
   private @Nullable Problem lead(String node) throws InterruptedException {
+    long deadline = System.nanoTime() + CONNECT_NANOS;
+    for (List<String> left = leftBehind(node); !left.isEmpty(); left = leftBehind(node)) {
+      if (System.nanoTime() - deadline > 0) {
+        return ProblemCode.MEMBER_CHANGE_REFUSED.problem(
+            ("'%s' cannot lead, because the workers %s are not connected to it and would get no"
+                    + " tasks. Check that they can reach it, or add its address to their"
+                    + " coordinators")
+                .formatted(node, left));
+      }
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
     for (String group : groupsOf(node)) {
       Problem problem =
           repeat(

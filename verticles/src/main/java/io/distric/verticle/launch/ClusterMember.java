@@ -1,9 +1,9 @@
 package io.distric.verticle.launch;
 
 import io.distric.config.NodeConfig;
-import io.distric.protocol.ClusterStatus;
 import io.distric.protocol.JournalPart;
 import io.distric.protocol.MemberChange;
+import io.distric.protocol.NodeResources;
 import io.distric.replica.Member;
 import io.distric.replica.RelayedEntry;
 import io.distric.replica.ReplicaGroup;
@@ -119,9 +119,9 @@ final class ClusterMember implements LocalCoordinator {
     return last;
   }
 
-  /** This coordinator with its CPU and memory. */
-  ClusterStatus.Coordinator report() {
-    return new ClusterStatus.Coordinator(folder.identity().nodeId(), resources.sample());
+  /** CPU and memory of this coordinator. */
+  NodeResources resources() {
+    return resources.sample();
   }
 
   /** The clocks of the other coordinators. */
@@ -200,6 +200,11 @@ final class ClusterMember implements LocalCoordinator {
   /** How long the leaders must stay the same before this node transfers a log to balance them. */
   Duration balanceDelay() {
     return config.cluster().balanceDelay();
+  }
+
+  /** After this time without a heartbeat, a worker is lost. */
+  Duration lease() {
+    return config.coordinate().leaseDuration();
   }
 
   /** Whether this node should write little, because it drains, or its disk is full or hangs. */

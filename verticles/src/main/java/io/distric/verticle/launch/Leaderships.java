@@ -1,5 +1,6 @@
 package io.distric.verticle.launch;
 
+import io.distric.placement.WorkerLists;
 import io.distric.replica.SupervisedGroup;
 import io.distric.verticle.link.PeerStatus;
 import java.util.HashSet;
@@ -7,13 +8,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Transfers leaderships of replicated logs to other members: all of them while this node should not
- * lead, and one at a time until they are distributed evenly, see {@link LeaderShares}. Confined to
- * one thread.
+ * lead, those of partitions while another member has more workers, and one at a time until they are
+ * distributed evenly, see {@link LeaderShares}. Confined to one thread.
  */
 final class Leaderships {
 
@@ -24,6 +26,7 @@ final class Leaderships {
 
   private final ClusterView cluster;
   private final ClusterMember self;
+  private final long leaseNanos;
 
   /** Completes when the next transfer can start. */
   private CompletableFuture<Void> transfer = CompletableFuture.completedFuture(null);
@@ -34,6 +37,7 @@ final class Leaderships {
   Leaderships(ClusterView cluster, ClusterMember self) {
     this.cluster = cluster;
     this.self = self;
+    this.leaseNanos = self.lease().toNanos();
   }
 
   /** Starts a transfer if one is needed. Call it several times a second. */
@@ -47,12 +51,41 @@ final class Leaderships {
     if (!leaders.contains(cluster.node()) || !transfer.isDone()) {
       return;
     }
+    WorkerLists workers = cluster.link().workers();
+    Predicate<String> hasWorkers = other -> workers.leftBehind(cluster.node(), other).isEmpty();
     if (self.avoidsLeading()) {
-      transferOne(shares().successors());
-    } else if (System.nanoTime() - steadySince > self.balanceDelay().toNanos()) {
-      transferOne(shares().receivers());
+      List<String> successors = shares().successors();
+      if (!transferOne(successors, hasWorkers)) {
+        transferOne(successors, other -> true);
+      }
+    } else if (!followWorkers(workers)
+        && System.nanoTime() - steadySince > self.balanceDelay().toNanos()) {
+      transferOne(shares().receivers(), hasWorkers);
       steadySince = System.nanoTime();
     }
+  }
+
+  /** Transfers a partition if a worker has been connected only to other members for a lease. */
+  private boolean followWorkers(WorkerLists workers) {
+    long since = System.nanoTime() - leaseNanos;
+    List<String> missing = workers.missing(cluster.node(), since);
+    if (missing.isEmpty()) {
+      return false;
+    }
+    List<String> better =
+        shares().successors().stream()
+            .filter(other -> workers.hasMore(other, cluster.node(), since))
+            .toList();
+    for (SupervisedGroup group : cluster.replicas().groups()) {
+      if (isPartition(group) && transfer(group, better)) {
+        LOG.warn(
+            "Workers {} are not connected to this node, so that another coordinator takes over its"
+                + " partitions. Check that they can reach its address in cluster.coordinators",
+            missing);
+        return true;
+      }
+    }
+    return false;
   }
 
   private Set<String> members() {
@@ -78,20 +111,38 @@ final class Leaderships {
     return !peer.draining() && !peer.raftAddress().isEmpty() && peer.joining().isEmpty();
   }
 
-  /** Transfers the last log that this node leads to the first candidate that can lead it. */
-  private void transferOne(List<String> candidates) {
+  /**
+   * Transfers the last log that this node leads to the first candidate that can lead it.
+   *
+   * @param forPartitions selects the candidates that can lead a partition
+   * @return whether a transfer has begun
+   */
+  private boolean transferOne(List<String> candidates, Predicate<String> forPartitions) {
+    List<String> withWorkers = candidates.stream().filter(forPartitions).toList();
     for (SupervisedGroup group : cluster.replicas().groups().reversed()) {
-      List<String> able = group.upToDate();
-      String next = candidates.stream().filter(able::contains).findFirst().orElse("");
-      if (group.status().leads() && !next.isEmpty()) {
-        LOG.info("Transferring the leadership of log '{}' to node {}", group.name(), next);
-        transfer =
-            group
-                .transferLeadership(next)
-                .exceptionallyCompose(failure -> waitAfter(failure, group.name()));
-        return;
+      if (transfer(group, isPartition(group) ? withWorkers : candidates)) {
+        return true;
       }
     }
+    return false;
+  }
+
+  private static boolean isPartition(SupervisedGroup group) {
+    return !group.name().equals("catalog");
+  }
+
+  private boolean transfer(SupervisedGroup group, List<String> candidates) {
+    List<String> able = group.upToDate();
+    String next = candidates.stream().filter(able::contains).findFirst().orElse("");
+    if (!group.status().leads() || next.isEmpty()) {
+      return false;
+    }
+    LOG.info("Transferring the leadership of log '{}' to node {}", group.name(), next);
+    transfer =
+        group
+            .transferLeadership(next)
+            .exceptionallyCompose(failure -> waitAfter(failure, group.name()));
+    return true;
   }
 
   private static CompletableFuture<Void> waitAfter(Throwable failure, String group) {

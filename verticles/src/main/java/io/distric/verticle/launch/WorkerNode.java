@@ -134,7 +134,7 @@ public final class WorkerNode implements RunningMember {
     SharedFile file = new SharedFile(loaded);
     String http = "";
     if (isSet(loaded, "http.port") && mayOpen("http.port", loaded, file)) {
-      health.register("coordinators", () -> connection(link, config));
+      health.register("coordinators", () -> connection(link.coordinators()));
       http = new WorkerMonitoring(config, tls, health, registry).open(loops, resources);
     }
     // Resources close in reverse order: the worker returns its tasks before it leaves the gossip.
@@ -146,7 +146,7 @@ public final class WorkerNode implements RunningMember {
     ExecuteVerticle execute =
         new ExecuteVerticle(config, id, session, tasks, registry, InstantSource.system(), tracing);
     resources.add("task execution", loops.deploy(execute));
-    awaitConnection(link, config.cluster().addresses().size());
+    awaitConnection(link);
     LOG.info("Worker {} is ready", id);
     if (folder != null) {
       resources.add("node.json", folder::deleteNodeFile);
@@ -251,18 +251,20 @@ public final class WorkerNode implements RunningMember {
         null);
   }
 
-  private static Health.Result connection(LinkVerticle link, NodeConfig config) {
-    int coordinators = config.cluster().addresses().size();
-    int answering = coordinators - link.coordinators().unanswered().size();
+  private static Health.Result connection(LinkVerticle.Coordinators coordinators) {
+    int answering = answering(coordinators);
     return answering == 0
         ? Health.Result.down("no coordinator of cluster.coordinators answers")
-        : Health.Result.ok(answering + " of " + coordinators + " coordinators answer");
+        : Health.Result.ok(answering + " of " + coordinators.addresses() + " coordinators answer");
   }
 
-  private static void awaitConnection(LinkVerticle link, int coordinators)
-      throws InterruptedException {
+  private static int answering(LinkVerticle.Coordinators coordinators) {
+    return coordinators.addresses() - coordinators.unanswered().size();
+  }
+
+  private static void awaitConnection(LinkVerticle link) throws InterruptedException {
     long reportedAt = System.nanoTime();
-    while (link.coordinators().unanswered().size() == coordinators) {
+    while (answering(link.coordinators()) == 0) {
       if (System.nanoTime() - reportedAt > REPORT_NANOS) {
         reportedAt = System.nanoTime();
         LOG.info("Waiting for an answer of the coordinators {}", link.coordinators().unanswered());

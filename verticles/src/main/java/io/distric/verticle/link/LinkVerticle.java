@@ -3,8 +3,9 @@ package io.distric.verticle.link;
 import io.distric.access.Client;
 import io.distric.config.ClusterConfig;
 import io.distric.config.ServerConfig;
-import io.distric.grpc.v1.Status;
 import io.distric.grpc.v1.Welcome;
+import io.distric.placement.WorkerContacts;
+import io.distric.placement.WorkerLists;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.JournalPart;
@@ -16,6 +17,7 @@ import io.distric.replica.Relay;
 import io.distric.replica.RelayedEntry;
 import io.distric.replica.ReplicaGroup;
 import io.distric.security.NodeTls;
+import io.distric.verticle.Delivery;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -29,18 +31,12 @@ import io.vertx.grpc.server.GrpcServer;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,8 +61,9 @@ public final class LinkVerticle extends VerticleBase implements Relay {
   private final @Nullable NodeTls tls;
   private final InstantSource clock;
   private final @Nullable LocalCoordinator local;
-  private final Map<String, PeerClient> peerClients = new LinkedHashMap<>();
-  private final Set<PeerServer> peerServers = new LinkedHashSet<>();
+  private final PeerStreams peerStreams;
+  private final MemberAddresses members = new MemberAddresses();
+  private final ClusterWorkers clusterWorkers;
   private List<Integer> leads = List.of();
   private volatile Coordinators coordinators;
   private WorkerClients workerClients;
@@ -106,7 +103,10 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     this.tls = tls;
     this.clock = clock;
     this.local = local;
-    this.coordinators = new Coordinators(List.of(), config.addresses(), Set.of());
+    this.peerStreams = new PeerStreams(node, config.addresses());
+    this.clusterWorkers = new ClusterWorkers(node, lease);
+    this.coordinators =
+        new Coordinators(List.of(), config.addresses(), Set.of(), config.addresses().size());
   }
 
   /**
@@ -115,9 +115,10 @@ public final class LinkVerticle extends VerticleBase implements Relay {
    * @param peers status of those that are connected
    * @param unanswered addresses of those that have not answered
    * @param stopped node ids of those whose process has stopped: their machine refuses connections
+   * @param addresses number of addresses that have or have not answered
    */
   public record Coordinators(
-      List<PeerStatus> peers, List<String> unanswered, Set<String> stopped) {}
+      List<PeerStatus> peers, List<String> unanswered, Set<String> stopped, int addresses) {}
 
   @Override
   public Future<?> start() {
@@ -142,9 +143,9 @@ public final class LinkVerticle extends VerticleBase implements Relay {
                     admission.ifCoordinator(
                         request,
                         () ->
-                            peerServers.add(
+                            peerStreams.add(
                                 new PeerServer(
-                                    vertx, local, workerStreams, request, peerServers::remove))))
+                                    vertx, local, workerStreams, request, peerStreams::remove))))
             .callHandler(
                 Methods.SERVE_WORKERS, request -> admission.ifWorker(request, workerStreams));
     GrpcPort opening = new GrpcPort(vertx, config, port, tls, admission, grpc);
@@ -154,7 +155,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
 
   @Override
   public Future<?> stop() {
-    peerClients.values().forEach(PeerClient::close);
+    peerStreams.clients().forEach(PeerClient::close);
     workerClients.close();
     return Future.succeededFuture();
   }
@@ -197,8 +198,13 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     return coordinators.peers();
   }
 
+  /** The workers that are connected to each coordinator. Any thread. */
+  public WorkerLists workers() {
+    return clusterWorkers.lists();
+  }
+
   private void connect(String address, LocalCoordinator coordinator) {
-    peerClients.put(
+    peerStreams.add(
         address,
         new PeerClient(
             vertx.eventBus(),
@@ -217,6 +223,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
   /** Heartbeats of this process's worker go to all coordinators on other nodes. */
   private void onHeartbeat(WorkerHello hello) {
     if (hello.session().equals(session)) {
+      workerStreams.ownHeartbeat();
       workerClients.heartbeat(
           hello, (address, worker) -> open(address, Methods.CALL_AS_WORKER, worker));
     }
@@ -226,7 +233,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     switch (message.body()) {
       case EvaluatedBatch batch -> {
         String leader = local == null ? "" : local.leader(batch.partition());
-        PeerClient peer = peer(leader);
+        PeerClient peer = peerStreams.client(leader);
         if (peer == null) {
           PeerClient.refuse(vertx.eventBus(), batch);
         } else {
@@ -253,16 +260,6 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     }
   }
 
-  private @Nullable PeerClient peer(String leader) {
-    for (PeerClient peer : peerClients.values()) {
-      PeerStatus status = peer.status();
-      if (status != null && status.node().equals(leader)) {
-        return peer;
-      }
-    }
-    return null;
-  }
-
   @Override
   public CompletableFuture<Void> send(String leader, RelayedEntry entry) {
     return ask(leader, (peer, submitted) -> peer.submit(entry, submitted));
@@ -284,7 +281,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     CompletableFuture<T> done = new CompletableFuture<>();
     context.runOnContext(
         event -> {
-          PeerClient peer = peer(coordinator);
+          PeerClient peer = peerStreams.client(coordinator);
           if (peer == null) {
             done.completeExceptionally(
                 new ReplicaGroup.NotLeadingException(
@@ -303,96 +300,37 @@ public final class LinkVerticle extends VerticleBase implements Relay {
         .setPartitions(local == null ? 0 : local.partitions())
         .addAllLeads(leads)
         .setLeaseMillis((int) lease.toMillis())
+        .putAllCoordinators(members.addresses())
         .build();
   }
 
   /** Sends the status of this node, checks the connections, and updates {@link #coordinators}. */
   private void tick() {
     if (local != null) {
-      leads = local.leads();
-      // Also tells the workers that this coordinator is alive.
-      workerStreams.sendWelcome();
-      workerStreams.check(peerClients.values());
-      Status status = local.status().encode();
-      peerClients.values().forEach(peer -> peer.sendStatus(status));
-      List.copyOf(peerServers).forEach(peer -> peer.sendStatus(status));
-      closeOwn(local);
+      tick(local);
     }
-    peerClients.values().forEach(PeerClient::check);
-    workerClients.check();
+    workerClients.check(members.addresses());
     workerClients.checkLeases(System.nanoTime());
-    List<PeerStatus> peers = collectPeers();
-    // A connected coordinator runs, even if its own port refuses connections.
-    Set<String> connected = peers.stream().map(PeerStatus::node).collect(Collectors.toSet());
-    coordinators =
-        new Coordinators(
-            peers,
-            config.addresses().stream().filter(this::isUnanswered).toList(),
-            peerClients.values().stream()
-                .map(PeerClient::stopped)
-                .filter(stopped -> !stopped.isEmpty() && !connected.contains(stopped))
-                .collect(Collectors.toUnmodifiableSet()));
-    if (local != null) {
-      followUnlisted(local);
-    }
-  }
-
-  private boolean isUnanswered(String address) {
     if (local == null) {
-      return !workerClients.hasAnswered(address);
-    }
-    PeerClient peer = peerClients.get(address);
-    return peer != null && peer.status() == null;
-  }
-
-  /** Closes the connection of this node to itself, which the configured addresses can cause. */
-  private void closeOwn(LocalCoordinator coordinator) {
-    Map.copyOf(peerClients)
-        .forEach(
-            (address, peer) -> {
-              PeerStatus status = peer.status();
-              if (status != null && status.node().equals(node)) {
-                coordinator.useAddress(address);
-                peer.close();
-                peerClients.remove(address);
-              }
-            });
-  }
-
-  /**
-   * Connects to coordinators that have joined, but that the configuration of this node does not
-   * list. When one of them stops, its connection is not opened again before it has connected to
-   * this node: it may have been removed from the cluster.
-   */
-  private void followUnlisted(LocalCoordinator coordinator) {
-    Set<String> running = new HashSet<>();
-    peers().forEach(peer -> running.add(peer.address()));
-    Map.copyOf(peerClients)
-        .forEach(
-            (address, peer) -> {
-              boolean listed = config.addresses().contains(address);
-              if (!listed && !running.contains(address) && peer.status() == null) {
-                peer.close();
-                peerClients.remove(address);
-              }
-            });
-    for (String address : running) {
-      if (!address.isEmpty() && !peerClients.containsKey(address)) {
-        connect(address, coordinator);
-      }
+      coordinators = workerClients.coordinators();
     }
   }
 
-  private List<PeerStatus> collectPeers() {
-    Map<String, PeerStatus> byNode = new LinkedHashMap<>();
-    List<@Nullable PeerStatus> statuses = new ArrayList<>();
-    peerServers.forEach(peer -> statuses.add(peer.status()));
-    peerClients.values().forEach(peer -> statuses.add(peer.status()));
-    for (PeerStatus status : statuses) {
-      if (status != null && !status.node().equals(node)) {
-        byNode.put(status.node(), status);
-      }
-    }
-    return List.copyOf(byNode.values());
+  private void tick(LocalCoordinator coordinator) {
+    leads = coordinator.leads();
+    // Also tells the workers that this coordinator is alive.
+    workerStreams.sendWelcome();
+    workerStreams.check(peerStreams.clients());
+    PeerStatus own = coordinator.status();
+    peerStreams.sendStatus(own.encode());
+    peerStreams.closeOwn(coordinator);
+    peerStreams.clients().forEach(PeerClient::check);
+    coordinators = peerStreams.coordinators();
+    peerStreams.followUnlisted(peers(), address -> connect(address, coordinator));
+    members.update(own, peers());
+    WorkerContacts contacts =
+        clusterWorkers.exchange(
+            workerStreams.names(), peerStreams, members.addresses().keySet(), coordinator);
+    vertx.eventBus().publish(Addresses.WORKER_CONTACTS, contacts, Delivery.LOCAL);
   }
 }

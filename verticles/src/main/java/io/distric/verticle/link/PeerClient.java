@@ -5,6 +5,7 @@ import io.distric.grpc.v1.PeerRequest;
 import io.distric.grpc.v1.PeerResponse;
 import io.distric.grpc.v1.Replies;
 import io.distric.grpc.v1.Status;
+import io.distric.grpc.v1.WorkerNames;
 import io.distric.grpc.v1.WorkerSessions;
 import io.distric.protocol.EntryCodec;
 import io.distric.protocol.EvaluatedBatch;
@@ -25,6 +26,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -55,6 +57,7 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
   private @Nullable PeerStatus status;
   private Consumer<List<String>> onWorkers = sessions -> {};
   private CompletableFuture<JournalPart> reading = new CompletableFuture<>();
+  private @Nullable Set<String> sentWorkers;
   private long readingId;
   private long lastId;
 
@@ -111,6 +114,15 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
 
   void sendStatus(Status latest) {
     send(PeerRequest.newBuilder().setStatus(latest).build());
+  }
+
+  /** Tells the coordinator which workers are connected to this one, unless it knows them. */
+  void sendWorkers(Set<String> names) {
+    if (stream.isConnected() && !names.equals(sentWorkers)) {
+      sentWorkers = names;
+      send(
+          PeerRequest.newBuilder().setWorkers(WorkerNames.newBuilder().addAllNames(names)).build());
+    }
   }
 
   /** Sends messages to the leader of their partition. Their sender gets the replies. */
@@ -272,5 +284,6 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
                     new ReplicaGroup.OutcomeUnknownException(BROKEN, null)));
     submissions.clear();
     reading.cancel(false);
+    sentWorkers = null;
   }
 }

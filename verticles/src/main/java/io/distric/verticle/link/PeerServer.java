@@ -19,6 +19,7 @@ import io.vertx.grpc.server.GrpcServerRequest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -42,6 +43,7 @@ final class PeerServer {
   private final String address = Addresses.replies("peer-" + UUID.randomUUID());
   private final MessageConsumer<ReplyBatch> replies;
   private @Nullable PeerStatus status;
+  private @Nullable Set<String> workerNames;
   private long heardAt;
 
   PeerServer(
@@ -71,6 +73,14 @@ final class PeerServer {
    */
   @Nullable PeerStatus status() {
     return System.nanoTime() - heardAt > ClientStream.SILENCE_NANOS_MAX ? null : status;
+  }
+
+  /**
+   * The workers that are connected to the coordinator; null if it has not sent them, which older
+   * releases never do.
+   */
+  @Nullable Set<String> workers() {
+    return workerNames;
   }
 
   void sendStatus(Status latest) {
@@ -108,6 +118,7 @@ final class PeerServer {
                     WorkerSessions.newBuilder().addAllSessions(workers.connected(missing)))
                 .build());
       }
+      case WORKERS -> workerNames = Set.copyOf(request.getWorkers().getNamesList());
       case JOURNAL -> onJournal(request.getId(), request.getJournal());
       case CONTENT_NOT_SET -> {
         // A newer release may send messages that this one does not know.

@@ -34,6 +34,7 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
   private final ClientStream<WorkerMessage, CoordinatorMessage> stream;
   private WorkerHello hello;
   private Welcome welcome = Welcome.getDefaultInstance();
+  private String coordinator = "";
   private long lastId;
   private long heardAt;
 
@@ -64,6 +65,12 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
 
   void close() {
     stream.close();
+    broken();
+  }
+
+  /** Node id of the coordinator that has last answered at this address; empty if none has. */
+  String coordinator() {
+    return coordinator;
   }
 
   /**
@@ -121,6 +128,7 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
       case WELCOME -> {
         Welcome last = welcome;
         welcome = message.getWelcome();
+        coordinator = welcome.getCoordinator();
         onWelcome.accept(this, last);
       }
       case ASSIGNMENTS ->

@@ -11,11 +11,16 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +34,7 @@ final class WorkerClients {
   private final String node;
   private final @Nullable LocalCoordinator local;
   private final List<String> addresses;
+  private final KnownCoordinators known;
   private final Map<String, WorkerClient> clients = new LinkedHashMap<>();
 
   /** The connection to the coordinator that was the last to become the leader, by partition. */
@@ -47,7 +53,7 @@ final class WorkerClients {
    *
    * @param node id of this node
    * @param local the coordinator of this process; null if it only has a worker
-   * @param addresses of all coordinators
+   * @param addresses of the coordinators in the configuration
    * @param lease after this time without contact, a leader gives the tasks of a worker to others;
    *     used until a coordinator tells another time
    */
@@ -63,6 +69,7 @@ final class WorkerClients {
     this.node = node;
     this.local = local;
     this.addresses = addresses;
+    this.known = new KnownCoordinators(node, addresses);
     this.leaseNanos = lease.toNanos();
   }
 
@@ -76,22 +83,56 @@ final class WorkerClients {
       BiFunction<String, WorkerClient, ClientStream<WorkerMessage, CoordinatorMessage>> open) {
     if (reachedAt.isEmpty()) {
       expectPartitions(local == null ? 1 : local.partitions());
-      for (String address : addresses) {
-        clients.put(
-            address,
-            new WorkerClient(
-                vertx.eventBus(),
-                clock,
-                hello,
-                this::onWelcome,
-                client -> open.apply(address, client)));
-      }
+      addresses.forEach(address -> connect(address, hello, open));
     }
+    follow(address -> connect(address, hello, open));
     clients.values().forEach(client -> client.heartbeat(hello));
   }
 
-  /** Whether a coordinator has answered over the present connection. */
-  boolean hasAnswered(String address) {
+  private void connect(
+      String address,
+      WorkerHello hello,
+      BiFunction<String, WorkerClient, ClientStream<WorkerMessage, CoordinatorMessage>> open) {
+    clients.put(
+        address,
+        new WorkerClient(
+            vertx.eventBus(),
+            clock,
+            hello,
+            this::onWelcome,
+            client -> open.apply(address, client)));
+  }
+
+  /** Connects to members that the configuration does not list, and disconnects from former ones. */
+  private void follow(Consumer<String> connect) {
+    Set<String> learned = known.learned(connections());
+    for (String address : List.copyOf(clients.keySet())) {
+      if (!addresses.contains(address) && !learned.contains(address)) {
+        Objects.requireNonNull(clients.remove(address)).close();
+      }
+    }
+    learned.stream().filter(address -> !clients.containsKey(address)).forEach(connect);
+  }
+
+  private List<KnownCoordinators.Connection> connections() {
+    List<KnownCoordinators.Connection> all = new ArrayList<>();
+    clients.forEach(
+        (address, client) ->
+            all.add(
+                new KnownCoordinators.Connection(
+                    address, client.coordinator(), client.isConnected(), client.isRefused())));
+    return all;
+  }
+
+  /** The addresses that have not answered over the present connection. */
+  LinkVerticle.Coordinators coordinators() {
+    Set<String> all = new LinkedHashSet<>(addresses);
+    all.addAll(clients.keySet());
+    List<String> unanswered = all.stream().filter(address -> !hasAnswered(address)).toList();
+    return new LinkVerticle.Coordinators(List.of(), unanswered, Set.of(), all.size());
+  }
+
+  private boolean hasAnswered(String address) {
     WorkerClient client = clients.get(address);
     return client != null && !client.welcome().getCoordinator().isEmpty();
   }
@@ -151,8 +192,17 @@ final class WorkerClients {
     return null;
   }
 
-  /** Closes silent connections, and the one to this node's own coordinator. */
-  void check() {
+  /**
+   * Closes silent connections, and the one to this node's own coordinator. Learns the members of
+   * the cluster.
+   *
+   * @param members their addresses by node id, as this node's own coordinator knows them
+   */
+  void check(Map<String, String> members) {
+    List<Map<String, String>> lists = new ArrayList<>();
+    clients.values().forEach(client -> lists.add(client.welcome().getCoordinatorsMap()));
+    lists.add(members);
+    known.learn(lists);
     for (WorkerClient client : List.copyOf(clients.values())) {
       client.check();
       if (client.welcome().getCoordinator().equals(node)) {
@@ -188,7 +238,7 @@ final class WorkerClients {
           long last = leader == null ? heard : Math.max(heard, leader.heardAt());
           return own.contains(partition) ? nanos : last;
         });
-    boolean leaderMayBeElsewhere = leaderMayBeElsewhere();
+    boolean leaderMayBeElsewhere = known.leaderMayBeElsewhere(connections());
     reachedAt.replaceAll(
         (partition, reached) -> {
           if (!leaderMayBeElsewhere || own.contains(partition) || leader(partition) != null) {
@@ -199,22 +249,5 @@ final class WorkerClients {
           }
           return reached;
         });
-  }
-
-  /**
-   * Whether a coordinator that does not answer can lead. It cannot if most coordinators are
-   * stopped, and the tasks of this worker can then continue.
-   */
-  private boolean leaderMayBeElsewhere() {
-    int stopped = 0;
-    int silent = 0;
-    for (WorkerClient client : clients.values()) {
-      if (client.isRefused()) {
-        stopped++;
-      } else if (!client.isConnected()) {
-        silent++;
-      }
-    }
-    return silent > 0 && 2 * stopped < addresses.size();
   }
 }

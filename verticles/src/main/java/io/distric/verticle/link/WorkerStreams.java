@@ -12,6 +12,7 @@ import io.vertx.grpc.server.GrpcServerRequest;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,7 @@ final class WorkerStreams {
   private final Map<String, Long> refusedAt = new HashMap<>();
 
   private final MissingSessions missing = new MissingSessions(System.nanoTime());
+  private boolean hasOwnWorker;
 
   /**
    * Creates an empty list.
@@ -130,6 +132,26 @@ final class WorkerStreams {
   void sendWelcome() {
     Welcome current = welcome.get();
     List.copyOf(open).forEach(stream -> stream.check(current));
+  }
+
+  /** The worker of this process has sent a heartbeat. */
+  void ownHeartbeat() {
+    hasOwnWorker = true;
+  }
+
+  /** Returns the names of the workers that send heartbeats. */
+  Set<String> names() {
+    Set<String> names = new HashSet<>();
+    byName.forEach(
+        (name, stream) -> {
+          if (stream.isAlive()) {
+            names.add(name);
+          }
+        });
+    if (hasOwnWorker) {
+      names.add(WorkerHello.workerOf(ownSession));
+    }
+    return names;
   }
 
   /** Returns those of the given sessions that have a stream to this coordinator. */

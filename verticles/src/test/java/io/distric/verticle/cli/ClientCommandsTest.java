@@ -207,12 +207,12 @@ final class ClientCommandsTest {
     node.answers(
         "GET /api/v1/cluster/status",
         "{\"cluster_id\":\"c1\",\"catalog_version\":3,\"groups\":"
-            + "[{\"id\":\"tasks-0\",\"leader\":\"n1\"}],"
+            + "[{\"id\":\"tasks-0\",\"leader\":\"n1\",\"members\":[\"n1\",\"n2\"]}],"
             + "\"nodes\":{\"active\":1,\"suspected\":0,\"failed\":0}}");
     node.answers("GET /api/v1/cluster/nodes", "{\"nodes\":[{\"node_id\":\"n1\"}]}");
     assertEquals(0, run("cluster status"));
     assertTrue(console.out().contains("cluster c1, catalog version 3, nodes active 1"));
-    assertTrue(console.out().contains("tasks-0"), console.out());
+    assertTrue(console.out().matches("(?s).*MEMBERS\\ntasks-0 .* n1,n2\\n"), console.out());
     assertEquals(0, run("cluster nodes"));
     assertEquals(0, run("cluster nodes -o json"));
   }

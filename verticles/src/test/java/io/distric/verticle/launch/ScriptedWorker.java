@@ -45,6 +45,7 @@ final class ScriptedWorker implements AutoCloseable {
   private final Vertx vertx = Vertx.vertx();
   private final Context context = vertx.getOrCreateContext();
   private final WorkerMessage hello;
+  private final long heartbeats;
   private final Map<LocalNode, Stream> streams = new ConcurrentHashMap<>();
   private final List<Assignments> assignments = new CopyOnWriteArrayList<>();
 
@@ -61,7 +62,12 @@ final class ScriptedWorker implements AutoCloseable {
     Hello.Builder offer = Hello.newBuilder().setProtocol(1).setWorker(name).setBoot("1");
     offer.setSlots(slots).addTaskTypes(TaskType.newBuilder().setName(type).setSlots(slots));
     hello = WorkerMessage.newBuilder().setHello(offer).build();
-    vertx.setPeriodic(HEARTBEAT_MILLIS, timer -> sendToAll(hello));
+    heartbeats = vertx.setPeriodic(HEARTBEAT_MILLIS, timer -> sendToAll(hello));
+  }
+
+  /** Sends no more heartbeats, but keeps its streams open, like a process that is suspended. */
+  void suspend() {
+    vertx.cancelTimer(heartbeats);
   }
 
   /** The gRPC port in the file {@code node.json} of a node. */

@@ -142,8 +142,15 @@ public final class ClusterCommand implements CliCommand {
                 nodes.getValue("active"),
                 nodes.getValue("suspected"),
                 nodes.getValue("failed")));
-    new ItemList("id", "leader", "term", "commit", "applied")
-        .print(terminal, output, answer.getJsonArray("groups", new JsonArray()));
+    JsonArray groups = new JsonArray();
+    for (Object each : answer.getJsonArray("groups", new JsonArray())) {
+      JsonObject group = ((JsonObject) each).copy();
+      // Without spaces, so that the members are one word for tools such as awk.
+      String members = names(group.getJsonArray("members", new JsonArray())).replace(", ", ",");
+      groups.add(group.put("members", members));
+    }
+    new ItemList("id", "leader", "term", "commit", "applied", "members")
+        .print(terminal, output, groups);
     upgrade(terminal, answer.getJsonObject("engine_level", new JsonObject()));
   }
 

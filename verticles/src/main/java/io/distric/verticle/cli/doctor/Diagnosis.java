@@ -58,6 +58,7 @@ final class Diagnosis {
     diagnosis.checkUpgrade(first.cluster().getJsonObject("engine_level", new JsonObject()));
     diagnosis.checkMembers(first);
     diagnosis.checkWorkers(reports);
+    reports.forEach(report -> diagnosis.findings.addAll(TaskDelivery.findings(report.cluster())));
     diagnosis.checkInstances(reports);
     reports.forEach(diagnosis::checkCertificate);
     reports.forEach(diagnosis::checkNode);

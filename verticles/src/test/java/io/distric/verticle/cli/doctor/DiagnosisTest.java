@@ -66,6 +66,24 @@ final class DiagnosisTest {
   }
 
   @Test
+  void shouldReportWorkersThatALeaderMisses() {
+    // given
+    JsonObject missing = new JsonObject("{\"n1\":[\"w1\"],\"n2\":[\"w1\"]}");
+    JsonObject cluster = cluster("n1", "n1", "n2", "n3").put("missing_workers", missing);
+
+    // when
+    List<String> found = findings(cluster, nodes("active"), HEALTHY);
+
+    // then
+    assertEquals(
+        List.of(
+            "problem: workers [w1] are not connected to coordinator n1, which leads a partition, so"
+                + " that they get none of its tasks",
+            "hint: workers [w1] are not connected to coordinator n2"),
+        found);
+  }
+
+  @Test
   void shouldReportACertificateBeforeItExpires() {
     assertEquals(List.of(), certificate(14 * 86_400 + 1));
     assertEquals(

@@ -1,0 +1,43 @@
+package io.distric.verticle.cli.doctor;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the reasons for which coordinators cannot give tasks to workers that run. */
+final class TaskDelivery {
+
+  private TaskDelivery() {}
+
+  /**
+   * Returns the findings.
+   *
+   * @param cluster response of {@code /api/v1/cluster/status}
+   */
+  static List<Finding> findings(JsonObject cluster) {
+    List<Finding> findings = new ArrayList<>();
+    JsonObject missing = cluster.getJsonObject("missing_workers", new JsonObject());
+    for (String coordinator : missing.fieldNames()) {
+      boolean leads = leadsPartition(cluster, coordinator);
+      findings.add(
+          new Finding(
+              leads,
+              "workers %s are not connected to coordinator %s%s"
+                  .formatted(
+                      missing.getJsonArray(coordinator).getList(),
+                      coordinator,
+                      leads ? ", which leads a partition, so that they get none of its tasks" : ""),
+              "check that they can reach its address in cluster.coordinators; workers of older"
+                  + " releases or in other languages may need it in their own configuration"));
+    }
+    return findings;
+  }
+
+  private static boolean leadsPartition(JsonObject cluster, String coordinator) {
+    return cluster.getJsonArray("groups", new JsonArray()).stream()
+        .map(JsonObject.class::cast)
+        .filter(group -> coordinator.equals(group.getString("leader")))
+        .anyMatch(group -> group.getString("id").startsWith("tasks-"));
+  }
+}

@@ -1,0 +1,142 @@
+package io.distric.verticle.link;
+
+import io.distric.grpc.v1.Status;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The streams from and to other coordinators. Confined to the context of the link. */
+final class PeerStreams {
+
+  private final String node;
+  private final List<String> listed;
+  private final Map<String, PeerClient> clients = new LinkedHashMap<>();
+  private final Set<PeerServer> servers = new LinkedHashSet<>();
+
+  /**
+   * Creates no streams yet.
+   *
+   * @param node id of this node
+   * @param listed addresses of the coordinators in the configuration
+   */
+  PeerStreams(String node, List<String> listed) {
+    this.node = node;
+    this.listed = List.copyOf(listed);
+  }
+
+  void add(String address, PeerClient client) {
+    clients.put(address, client);
+  }
+
+  void add(PeerServer server) {
+    servers.add(server);
+  }
+
+  void remove(PeerServer server) {
+    servers.remove(server);
+  }
+
+  Collection<PeerClient> clients() {
+    return clients.values();
+  }
+
+  List<PeerServer> servers() {
+    return List.copyOf(servers);
+  }
+
+  /** The stream to a coordinator; null if it is not connected. */
+  @Nullable PeerClient client(String coordinator) {
+    for (PeerClient peer : clients.values()) {
+      PeerStatus status = peer.status();
+      if (status != null && status.node().equals(coordinator)) {
+        return peer;
+      }
+    }
+    return null;
+  }
+
+  void sendStatus(Status status) {
+    clients.values().forEach(peer -> peer.sendStatus(status));
+    servers().forEach(peer -> peer.sendStatus(status));
+  }
+
+  /** Closes the connection of this node to itself, which the configured addresses can cause. */
+  void closeOwn(LocalCoordinator coordinator) {
+    Map.copyOf(clients)
+        .forEach(
+            (address, peer) -> {
+              PeerStatus status = peer.status();
+              if (status != null && status.node().equals(node)) {
+                coordinator.useAddress(address);
+                peer.close();
+                clients.remove(address);
+              }
+            });
+  }
+
+  /**
+   * Connects to coordinators that have joined, but that the configuration of this node does not
+   * list. When one of them stops, its connection is not opened again before it has connected to
+   * this node: it may have been removed from the cluster.
+   */
+  void followUnlisted(List<PeerStatus> peers, Consumer<String> connect) {
+    Set<String> running = new HashSet<>();
+    peers.forEach(peer -> running.add(peer.address()));
+    Map.copyOf(clients)
+        .forEach(
+            (address, peer) -> {
+              if (!listed.contains(address)
+                  && !running.contains(address)
+                  && peer.status() == null) {
+                peer.close();
+                clients.remove(address);
+              }
+            });
+    for (String address : running) {
+      if (!address.isEmpty() && !clients.containsKey(address)) {
+        connect.accept(address);
+      }
+    }
+  }
+
+  /** The other coordinators at this time. */
+  LinkVerticle.Coordinators coordinators() {
+    List<PeerStatus> peers = collectPeers();
+    // A connected coordinator runs, even if its own port refuses connections.
+    Set<String> connected = peers.stream().map(PeerStatus::node).collect(Collectors.toSet());
+    return new LinkVerticle.Coordinators(
+        peers,
+        listed.stream().filter(this::isUnanswered).toList(),
+        clients.values().stream()
+            .map(PeerClient::stopped)
+            .filter(stopped -> !stopped.isEmpty() && !connected.contains(stopped))
+            .collect(Collectors.toUnmodifiableSet()),
+        listed.size());
+  }
+
+  private boolean isUnanswered(String address) {
+    PeerClient peer = clients.get(address);
+    return peer != null && peer.status() == null;
+  }
+
+  private List<PeerStatus> collectPeers() {
+    Map<String, PeerStatus> byNode = new LinkedHashMap<>();
+    List<@Nullable PeerStatus> statuses = new ArrayList<>();
+    servers.forEach(peer -> statuses.add(peer.status()));
+    clients.values().forEach(peer -> statuses.add(peer.status()));
+    for (PeerStatus status : statuses) {
+      if (status != null && !status.node().equals(node)) {
+        byNode.put(status.node(), status);
+      }
+    }
+    return List.copyOf(byNode.values());
+  }
+}
