@@ -35,9 +35,7 @@ final class ScheduleChecker {
           DiagnosticCode.BAD_ZONE,
           schedule.span(),
           "schedule '%s' has the unknown time zone '%s'".formatted(schedule.id(), schedule.zone()),
-          Suggestion.nearest(schedule.zone(), ZoneId.getAvailableZoneIds())
-              .map(zone -> "did you mean " + zone + "?")
-              .orElse("write a name such as Europe/Berlin or UTC"));
+          zoneHint(schedule.zone()));
     }
     if (fault.isEmpty() && hasBothDays(schedule.cron())) {
       diagnostics.warning(
@@ -62,6 +60,18 @@ final class ScheduleChecker {
   }
 
   /** Whether both days are set. Many other programs also run if only one of them matches. */
+  private static String zoneHint(String unknown) {
+    // An abbreviation with similar letters is in another part of the world.
+    if (unknown.matches("[A-Za-z]{2,5}")
+        && ZoneId.getAvailableZoneIds().stream().noneMatch(unknown::equalsIgnoreCase)) {
+      return "write a region and a city instead of an abbreviation, such as America/New_York or"
+                 + " Europe/Berlin, or write UTC";
+    }
+    return Suggestion.nearest(unknown, ZoneId.getAvailableZoneIds())
+        .map(zone -> "did you mean " + zone + "?")
+        .orElse("write a name such as Europe/Berlin or UTC");
+  }
+
   private static boolean hasBothDays(String cron) {
     String[] fields = cron.strip().split("\\s+", -1);
     return !fields[2].startsWith("*") && !fields[4].startsWith("*");
