@@ -4,8 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,33 +18,24 @@ final class ProcessLog {
   private static final int LINE_MAX = 1000;
   private static final Duration END_MAX = Duration.ofSeconds(5);
 
-  /** The first line of the JVM's report of a crash. The report is not logged. */
-  private static final String REPORT_BEGIN = "#";
+  /** Maximum number of characters that one attempt can write to the log. */
+  private static final int OUTPUT_MAX = 256 << 10;
 
-  /** The second line of the JVM's report of a crash, or the only line if the heap is full. */
-  private static final Pattern REPORT =
-      Pattern.compile(
-          "# (A fatal error has been detected|There is insufficient memory).*"
-              + "|Terminating due to java.lang.OutOfMemoryError.*");
-
-  /** The lines of the report with the signal, and with the function in which it occurred. */
-  private static final Pattern DETAIL = Pattern.compile("# +(?:(SIG[A-Z]+) .*|C +(\\[.*))");
-
-  /** A process that was ended by a signal has this exit code plus the number of the signal. */
-  private static final int EXIT_OF_SIGNALS = 128;
+  /** Counts for each line in addition to its text, because the log adds the time and names. */
+  private static final int LINE_OVERHEAD = 100;
 
   private final String name;
   private final Process process;
-  private final long bytesMax;
+  private final CrashReport report;
   private final Thread thread;
-  private boolean crashed;
-  private String signal = "";
-  private String function = "";
+
+  /** Number of characters that the current attempt has printed. */
+  private final AtomicLong printed = new AtomicLong();
 
   private ProcessLog(String name, Process process, long bytesMax) {
     this.name = name;
     this.process = process;
-    this.bytesMax = bytesMax;
+    this.report = new CrashReport(bytesMax);
     this.thread = Thread.ofPlatform().daemon().name("log of " + name).unstarted(this::read);
   }
 
@@ -61,23 +51,16 @@ final class ProcessLog {
     return log;
   }
 
+  /** Allows output again, because another attempt begins. Any thread. */
+  void beginAttempt() {
+    printed.set(0);
+  }
+
   /** Waits for the end of the process, and returns why it ended. */
   String reason() throws InterruptedException {
     int exit = process.waitFor();
     thread.join(END_MAX);
-    String advice =
-        "; if it needs more than %d MiB of memory, raise execute.isolatedBytesMax"
-            .formatted(bytesMax >> 20);
-    if (crashed) {
-      String end = signal.isEmpty() ? "ran out of memory" : "crashed with " + signal + function;
-      return end + advice;
-    }
-    return switch (exit - EXIT_OF_SIGNALS) {
-      case 6 -> "crashed, because it called abort() or an assertion failed" + advice;
-      case 9 -> "was killed, probably because the machine has too little memory";
-      case 24 -> "used more than one processor on average; use fewer threads, or a longer timeout";
-      default -> "ended with exit code " + exit + advice;
-    };
+    return report.reason(exit);
   }
 
   private void read() {
@@ -101,18 +84,19 @@ final class ProcessLog {
   }
 
   private void line(String line) {
-    crashed = crashed || REPORT.matcher(line).matches();
-    if (!crashed && !line.equals(REPORT_BEGIN)) {
-      LOG.info("{}: {}", name, line);
+    if (report.read(line)) {
       return;
     }
-    Matcher detail = DETAIL.matcher(line);
-    if (detail.matches()) {
-      if (detail.group(1) != null && signal.isEmpty()) {
-        signal = detail.group(1);
-      } else if (detail.group(2) != null && function.isEmpty()) {
-        function = " in " + detail.group(2);
-      }
+    long before = printed.getAndAdd(line.length() + LINE_OVERHEAD);
+    if (before >= OUTPUT_MAX) {
+      return;
+    }
+    LOG.info("{}: {}", name, line);
+    if (before + line.length() + LINE_OVERHEAD >= OUTPUT_MAX) {
+      LOG.warn(
+          "{} has filled {} KiB of the log in one attempt. The rest of its output is left out",
+          name,
+          OUTPUT_MAX >> 10);
     }
   }
 }

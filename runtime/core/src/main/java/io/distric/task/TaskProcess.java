@@ -194,6 +194,7 @@ final class TaskProcess {
    */
   @Nullable TaskReply call(TaskCall call, Duration timeout) throws InterruptedException {
     calls.incrementAndGet();
+    log.beginAttempt();
     send(call);
     return await(timeout);
   }

@@ -2,10 +2,15 @@ package io.distric.task;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.distric.config.ConfigLoader;
 import io.distric.config.ExecuteConfig;
 import io.distric.protocol.Command;
@@ -22,6 +27,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,6 +36,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Runs tasks in C, which a compiler translates for the test. */
 final class IsolatedTaskTest {
@@ -116,9 +127,71 @@ final class IsolatedTaskTest {
     assertTrue(
         crashed.message().startsWith("acme.unruly crashed with SIGSEGV in [unruly.so+"),
         crashed::message);
+    assertTrue(crashed.message().endsWith("it used an invalid pointer"), crashed::message);
     assertEquals("connection_lost", greedy.code());
     assertTrue(greedy.message().startsWith("acme.unruly "), greedy::message);
+    assertTrue(greedy.message().endsWith("raise execute.isolatedBytesMax"), greedy::message);
     assertNotNull(complete("acme.unruly", "{}").get("ids"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"exit, ended with exit code 0; a task has to return", "deep, a stack overflow"})
+  void shouldSayWhyAProcessHasEnded(String mistake, String reason) {
+    // when
+    String message = fail("{\"do\":\"" + mistake + "\"}", Duration.ofSeconds(60)).message();
+
+    // then
+    assertTrue(message.contains(reason), message);
+    assertFalse(message.contains("memory"), message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"short", "latin", "more"})
+  void shouldReportThatATaskWithAnUnreadableResultHadItsEffect(String answer) {
+    // when
+    FailTask failed = fail("{\"answer\":\"" + answer + "\"}", Duration.ofSeconds(60));
+
+    // then
+    assertEquals("effect_unknown", failed.exactCode(), failed::message);
+    assertFalse(failed.retryable());
+  }
+
+  @Test
+  @Timeout(60)
+  void shouldLogALimitedOutputOfEachAttempt() throws InterruptedException {
+    // given
+    BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+    AppenderBase<ILoggingEvent> appender =
+        new AppenderBase<>() {
+          @Override
+          protected void append(ILoggingEvent line) {
+            lines.add(line.getFormattedMessage());
+          }
+        };
+    appender.start();
+    Logger log = (Logger) LoggerFactory.getLogger(ProcessLog.class);
+    log.setLevel(Level.INFO);
+    log.setAdditive(false);
+    log.addAppender(appender);
+    try {
+      // when
+      complete("acme.unruly", "{\"do\":\"print\"}");
+      int logged = 0;
+      while (!lines.take().contains("The rest of its output is left out")) {
+        logged++;
+      }
+
+      // then
+      assertTrue(logged > 1000 && logged < 3000, logged + " lines");
+      // The rest of the earlier output can count for the next attempt.
+      while (!lines.contains("unruly.so: runs with {}")) {
+        complete("acme.unruly", "{}");
+      }
+    } finally {
+      log.detachAppender(appender);
+      log.setAdditive(true);
+      log.setLevel(null);
+    }
   }
 
   @Test

@@ -31,6 +31,8 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class PluginFolderTest {
 
@@ -105,6 +107,32 @@ final class PluginFolderTest {
     assertEquals("timeout", ((FailTask) late).code(), "needs another process, which starts slowly");
     assertTrue(
         ((FailTask) next).message().startsWith("acme.exit ended with exit code 7"), next::toString);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"false", "true"})
+  void shouldReportThatAPluginWithAnUnusableResultHadItsEffect(String isolated) throws IOException {
+    // given
+    String outcomes =
+        """
+        if (context.attempt() == 1) return null;
+        if (context.attempt() == 2) return TaskOutcome.completed(java.util.Map.of("x", 0.0 / 0));
+        if (context.attempt() == 3) return TaskOutcome.completed(java.util.Map.of("x", context.deadline()));
+        """;
+    pluginJar("odd.jar", "Odd", plugin("acme.odd", "Odd", outcomes));
+    Map<String, String> settings =
+        Map.of("execute.pluginsDir", folder.toString(), "execute.isolatedJars", isolated);
+    TaskRunner runner =
+        new TaskRunner(TaskRegistry.load(ConfigLoader.with(settings).execute()), 1000, Tracing.OFF);
+
+    for (int attempt = 1; attempt <= 3; attempt++) {
+      // when
+      Command report =
+          runner.run(TestAssignments.of("acme.odd", "{}", attempt, Duration.ofMinutes(1)));
+
+      // then
+      assertEquals("effect_unknown", ((FailTask) report).exactCode(), report::toString);
+    }
   }
 
   @Test

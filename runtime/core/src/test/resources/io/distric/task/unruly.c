@@ -36,10 +36,24 @@ static void report(task_context_t* ctx, void** output) {
   *output = json;
 }
 
+static int descend(int depth) {
+  volatile char frame[256];
+  frame[0] = (char)depth;
+  return depth < 0 ? 0 : descend(depth + 1) + frame[0];
+}
+
 static int execute(task_context_t* ctx, const void* input, void** output) {
   const char* json = input;
   printf("runs with %s\n", json);
-  fflush(stdout);
+  if (strstr(json, "print")) {
+    for (int i = 0; i < 100000; i++) printf("still waiting\n");
+  }
+  if (strstr(json, "exit")) exit(0);
+  if (strstr(json, "deep")) return descend(0);
+  if (strstr(json, "answer")) {
+    *output = strdup(strstr(json, "short") ? "ok" : strstr(json, "latin") ? "{\"n\":\"Zo\xeb\"}" : "{} done");
+    return DISTRIC_COMPLETED;
+  }
   if (strstr(json, "crash")) *(volatile int*)8 = 1;
   if (strstr(json, "loop")) {
     while (1) {

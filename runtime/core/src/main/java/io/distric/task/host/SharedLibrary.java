@@ -37,6 +37,7 @@ final class SharedLibrary implements HostedTasks {
   private final MemorySegment context = Arena.global().allocate(STOP + JAVA_INT.byteSize(), 8);
 
   private final MemorySegment strlen = CFunctions.find("strlen");
+  private final MemorySegment fflush = CFunctions.find("fflush");
   private final int outputBytesMax;
 
   /**
@@ -49,6 +50,9 @@ final class SharedLibrary implements HostedTasks {
   @SuppressWarnings("restricted") // the command line of the process allows native access
   SharedLibrary(String file, int outputBytesMax) throws IOException {
     this.outputBytesMax = outputBytesMax;
+    // Output to a pipe would otherwise stay in a buffer, and be lost in a crash.
+    MemorySegment stdout = CFunctions.find("stdout").reinterpret(JAVA_LONG.byteSize());
+    CFunctions.call("setlinebuf", stdout.get(JAVA_LONG, 0));
     try {
       System.load(file);
     } catch (UnsatisfiedLinkError e) {
@@ -92,6 +96,8 @@ final class SharedLibrary implements HostedTasks {
       }
       int fault = isMissing(VALIDATE) ? 0 : (int) CFunctions.call(functions[VALIDATE], json);
       return new TaskReply(Kind.RETURNED, fault, new byte[0]);
+    } finally {
+      CFunctions.call(fflush, 0);
     }
   }
 
