@@ -1,5 +1,7 @@
 package io.distric.verticle.cli.node;
 
+import io.distric.verticle.cli.session.ExitCode;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -16,6 +18,8 @@ final class StopSignal {
 
   /** If the start takes longer than this after a signal, the process ends as after a crash. */
   private static final int START_SECONDS_MAX = 5;
+
+  private static final Duration PRINT_MAX = Duration.ofSeconds(5);
 
   private final CompletableFuture<Runnable> stop = new CompletableFuture<>();
   private final Runnable removeHook = Nodes.addShutdownHook(this::received);
@@ -39,6 +43,7 @@ final class StopSignal {
   }
 
   private void received() {
+    ForeignExit.find().ifPresent(StopSignal::crash);
     try {
       stop.get(START_SECONDS_MAX, TimeUnit.SECONDS).run();
     } catch (TimeoutException | ExecutionException e) {
@@ -46,5 +51,23 @@ final class StopSignal {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /**
+   * Ends the process without an orderly stop. That would return the running tasks without counting
+   * their attempts, so that the same task could end every start of the node.
+   */
+  private static void crash(String cause) {
+    String message =
+        cause
+            + ". The process ends as after a crash, and a task fails with worker_lost when it has"
+            + " lost three workers. Correct the plugin, or set execute.isolatedJars to true.";
+    try {
+      // Standard error blocks if nobody reads it.
+      Thread.ofPlatform().start(() -> System.err.println(message)).join(PRINT_MAX);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    Runtime.getRuntime().halt(ExitCode.BROKEN);
   }
 }
