@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -50,7 +51,7 @@ final class LocalCluster implements AutoCloseable {
     this.settings = settings;
     List<Integer> ports = FreePorts.find(3 * SIZE);
     grpc = ports.subList(0, SIZE);
-    raft = ports.subList(SIZE, 2 * SIZE);
+    raft = new ArrayList<>(ports.subList(SIZE, 2 * SIZE));
     http = ports.subList(2 * SIZE, 3 * SIZE);
     for (int i = 0; i < SIZE; i++) {
       nodes.add(new CompletableFuture<>());
@@ -63,6 +64,11 @@ final class LocalCluster implements AutoCloseable {
     LocalCluster cluster = new LocalCluster(dir, catalog, settings);
     cluster.start(0, 1, 2);
     return cluster;
+  }
+
+  /** Sets the ports of the replicated logs, before the nodes start. */
+  void useRaftPorts(List<Integer> ports) {
+    Collections.copy(raft, ports);
   }
 
   List<LocalNode> nodes() {
