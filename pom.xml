@@ -85,12 +85,18 @@
     <vertx.version>5.2.3</vertx.version>
 
     <test.jvm.args>-XX:+UseCompactObjectHeaders -XX:+ExitOnOutOfMemoryError --enable-native-access=ALL-UNNAMED</test.jvm.args>
+    <!-- The optimizing compiler would take half of the CPU time of JVMs that live as briefly as those of tests. -->
+    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m</test.jit>
+    <!-- JVMs that run test classes side by side. Many tests mostly wait, so there are more than cores. -->
+    <test.forks>3</test.forks>
     <!-- What hangs is ended, with a thread dump: each method, and as a last resort each module's tests (seconds). -->
     <test.timeout>5 m</test.timeout>
     <test.fork.timeout>1500</test.fork.timeout>
-    <!-- JUnit tag of tests that only the profile "long" runs. -->
+    <!-- JUnit tags of tests that do not run. Only the profile "long" runs those with the tag "long". -->
     <test.excluded>long</test.excluded>
     <argLine/>
+    <!-- The last phase of the build, in which it lists the slowest test classes. -->
+    <test.report.phase>verify</test.report.phase>
     <!-- What integration tests start. -->
     <distric.jar>${maven.multiModuleProjectDirectory}/verticles/${build.folder}/distric.jar</distric.jar>
   </properties>
@@ -418,6 +424,8 @@
             <compilerArgs>
               <arg>-Xlint:all,-processing,-classfile</arg>
               <arg>-Werror</arg>
+              <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-XX:+UseParallelGC</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -426,8 +434,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>@{argLine} ${test.jvm.args}</argLine>
-            <forkCount>1</forkCount>
+            <argLine>@{argLine} ${test.jvm.args} ${test.jit}</argLine>
+            <forkCount>${test.forks}</forkCount>
             <reuseForks>true</reuseForks>
             <failIfNoTests>${tests.required}</failIfNoTests>
             <forkedProcessTimeoutInSeconds>${test.fork.timeout}</forkedProcessTimeoutInSeconds>
@@ -446,8 +454,8 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>@{argLine} ${test.jvm.args}</argLine>
-            <forkCount>1</forkCount>
+            <argLine>@{argLine} ${test.jvm.args} ${test.jit}</argLine>
+            <forkCount>${test.forks}</forkCount>
             <reuseForks>true</reuseForks>
             <systemPropertyVariables>
               <distric.jar>${distric.jar}</distric.jar>
@@ -727,6 +735,7 @@
           <doclint>all,-missing</doclint>
           <failOnWarnings>true</failOnWarnings>
           <quiet>true</quiet>
+          <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
         </configuration>
         <executions>
           <execution>
@@ -815,6 +824,8 @@
       <id>long</id>
       <properties>
         <test.excluded/>
+        <test.jit/>
+        <test.forks>1</test.forks>
         <test.timeout>120 m</test.timeout>
         <test.fork.timeout>18000</test.fork.timeout>
       </properties>
@@ -954,6 +965,10 @@
         <shade.skip>true</shade.skip>
         <vscode.skip>true</vscode.skip>
         <skipITs>true</skipITs>
+        <!-- Tests with the tag "system" start a node, a replicated log, a process, a broker or a database. -->
+        <test.excluded>long,system</test.excluded>
+        <test.forks>2</test.forks>
+        <test.report.phase>test</test.report.phase>
       </properties>
     </profile>
   </profiles>
