@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Reads configuration values from environment variables. If the name of a variable ends with {@code
@@ -20,7 +21,7 @@ final class ConfigEnvironment {
   private static final String PREFIX = "DISTRIC_";
   private static final String FILE = "_FILE";
 
-  /** Variables of the start script and of client commands. */
+  /** Variables of the start script, of client commands and of workers in other languages. */
   private static final Set<String> FOREIGN =
       Set.of(
           "DISTRIC_JAVA_OPTS",
@@ -31,7 +32,23 @@ final class ConfigEnvironment {
           "DISTRIC_CONFIG",
           "DISTRIC_URL",
           "DISTRIC_KEY",
-          "DISTRIC_AUTHORITIES");
+          "DISTRIC_AUTHORITIES",
+          "DISTRIC_PROTO",
+          "DISTRIC_WORKER",
+          "DISTRIC_COORDINATORS");
+
+  /**
+   * Variables with parts of an address, which Kubernetes and Docker set for each service whose name
+   * begins with {@code distric}.
+   */
+  private static final Pattern SERVICE_PART =
+      Pattern.compile(
+          ".*_(SERVICE_HOST|SERVICE_PORT(_\\w+)?|PORT_\\d+_(TCP|UDP|SCTP)(_PROTO|_PORT|_ADDR)?)");
+
+  /**
+   * Value of their variable {@code NAME_PORT}. For the service distric-http, a key has this name.
+   */
+  private static final Pattern SERVICE_URL = Pattern.compile("(tcp|udp|sctp)://.+:\\d+");
 
   /** Standard variables of OpenTelemetry. They apply to keys without a value. */
   private static final Map<String, String> STANDARD =
@@ -51,11 +68,16 @@ final class ConfigEnvironment {
   void read() {
     environment.forEach(
         (name, value) -> {
-          if (name.startsWith(PREFIX) && !FOREIGN.contains(name)) {
+          if (name.startsWith(PREFIX) && !FOREIGN.contains(name) && !isServiceLink(name, value)) {
             variable(name, value);
           }
         });
     STANDARD.forEach(this::standard);
+  }
+
+  private static boolean isServiceLink(String name, String value) {
+    return SERVICE_PART.matcher(name).matches()
+        || (name.endsWith("_PORT") && SERVICE_URL.matcher(value).matches());
   }
 
   private void standard(String name, String key) {

@@ -57,6 +57,8 @@ public record IngestConfig(
     @Default("") String priorities) {
 
   public IngestConfig {
+    // Helm and other programs with YAML 1.1 convert the word off to false.
+    validation = validation.equals("false") ? "off" : validation;
     new Constraints()
         .positive("instances", instances)
         .oneOf("journal", journal, "matched", "all")

@@ -62,7 +62,10 @@ final class ReferenceFiles {
     text.append(" `--set section.key=value`.\nLater sources override earlier ones: ");
     text.append(ORIGINS)
         .append(".\nTo read a value from a file, append `_FILE` to the name of the");
-    text.append(" variable and set it to the path of the file.\nUnknown keys are rejected.\n");
+    text.append(
+        " variable and set it to the path of the file.\n"
+            + "Unknown keys are rejected. The variables that Kubernetes sets for services, such as"
+            + " `DISTRIC_SERVICE_HOST`, are ignored.\n");
     String section = "";
     for (ConfigKey key : ConfigKeys.all()) {
       if (!key.section().equals(section)) {
