@@ -38,6 +38,13 @@ public final class HistoryPackage {
         }
         known.add(provider.name());
       }
+    } catch (UnsatisfiedLinkError missing) {
+      throw new IOException(
+          ("the native code of the package for history.store = '%s' cannot be loaded: %s. Install"
+                  + " the system library that this error names, such as libstdc++6, and check that"
+                  + " the folder for temporary files allows programs (mount option exec)")
+              .formatted(config.store(), missing.getMessage()),
+          missing);
     } catch (ServiceConfigurationError | LinkageError broken) {
       throw new IOException(
           ("the package for history.store = '%s' cannot be loaded: %s. Use the jars of one release"
