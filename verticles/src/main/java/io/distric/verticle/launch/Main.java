@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Entry point of the jar. */
+/** Runs the commands of the jar. */
 public final class Main {
 
   private Main() {}
@@ -20,6 +20,7 @@ public final class Main {
   public static void main(String[] arguments) throws IOException {
     Utf8Locale.ensure(arguments);
     Utf8Locale.applyToOutput();
+    UnsafeWarning.turnOff();
     Logging.warningsOnly();
     ProcessSettings.setStartedByMain();
     int exitCode = Cli.run(arguments, Main::launch, Main::join, Main::work);

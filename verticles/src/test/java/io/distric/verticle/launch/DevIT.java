@@ -49,6 +49,8 @@ final class DevIT {
       assertTrue(process.waitFor(DEADLINE.toSeconds(), TimeUnit.SECONDS));
       assertEquals(0, process.exitValue());
       assertFalse(Files.exists(data.resolve("node.json")));
+      String output = Files.readString(folder.resolve("out.txt"));
+      assertFalse(output.contains("sun.misc.Unsafe"), output);
     } finally {
       process.destroyForcibly().waitFor();
     }
