@@ -3,6 +3,7 @@ package io.distric.verticle.launch;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import ch.qos.logback.core.encoder.Encoder;
+import java.io.ByteArrayOutputStream;
 
 /** Writes log events to a {@link LogQueue}. Thread-safe. */
 final class QueueAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
@@ -25,6 +26,23 @@ final class QueueAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
   @Override
   protected void append(ILoggingEvent event) {
-    queue.add(encoder.encode(new ShortEvent(event, escaped)));
+    byte[] line = encoder.encode(new ShortEvent(event, escaped));
+    queue.add(escaped ? line : withPlainSlashes(line));
+  }
+
+  /** Logback writes a backslash before each slash in JSON, so that paths are hard to search for. */
+  private static byte[] withPlainSlashes(byte[] json) {
+    ByteArrayOutputStream plain = new ByteArrayOutputStream(json.length);
+    boolean afterBackslash = false;
+    for (byte next : json) {
+      if (afterBackslash && next != '/') {
+        plain.write('\\');
+      }
+      afterBackslash = !afterBackslash && next == '\\';
+      if (!afterBackslash) {
+        plain.write(next);
+      }
+    }
+    return plain.toByteArray();
   }
 }

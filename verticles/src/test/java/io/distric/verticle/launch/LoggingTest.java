@@ -63,6 +63,19 @@ final class LoggingTest {
     assertEquals("java.lang.IllegalStateException: b\\u000ac", lines.get(1));
   }
 
+  @Test
+  void shouldNotEscapeSlashesInJson() throws IOException {
+    // given
+    String message = "/srv/rules \\/ \"a\"\n\\\\";
+
+    // when
+    String line = log("json", message, new IllegalStateException()).getFirst();
+
+    // then
+    assertTrue(line.contains("/srv/rules"), line);
+    assertEquals(message, new JsonObject(line).getString("formattedMessage"));
+  }
+
   private List<String> log(String format, String message, Throwable thrown) throws IOException {
     // Threads of other tests may log warnings.
     Path file = dir.resolve("node.log");

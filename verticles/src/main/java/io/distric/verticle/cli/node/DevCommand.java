@@ -6,6 +6,11 @@ import io.distric.verticle.cli.session.RunningNode;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import io.distric.verticle.cli.session.VersionCommand;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -17,6 +22,12 @@ import picocli.CommandLine.Mixin;
         "Runs a single node with all roles on the loopback address, with durable storage.",
     sortOptions = false)
 public final class DevCommand implements CliCommand {
+
+  /** A message that matches the rule in the README. */
+  private static final String EXAMPLE =
+      "{\"id\": \"p17\", \"amount\": 1500, \"currency\": \"EUR\"}";
+
+  private static final int EXAMPLE_BYTES_MAX = 1_000;
 
   @Mixin private final NodeFlags flags = new NodeFlags();
 
@@ -32,10 +43,21 @@ public final class DevCommand implements CliCommand {
     Map<String, String> defaults = new HashMap<>();
     defaults.put("replica.port", "0");
     defaults.put("ingest.unmatchedBytesMax", "8Mi");
-    if (terminal.interactive()) {
+    if (terminal.interactive() || logsToTerminal()) {
       defaults.put("telemetry.logFormat", "text");
     }
     return defaults;
+  }
+
+  /** Whether standard error is a terminal, also if the input or the output is redirected. */
+  private static boolean logsToTerminal() {
+    try {
+      return Files.readSymbolicLink(Path.of("/proc/self/fd/2"))
+          .toString()
+          .matches("/dev/(pts/|tty).*");
+    } catch (IOException notLinux) {
+      return false;
+    }
   }
 
   private static void welcome(Terminal terminal, NodeConfig config, RunningNode node) {
@@ -45,15 +67,28 @@ public final class DevCommand implements CliCommand {
     if (!config.catalog().dir().isEmpty()) {
       terminal.print(
           "  catalog  " + config.catalog().dir() + " (changed files are applied at once)");
+    } else {
+      terminal.print(
+          "  rules    distric apply -f DIR (messages get status 503 until there are rules)");
     }
     String key = node.key().map(text -> "-H 'X-API-Key: " + text + "' ").orElse("");
     terminal.print(
-        "  try      curl "
-            + key
-            + "-H 'Content-Type: application/json' -d '{\"event_type\": \"payment_received\","
-            + " \"amount\": 1500}' "
-            + node.url()
-            + "/api/v1/messages");
+        "  try      curl %s-H 'Content-Type: application/json' -d '%s' %s/api/v1/messages"
+            .formatted(key, example(config.catalog().dir()).replace("'", "'\\''"), node.url()));
     terminal.print("Ctrl-C stops it.");
+  }
+
+  /** Returns the first example message beside the rules, such as that of {@code distric init}. */
+  static String example(String catalog) {
+    Path file = Path.of(catalog, "messages.ndjson");
+    if (catalog.isEmpty() || !Files.isRegularFile(file)) {
+      return EXAMPLE;
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      String start = new String(in.readNBytes(EXAMPLE_BYTES_MAX), StandardCharsets.UTF_8);
+      return start.lines().findFirst().filter(line -> line.matches("\\{\\P{Cc}*}")).orElse(EXAMPLE);
+    } catch (IOException unreadable) {
+      return EXAMPLE;
+    }
   }
 }
