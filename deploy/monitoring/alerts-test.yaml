@@ -90,6 +90,20 @@ tests:
             exp_annotations: {summary: "2 webhooks cannot deliver their events"}
   - interval: 1m
     input_series:
+      - {series: 'distric_catalog_folder_rejected{instance="a"}', values: '1x10'}
+      - {series: 'distric_catalog_folder_skipped{instance="a"}', values: '0x10'}
+      - {series: 'distric_catalog_folder_rejected{instance="b"}', values: '0x8 1 1'}
+      - {series: 'distric_catalog_folder_skipped{instance="c"}', values: '2x10'}
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: DistricCatalogRejected
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations: {summary: "a does not apply the files of its watched folder"}
+          - exp_labels: {severity: warning, instance: c}
+            exp_annotations: {summary: "c does not apply the files of its watched folder"}
+  - interval: 1m
+    input_series:
       - {series: 'distric_source_failing{instance="a",source="mqtt"}', values: '0x20'}
       - {series: 'distric_source_failing{instance="b",source="mqtt"}', values: '1x20'}
     alert_rule_test:

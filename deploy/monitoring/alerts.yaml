@@ -27,6 +27,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "replicated log {{ $labels.group }} elects a leader again and again"
+      - alert: DistricCatalogRejected
+        expr: distric_catalog_folder_rejected > 0 or distric_catalog_folder_skipped > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not apply the files of its watched folder"
       - alert: DistricMessagesRefused
         expr: sum by (instance, limit) (rate(distric_messages_shed_total[5m])) > 1
         for: 5m

@@ -312,8 +312,8 @@ public enum DiagnosticCode {
   UNKNOWN_TASK_TYPE(
       "R504",
       "no worker offers this task type",
-      "Tasks of this type wait until a worker offers the type. Correct the name, or install the"
-          + " plugin in the folder execute.pluginsDir."),
+      "The tasks wait for a worker. Correct the name, or install the plugin in"
+          + " execute.pluginsDir."),
   ITEM_TOO_LONG("R505", "a rule or workflow is too long", "Split it into several ones."),
   UNREACHABLE_ID(
       "R506",
@@ -322,13 +322,13 @@ public enum DiagnosticCode {
   ROLLED_BACK(
       "R507",
       "the content of this file is ignored after a rollback",
-      "A rollback has undone this content, so that it is not applied again. To apply it, change"
-          + " the file."),
+      "A rollback has undone this content. To apply it again, change the file."),
   EMPTY_FILE(
       "R508",
       "a file of the watched folder is empty",
-      "Its rules and workflows stay active, because another program may still be writing the file."
-          + " To delete them, delete the file."),
+      "Its items stay active, because it may still be written. To delete them, delete the file."),
+  LIMIT_PER_PARTITION(
+      "R509", "each partition has its own limit", "Use the business key as header Message-Key."),
 
   NEVER_HOLDS(
       "R701",

@@ -108,7 +108,7 @@ public final class AccessService {
    * node that starts and does not know the releases of the others yet.
    */
   private boolean isAvailable() {
-    return upgrade.finished() || !state().audit().isEmpty();
+    return upgrade.allowsAudit() || !state().audit().isEmpty();
   }
 
   private static Problem upgradeUnfinished(String feature) {

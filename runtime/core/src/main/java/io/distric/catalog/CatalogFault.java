@@ -19,7 +19,9 @@ enum CatalogFault {
   /** A file declares other content than a rollback restored. */
   ROLLED_BACK(DiagnosticCode.ROLLED_BACK, Severity.WARNING),
   /** A file of a watched folder is empty. */
-  EMPTY_FILE(DiagnosticCode.EMPTY_FILE, Severity.WARNING);
+  EMPTY_FILE(DiagnosticCode.EMPTY_FILE, Severity.WARNING),
+  /** A rule limits the instances of a business key in a cluster with several partitions. */
+  LIMIT_PER_PARTITION(DiagnosticCode.LIMIT_PER_PARTITION, Severity.WARNING);
 
   private final DiagnosticCode code;
   private final Severity severity;

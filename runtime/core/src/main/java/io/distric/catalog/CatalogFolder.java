@@ -5,11 +5,12 @@ import io.distric.catalog.CatalogOutcome.Done;
 import io.distric.catalog.CatalogOutcome.Refused;
 import io.distric.catalog.CatalogOutcome.Waiting;
 import io.distric.config.CatalogConfig;
-import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.SourceText;
 import io.distric.protocol.Problem;
 import io.distric.protocol.ProblemCode;
 import io.distric.telemetry.Health;
+import io.distric.telemetry.Metrics;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.ClosedWatchServiceException;
@@ -27,7 +28,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,9 +51,6 @@ public final class CatalogFolder implements AutoCloseable {
   /** A missing file counts as deleted after this time. Editors and scripts save by renaming. */
   private static final Duration MISSING_MAX = Duration.ofSeconds(2);
 
-  /** Maximum number of errors and warnings written to the log at once. */
-  private static final int LOGGED_MAX = 20;
-
   private static final SortedSet<String> NO_TABLES = Collections.emptySortedSet();
 
   private final Path folder;
@@ -62,6 +59,7 @@ public final class CatalogFolder implements AutoCloseable {
   private final CatalogConfig config;
   private final InstantSource clock;
   private final FolderEvents events;
+  private final FolderStatus status;
   private final Thread thread;
 
   /** Completes after the first check, see {@link #start}. */
@@ -80,13 +78,9 @@ public final class CatalogFolder implements AutoCloseable {
   private boolean retry = true;
 
   private @Nullable Instant unsettledSince;
-  private String lastFault = "";
 
   /** Proposal with the changes of the folder; 0 if they do not wait for approval. */
   private long proposal;
-
-  private volatile boolean applied;
-  private volatile String detail = "the folder is not loaded yet";
 
   /**
    * Creates a watcher.
@@ -107,6 +101,7 @@ public final class CatalogFolder implements AutoCloseable {
     this.config = config;
     this.clock = clock;
     this.events = new FolderEvents(this.folder);
+    this.status = new FolderStatus(this.folder);
     this.thread = Thread.ofPlatform().name("catalog-folder").daemon().unstarted(this::run);
   }
 
@@ -131,7 +126,28 @@ public final class CatalogFolder implements AutoCloseable {
 
   private Health.Result health() {
     boolean hasCatalog = first.isDone() && service.reference().get().version() > 0;
-    return applied || hasCatalog ? Health.Result.ok(detail) : Health.Result.down(detail);
+    return new Health.Result(status.isApplied() || hasCatalog, status.detail());
+  }
+
+  /** Registers the metrics of the folder. */
+  public void register(MeterRegistry registry) {
+    registry.gauge(Metrics.CATALOG_FOLDER_REJECTED, status, it -> it.rejection().isEmpty() ? 0 : 1);
+    registry.gauge(Metrics.CATALOG_FOLDER_SKIPPED, status, FolderStatus::skipped);
+  }
+
+  /** Returns the name of the folder, without its parents. */
+  public String name() {
+    return name;
+  }
+
+  /** Returns whether the catalog has the content of the folder. Any thread. */
+  public boolean isApplied() {
+    return status.isApplied();
+  }
+
+  /** Returns why the catalog does not follow the folder; empty if it does. Any thread. */
+  public String rejection() {
+    return status.rejection();
   }
 
   private void run() {
@@ -164,6 +180,7 @@ public final class CatalogFolder implements AutoCloseable {
     try {
       FolderScan scan = FolderScan.of(folder);
       events.watch(scan.folders());
+      status.skip(scan.warnings());
       if (retry || !scan.with(tables).equals(seen)) {
         applyIfComplete(scan);
       }
@@ -185,6 +202,13 @@ public final class CatalogFolder implements AutoCloseable {
     } catch (IOException e) {
       retry = true;
       reportFault("folder %s cannot be read: %s".formatted(folder, e.getMessage()));
+      first.complete(false);
+    } catch (ClosedWatchServiceException closed) {
+      throw closed;
+    } catch (RuntimeException | OutOfMemoryError e) {
+      // If this thread ended, the node would ignore all further changes without a warning.
+      retry = true;
+      reportFault("folder %s could not be read, and is tried again: %s".formatted(folder, e));
       first.complete(false);
     }
   }
@@ -257,13 +281,12 @@ public final class CatalogFolder implements AutoCloseable {
       retry = true;
       reportFault(
           "folder %s could not be applied, and is tried again: %s".formatted(folder, e.getCause()));
+      first.complete(false);
     }
   }
 
   private void done(Done done, List<SourceText> sources) {
-    applied = true;
-    lastFault = "";
-    detail = "%d files applied, version %d".formatted(sources.size(), done.catalogVersion());
+    service.reference().setUsableFrom(done.catalogVersion());
     if (!done.changes().isEmpty()) {
       LOG.info(
           "Folder '{}' was applied: {} rules or other items changed, and catalog version {} is"
@@ -272,7 +295,9 @@ public final class CatalogFolder implements AutoCloseable {
           done.changes().size(),
           done.catalogVersion());
     }
-    lines(done.warnings()).forEach(line -> LOG.warn("{}", line));
+    status.applied(
+        "%d files applied, version %d".formatted(sources.size(), done.catalogVersion()),
+        done.warnings());
     first.complete(true);
   }
 
@@ -297,7 +322,7 @@ public final class CatalogFolder implements AutoCloseable {
 
   private void waiting(long id) {
     proposal = id;
-    reportFault(
+    status.awaitsApproval(
         ("the changes of folder %s wait for approval as proposal %d; see 'distric proposal show"
                 + " %d'")
             .formatted(folder, id, id));
@@ -308,42 +333,21 @@ public final class CatalogFolder implements AutoCloseable {
     retry = problem.retryAfterSeconds() > 0;
     // Most temporary problems need no warning, but an upgrade needs the operator.
     if (retry && !problem.code().equals(ProblemCode.UPGRADE_UNFINISHED.code())) {
-      detail = problem.detail();
+      status.delayed(problem.detail());
       return;
     }
-    StringBuilder text = new StringBuilder("Folder '" + folder + "' was rejected, ");
-    text.append("catalog version ").append(service.reference().get().version());
-    text.append(" stays active: ");
-    if (problem.diagnostics().isEmpty()) {
-      text.append(problem.detail());
-    }
-    lines(problem.diagnostics()).forEach(line -> text.append("\n  ").append(line));
-    reportFault(text.toString());
+    status.rejected(
+        "Folder '%s' was rejected, catalog version %d stays active: %s"
+            .formatted(
+                folder,
+                service.reference().get().version(),
+                problem.diagnostics().isEmpty() ? problem.detail() : ""),
+        problem.diagnostics());
     first.complete(false);
   }
 
-  /**
-   * Returns the first diagnostics as lines. An error in a shared item can affect each rule of a
-   * large folder.
-   */
-  private Stream<String> lines(List<Diagnostic> diagnostics) {
-    int more = diagnostics.size() - LOGGED_MAX;
-    Stream<String> first = diagnostics.stream().limit(LOGGED_MAX).map(RefusedException::line);
-    return more <= 0
-        ? first
-        : Stream.concat(
-            first,
-            Stream.of(
-                "and %d more; run 'distric check -f %s' for a summary".formatted(more, folder)));
-  }
-
   private void reportFault(String fault) {
-    applied = false;
-    detail = fault;
-    if (!fault.equals(lastFault)) {
-      LOG.warn("{}", fault);
-    }
-    lastFault = fault;
+    status.rejected(fault, List.of());
   }
 
   @Override

@@ -84,6 +84,10 @@ final class CatalogLoader {
     lock.lock();
     try {
       CatalogView view = machine.view();
+      view.versions().stream()
+          .filter(version -> version.rules() > 0)
+          .findFirst()
+          .ifPresent(version -> reference.setUsableFrom(version.version()));
       if (!isActive(view)) {
         activate(view);
       }

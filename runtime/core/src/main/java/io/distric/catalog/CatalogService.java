@@ -1,10 +1,10 @@
 package io.distric.catalog;
 
 import io.distric.catalog.CatalogOutcome.Refused;
-import io.distric.config.CatalogConfig;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.LiveEvent;
 import io.distric.protocol.ProblemCode;
 import io.distric.replica.ReplicaGroup;
@@ -21,8 +21,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +58,7 @@ public final class CatalogService implements AutoCloseable {
    * @param machine applies the entries of the log
    * @param group Raft group of the log
    * @param types task plugins, which check constant parameters
-   * @param upgraded whether all coordinators can run all steps of workflows
+   * @param available whether the cluster has a feature, or gets it without an operator
    * @param clock clock for the time of versions
    * @param news receives an event for each activated version
    */
@@ -66,7 +66,7 @@ public final class CatalogService implements AutoCloseable {
       CatalogMachine machine,
       ReplicaGroup group,
       TaskTypes types,
-      BooleanSupplier upgraded,
+      Predicate<EngineFeature> available,
       NodeConfig config,
       InstantSource clock,
       Consumer<LiveEvent> news,
@@ -75,8 +75,8 @@ public final class CatalogService implements AutoCloseable {
         machine,
         group,
         types,
-        upgraded,
-        config.catalog(),
+        available,
+        config,
         clock,
         news,
         registry,
@@ -87,8 +87,8 @@ public final class CatalogService implements AutoCloseable {
       CatalogMachine machine,
       ReplicaGroup group,
       TaskTypes types,
-      BooleanSupplier upgraded,
-      CatalogConfig config,
+      Predicate<EngineFeature> available,
+      NodeConfig config,
       InstantSource clock,
       Consumer<LiveEvent> news,
       MeterRegistry registry,
@@ -101,14 +101,14 @@ public final class CatalogService implements AutoCloseable {
         new CatalogLoader(
             machine, language, reference, clock, event -> onActivated(() -> news.accept(event)));
     this.merger = new LayerMerger(language, reference, loader, registry);
-    this.proposer = new CatalogProposer(group, config);
-    UpgradeGate upgrade = new UpgradeGate(upgraded);
+    this.proposer = new CatalogProposer(group, config.catalog());
+    UpgradeGate upgrade = new UpgradeGate(available);
     this.writer =
         new CatalogWriter(
             machine, language, loader, group, proposer, config, types, upgrade, clock);
     this.freshness = new LogFreshness(group, System::nanoTime);
     this.access = new AccessService(machine, group, proposer, upgrade, clock, freshness);
-    this.writing = thread("catalog-write", config.writesQueuedMax());
+    this.writing = thread("catalog-write", config.catalog().writesQueuedMax());
     this.loading = repeating("catalog-load");
     this.writes = registry.timer(Metrics.CATALOG_WRITE);
     gauges(registry);
@@ -148,7 +148,9 @@ public final class CatalogService implements AutoCloseable {
   private void gauges(MeterRegistry registry) {
     registry.gauge(Metrics.CATALOG_VERSION, reference, it -> it.get().version());
     registry.gauge(Metrics.CATALOG_RULES, reference, it -> it.get().matcher().size());
+    registry.gauge(Metrics.CATALOG_AWAITED, reference, it -> it.awaitsRules() ? 1 : 0);
     registry.gauge(Metrics.CATALOG_WORKFLOWS, reference, it -> it.get().workflows().size());
+    registry.gauge(Metrics.CATALOG_KEY_LIMITS, reference, it -> KeyLimits.count(it.get().model()));
     registry.gauge(Metrics.CATALOG_LAYERS, reference, it -> language.layers(it.get().matcher()));
     registry.gauge(Metrics.CATALOG_QUEUE, writing, it -> it.getQueue().size());
   }

@@ -9,10 +9,13 @@ import io.distric.catalog.CatalogLoader.Prepared;
 import io.distric.catalog.CatalogOutcome.Done;
 import io.distric.catalog.CatalogOutcome.Refused;
 import io.distric.config.CatalogConfig;
+import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.source.Diagnostic;
 import io.distric.protocol.ProblemCode;
 import io.distric.replica.ReplicaGroup;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +46,7 @@ final class CatalogWriter {
   private final CatalogProposer proposer;
   private final UpgradeGate upgrade;
   private final CatalogConfig config;
+  private final int partitions;
   private final TaskTypes types;
   private final InstantSource clock;
   private final FolderMemory memory = new FolderMemory();
@@ -54,7 +58,7 @@ final class CatalogWriter {
       CatalogLoader loader,
       ReplicaGroup group,
       CatalogProposer proposer,
-      CatalogConfig config,
+      NodeConfig config,
       TaskTypes types,
       UpgradeGate upgrade,
       InstantSource clock) {
@@ -63,11 +67,12 @@ final class CatalogWriter {
     this.loader = loader;
     this.group = group;
     this.proposer = proposer;
-    this.config = config;
+    this.config = config.catalog();
+    this.partitions = config.coordinate().partitions();
     this.types = types;
     this.upgrade = upgrade;
     this.clock = clock;
-    this.proposals = new ProposalWriter(machine, proposer, config, clock);
+    this.proposals = new ProposalWriter(machine, proposer, config.catalog(), clock);
   }
 
   /**
@@ -221,8 +226,10 @@ final class CatalogWriter {
     };
   }
 
-  private static Done done(long catalogVersion, ChangePlan plan, boolean dryRun) {
-    return new Done(catalogVersion, plan.changes(), plan.warnings(), plan.only(), dryRun);
+  private Done done(long catalogVersion, ChangePlan plan, boolean dryRun) {
+    List<Diagnostic> warnings = new ArrayList<>(plan.warnings());
+    warnings.addAll(KeyLimits.warnings(plan, partitions));
+    return new Done(catalogVersion, plan.changes(), warnings, plan.only(), dryRun);
   }
 
   private ChangePlan plan(CatalogChange change, CatalogView view, CatalogItems base, Model model)
@@ -286,7 +293,7 @@ final class CatalogWriter {
         author.from(),
         plan.model().rules().size(),
         plan.model().workflows().size(),
-        upgrade.finished());
+        upgrade.allowsAudit());
   }
 
   private static Refused refused(ProblemCode code, String detail) {

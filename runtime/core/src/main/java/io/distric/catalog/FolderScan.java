@@ -29,8 +29,9 @@ import java.util.TreeSet;
  *
  * @param files files by path, relative to the folder
  * @param folders the folder and its subfolders
+ * @param skipped rule files whose paths are not UTF-8, so that no text can name them
  */
-record FolderScan(TreeMap<String, Stamp> files, List<Path> folders) {
+record FolderScan(TreeMap<String, Stamp> files, List<Path> folders, SortedSet<String> skipped) {
 
   private static final int DEPTH_MAX = 16;
 
@@ -56,7 +57,7 @@ record FolderScan(TreeMap<String, Stamp> files, List<Path> folders) {
    * @throws IOException if a file or subfolder cannot be read
    */
   static FolderScan of(Path folder) throws IOException {
-    FolderScan scan = new FolderScan(new TreeMap<>(), new ArrayList<>());
+    FolderScan scan = new FolderScan(new TreeMap<>(), new ArrayList<>(), new TreeSet<>());
     Files.walkFileTree(
         folder, EnumSet.of(FileVisitOption.FOLLOW_LINKS), DEPTH_MAX, scan.visitor(folder));
     return scan;
@@ -75,7 +76,14 @@ record FolderScan(TreeMap<String, Stamp> files, List<Path> folders) {
 
       @Override
       public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-        if (attributes.isRegularFile() && (isSource(file) || isTable(file))) {
+        if (!attributes.isRegularFile()) {
+          return FileVisitResult.CONTINUE;
+        }
+        if (!hasTextName(root.relativize(file))) {
+          if (isSource(file)) {
+            skipped.add(name(root.relativize(file)));
+          }
+        } else if (isSource(file) || isTable(file)) {
           files.put(
               name(root.relativize(file)),
               new Stamp(
@@ -98,8 +106,26 @@ record FolderScan(TreeMap<String, Stamp> files, List<Path> folders) {
     };
   }
 
+  /** Whether a path is still the same after its conversion to a text. */
+  private static boolean hasTextName(Path path) {
+    try {
+      return path.getFileSystem().getPath(path.toString()).equals(path);
+    } catch (InvalidPathException e) {
+      return false;
+    }
+  }
+
   private static String name(Path relative) {
-    return relative.toString().replace('\\', '/');
+    return relative.toString().replace(relative.getFileSystem().getSeparator(), "/");
+  }
+
+  /** Returns a warning for each skipped file. */
+  List<String> warnings() {
+    return skipped.stream()
+        .map(
+            name ->
+                "file '%s' is skipped, because its name is not UTF-8; rename it".formatted(name))
+        .toList();
   }
 
   /**
@@ -143,7 +169,11 @@ record FolderScan(TreeMap<String, Stamp> files, List<Path> folders) {
 
   private static boolean hidden(Path file) {
     String name = file.getFileName().toString();
-    return name.startsWith(".") || name.startsWith("#") || name.startsWith("~");
+    // Only root can read lost+found, which is at the top of many mounted volumes.
+    return name.equals("lost+found")
+        || name.startsWith(".")
+        || name.startsWith("#")
+        || name.startsWith("~");
   }
 
   /**

@@ -25,6 +25,11 @@ public final class TableFiles {
         .toList();
   }
 
+  /** Returns a warning for each rule file that {@link #sources} skips because of its name. */
+  public static List<String> skipped(Path folder) throws IOException {
+    return FolderScan.of(folder).warnings();
+  }
+
   /**
    * Reads a rule file.
    *

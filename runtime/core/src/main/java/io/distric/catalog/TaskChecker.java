@@ -75,7 +75,7 @@ public final class TaskChecker {
   private void task(String type, List<Expr.Entry> params, Span span) {
     @Nullable TaskPlugin plugin = types.find(type);
     if (plugin == null) {
-      if (onNode || BUILT_IN.stream().anyMatch(type::startsWith)) {
+      if (onNode ? !types.isOffered(type) : BUILT_IN.stream().anyMatch(type::startsWith)) {
         unknown(type, span);
       }
       return;
@@ -100,7 +100,8 @@ public final class TaskChecker {
         DiagnosticCode.UNKNOWN_TASK_TYPE,
         Severity.WARNING,
         span,
-        "no task type '%s' is known%s".formatted(type, onNode ? " on this node" : ""),
+        (onNode ? "no worker offers the task type '%s'" : "no task type '%s' is known")
+            .formatted(type),
         Suggestion.nearest(type, TaskParameters.BUILT_IN)
             .map(nearest -> "did you mean " + nearest + "?")
             .orElse("its tasks wait until a worker supports it"));

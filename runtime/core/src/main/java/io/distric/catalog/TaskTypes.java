@@ -9,4 +9,9 @@ public interface TaskTypes {
 
   /** Returns the plugin of a type, or null if it is unknown. */
   @Nullable TaskPlugin find(String type);
+
+  /** Returns whether a connected worker offers a type, for which this node may have no plugin. */
+  default boolean isOffered(String type) {
+    return false;
+  }
 }

@@ -17,6 +17,7 @@ public record EventTypes(List<String> words) {
   public static final List<String> KNOWN =
       List.of(
           "catalog.changed",
+          "catalog.rejected",
           "instance.cancelled",
           "instance.compensated",
           "instance.compensating",

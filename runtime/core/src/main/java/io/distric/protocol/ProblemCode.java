@@ -249,7 +249,8 @@ public enum ProblemCode implements ProblemKind {
       5004,
       503,
       "Node not ready",
-      "The node is starting or stopping, or its log does not run. See /health/ready."),
+      "The node is starting or stopping, has no rules yet, or its log does not run. See"
+          + " /health/ready."),
   DISK_FULL(
       5005,
       503,

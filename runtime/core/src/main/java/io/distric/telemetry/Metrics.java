@@ -144,6 +144,18 @@ public final class Metrics {
   /** Timer: from a request to change the catalog until this node uses the change. */
   public static final String CATALOG_WRITE = "distric.catalog.write";
 
+  /** Gauge: 1 while this node refuses messages because it waits for its first rules, else 0. */
+  public static final String CATALOG_AWAITED = "distric.catalog.awaited";
+
+  /** Gauge: 1 while the watched folder is rejected or cannot be read, else 0. */
+  public static final String CATALOG_FOLDER_REJECTED = "distric.catalog.folder.rejected";
+
+  /** Gauge: rule files of the watched folder that are skipped because of their names. */
+  public static final String CATALOG_FOLDER_SKIPPED = "distric.catalog.folder.skipped";
+
+  /** Gauge: active rules that limit the instances of a business key. */
+  public static final String CATALOG_KEY_LIMITS = "distric.catalog.key.limits";
+
   /** Counter: rejected catalog changes. */
   public static final String CATALOG_REFUSED = "distric.catalog.refused";
 

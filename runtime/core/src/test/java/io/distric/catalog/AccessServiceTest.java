@@ -100,12 +100,12 @@ final class AccessServiceTest {
   @Test
   void shouldContinueTheHashChainOfOlderCatalogVersions() throws Exception {
     // given: versions that a release without the audit log has written
-    harness.upgraded = false;
+    harness.level = 4;
     harness.done(bundle("rule a 1"));
     harness.done(bundle("rule a 2"));
     Optional<Problem> unrecorded = access.record(AUTHOR, "cancel instance 1");
     boolean empty = access.state().isEmpty();
-    harness.upgraded = true;
+    harness.level = 5;
 
     // when
     access.record(AUTHOR, "cancel instance 2");
@@ -131,7 +131,7 @@ final class AccessServiceTest {
   void shouldRecordAllChangesIfANodeDoesNotKnowTheOtherReleases() throws Exception {
     // given
     access.record(AUTHOR, "cancel instance 1");
-    harness.upgraded = false;
+    harness.level = 4;
 
     // when
     access.record(AUTHOR, "cancel instance 2");
@@ -178,7 +178,7 @@ final class AccessServiceTest {
   @Test
   void shouldWriteSnapshotsThatOlderReleasesCanReadDuringAnUpgrade() throws Exception {
     // given
-    harness.upgraded = false;
+    harness.level = 4;
     harness.done(bundle("rule a 1"));
 
     // when

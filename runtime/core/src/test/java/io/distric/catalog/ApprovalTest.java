@@ -320,7 +320,7 @@ final class ApprovalTest {
   @Test
   void shouldNotRequireApprovalDuringAnUpgrade() throws Exception {
     // given
-    harness.upgraded = false;
+    harness.level = 4;
 
     // when
     Problem problem = harness.service.access().review(BOB, new ReviewStep.Require()).orElseThrow();

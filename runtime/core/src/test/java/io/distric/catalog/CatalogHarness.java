@@ -7,7 +7,9 @@ import io.distric.catalog.CatalogOutcome.Done;
 import io.distric.catalog.CatalogOutcome.Refused;
 import io.distric.config.CatalogConfig;
 import io.distric.config.ConfigLoader;
+import io.distric.config.NodeConfig;
 import io.distric.dsl.source.SourceText;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.LiveEvent;
 import io.distric.protocol.Problem;
 import io.distric.task.api.TaskPlugin;
@@ -37,6 +39,7 @@ final class CatalogHarness implements AutoCloseable {
   final AtomicLong now = new AtomicLong(1_000);
   final List<LiveEvent> news = new CopyOnWriteArrayList<>();
   final Map<String, TaskPlugin> plugins = new HashMap<>();
+  private final NodeConfig node;
   final CatalogConfig config;
   final CatalogLanguage language;
   final CatalogMachine machine = new CatalogMachine();
@@ -45,7 +48,8 @@ final class CatalogHarness implements AutoCloseable {
   final CatalogService service;
 
   CatalogHarness(CatalogLanguage language, Map<String, String> settings) {
-    this.config = ConfigLoader.with(settings).catalog();
+    this.node = ConfigLoader.with(settings);
+    this.config = node.catalog();
     this.language = language;
     this.service = service(machine, group, language);
     machine.leading(true, 1);
@@ -55,16 +59,16 @@ final class CatalogHarness implements AutoCloseable {
     this(language, Map.of());
   }
 
-  /** Whether all coordinators can run all steps of workflows. */
-  volatile boolean upgraded = true;
+  /** The engine level of the cluster. */
+  volatile int level = EngineFeature.LEVEL_MAX;
 
   CatalogService service(CatalogMachine over, FakeGroup log, CatalogLanguage with) {
     return new CatalogService(
         over,
         log,
         plugins::get,
-        () -> upgraded,
-        config,
+        feature -> feature.isIn(level),
+        node,
         () -> Instant.ofEpochMilli(now.get()),
         news::add,
         registry,

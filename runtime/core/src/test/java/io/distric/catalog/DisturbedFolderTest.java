@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.telemetry.Health;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -119,6 +120,29 @@ class DisturbedFolderTest {
     write("b.yaml", "rule b x");
     await(() -> health.report().up());
     assertNotNull(harness.find(rule("a")));
+  }
+
+  @Test
+  void shouldSkipOnlyTheFilesWhoseNamesAreNotUtf8() throws Exception {
+    // given: names in Latin-1, which only a URI can express
+    write("a.yaml", "rule a x");
+    write("back\\slash.yaml", "rule b x");
+    Path latin =
+        Files.writeString(Path.of(URI.create(folder.toUri() + "gr%F6sse.yaml")), "rule c x");
+    Path below = Files.createDirectory(Path.of(URI.create(folder.toUri() + "%E4lter")));
+    Files.writeString(below.resolve("d.yaml"), "rule d x");
+
+    // when
+    boolean applied = start();
+
+    // then
+    assertTrue(applied, this::detail);
+    assertEquals(2, harness.service.reference().get().model().rules().size());
+    assertTrue(detail().contains("sse.yaml' is skipped, because its name is not UTF-8"), detail());
+    assertTrue(detail().contains("lter/d.yaml' is skipped"), detail());
+    Files.move(latin, folder.resolve("c.yaml"));
+    await(() -> harness.find(rule("c")) != null);
+    assertFalse(detail().contains("sse.yaml"), detail());
   }
 
   private boolean start() throws Exception {

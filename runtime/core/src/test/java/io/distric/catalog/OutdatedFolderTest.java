@@ -83,7 +83,7 @@ final class OutdatedFolderTest {
   @Test
   void shouldWriteNoEntriesWhileTheFilesWaitForAnUpgrade() {
     // given
-    follower.upgraded = false;
+    follower.level = 4;
 
     // when
     Problem refused =

@@ -2,16 +2,27 @@ package io.distric.catalog;
 
 import static io.distric.catalog.CatalogHarness.bundle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.protocol.ChildWorkflows;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Problem;
 import io.distric.protocol.ProblemCode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 final class UpgradeGateTest {
 
@@ -30,12 +41,12 @@ final class UpgradeGateTest {
   @Test
   void shouldRefuseChildWorkflowsUntilTheUpgradeIsFinished() {
     // given
-    harness.upgraded = false;
+    harness.level = 4;
     harness.done(bundle("workflows: [" + CHILD + "]"));
 
     // when
     Problem problem = harness.refused(bundle(PARENT + "]"));
-    harness.upgraded = true;
+    harness.level = 5;
     harness.done(bundle(PARENT + "]"));
 
     // then
@@ -66,5 +77,50 @@ final class UpgradeGateTest {
     assertTrue(
         problem.detail().contains("'inner' starts workflow 'child', which does not exist"),
         problem.detail());
+  }
+
+  static Stream<Arguments> constructs() {
+    String flow = "workflow w { task t: core.noop }\n";
+    return Stream.of(
+        arguments("workflow w { wait go: signal(\"go\") }", "workflow 'w' uses wait"),
+        arguments(flow + "rule r { run w with { delay: 1s } }", "rule 'r' uses the option 'delay'"),
+        arguments(flow + "rule r { run w with { key: id } }", "rule 'r' uses the option 'key'"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("constructs")
+  void shouldApplyAWatchedFolderWhenTheUpgradeIsFinished(String text, String use, @TempDir Path dir)
+      throws Exception {
+    // given
+    harness.level = 4;
+    Files.writeString(dir.resolve("a.distric"), text);
+    try (CatalogFolder folder =
+        new CatalogFolder(dir, harness.service, harness.config, InstantSource.system())) {
+      assertFalse(folder.start().get());
+      String rejection = folder.rejection();
+
+      // when
+      harness.level = 5;
+
+      // then
+      assertTrue(rejection.contains(use), rejection);
+      assertTrue(rejection.contains("'distric cluster finish-upgrade'"), rejection);
+      CatalogHarness.await(folder::isApplied);
+      assertEquals(1, harness.version());
+      assertEquals("", folder.rejection());
+    }
+  }
+
+  @Test
+  void shouldAcceptTheConstructsOfAReachedLevelDuringTheNextUpgrade() {
+    // given
+    harness.level = EngineFeature.ALL_STEPS.level();
+
+    // when
+    harness.done(bundle(PARENT + ", " + CHILD + "]"));
+
+    // then
+    assertTrue(harness.level < EngineFeature.LEVEL_MAX);
+    assertEquals(1, harness.service.access().state().audit().size());
   }
 }

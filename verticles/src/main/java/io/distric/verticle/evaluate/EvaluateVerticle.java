@@ -52,6 +52,12 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
   private static final Logger LOG = LoggerFactory.getLogger(EvaluateVerticle.class);
   private static final Problem NOT_LOADED =
       ProblemCode.NOT_READY.retry("the node has not loaded its rules yet", 1);
+  private static final Problem NO_RULES =
+      ProblemCode.NOT_READY.retry(
+          "the node has no rules yet, so the message was not accepted; add them with 'distric"
+              + " apply', or correct the watched folder ('distric doctor' shows its errors), and"
+              + " send the message again",
+          1);
 
   private static final Problem NO_MEMORY =
       ProblemCode.OVERLOADED.retry(
@@ -217,6 +223,11 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
         refuse(dequeue(), NOT_LOADED);
         continue;
       }
+      if (catalogs.awaitsRules()
+          && !queue.element().batch().messages().stream().allMatch(this::needsNoRules)) {
+        keepNamedStarts(dequeue());
+        continue;
+      }
       MessageBatch batch = queue.element().batch();
       Evaluation current = evaluation(batch);
       if (current.advance(batch, deadline)) {
@@ -302,6 +313,28 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
     if (!replies.replies().isEmpty()) {
       reply(waiting, replies);
     }
+  }
+
+  /** Whether a message starts an existing workflow by its name. */
+  private boolean needsNoRules(InboundMessage message) {
+    String workflow = message.workflow();
+    return workflow != null && catalogs.get().workflows().containsKey(workflow);
+  }
+
+  /** Refuses the messages that need rules, and returns the others to the head of the queue. */
+  @SuppressWarnings("NonAtomicVolatileUpdate") // only the event loop writes
+  private void keepNamedStarts(Waiting waiting) {
+    List<InboundMessage> kept = new ArrayList<>();
+    List<InboundMessage> refused = new ArrayList<>();
+    waiting
+        .batch()
+        .messages()
+        .forEach(message -> (needsNoRules(message) ? kept : refused).add(message));
+    if (!kept.isEmpty()) {
+      queue.addFirst(waiting.with(kept));
+      queued += kept.size();
+    }
+    refuse(waiting.with(refused), NO_RULES);
   }
 
   /** Refuses messages: without the rules, they would be answered as unmatched. */

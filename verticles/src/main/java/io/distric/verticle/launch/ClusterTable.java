@@ -9,6 +9,7 @@ import io.distric.replica.ReplicaGroup;
 import io.distric.replica.Replicas;
 import io.distric.verticle.Delivery;
 import io.distric.webhook.Webhooks;
+import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
 import java.util.List;
 import java.util.SortedMap;
@@ -55,13 +56,21 @@ final class ClusterTable implements Webhooks.Table {
 
   @Override
   public boolean put(List<Command.SetValue> changes) throws InterruptedException {
+    // RELAYED means that the values are not forwarded: if another node leads, they are outdated.
+    return put(changes, Delivery.RELAYED);
+  }
+
+  /** Sends a value that only this node changes to the leader. {@link #values} shows the result. */
+  void putAtLeader(Command.SetValue change) throws InterruptedException {
+    var _ = put(List.of(change), Delivery.LOCAL);
+  }
+
+  private boolean put(List<Command.SetValue> changes, DeliveryOptions delivery)
+      throws InterruptedException {
     try {
-      // RELAYED means that the values are not forwarded: if another node leads, they are outdated.
       var _ =
           bus.request(
-                  Addresses.coordinate(0),
-                  new OperatorCommands(0, List.copyOf(changes)),
-                  Delivery.RELAYED)
+                  Addresses.coordinate(0), new OperatorCommands(0, List.copyOf(changes)), delivery)
               .toCompletionStage()
               .toCompletableFuture()
               .get(STORED_SECONDS_MAX, TimeUnit.SECONDS);

@@ -1,13 +1,10 @@
 package io.distric.verticle.launch;
 
-import io.distric.catalog.CatalogFolder;
 import io.distric.catalog.CatalogMachine;
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.UnmatchedMessages;
 import io.distric.config.HostPort;
 import io.distric.config.NodeConfig;
-import io.distric.protocol.Addresses;
-import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Evaluator;
 import io.distric.protocol.WorkerHello;
 import io.distric.replica.Replicas;
@@ -15,7 +12,6 @@ import io.distric.task.PlacementPlugins;
 import io.distric.task.TaskRegistry;
 import io.distric.telemetry.Health;
 import io.distric.tracing.Tracing;
-import io.distric.verticle.Delivery;
 import io.distric.verticle.cli.session.RunningNode;
 import io.distric.verticle.cli.session.VersionCommand;
 import io.distric.verticle.coordinate.CoordinateVerticle;
@@ -173,7 +169,6 @@ public final class Node implements RunningNode {
     identify();
     TaskRegistry tasks = TaskRegistry.load(config.execute());
     tasks.problems().forEach(LOG::warn);
-
     Partitions partitions = Partitions.open(folder, config, engineLevelMax, health, registry);
     resources.add("journals", partitions);
     CatalogMachine catalogMachine = new CatalogMachine();
@@ -190,9 +185,10 @@ public final class Node implements RunningNode {
     resources.add("meters", JvmMeters.bind(registry));
     table = new ClusterTable(partitions, replicas, loops);
     ClusterUpgrade upgrade = cluster.upgrade(replicas, partitions);
-    CatalogService catalog = openCatalog(catalogMachine, replicas, tasks, upgrade);
+    NodeCatalog rules = new NodeCatalog(config, resources, loops, table, health, registry);
+    CatalogService catalog = rules.open(catalogMachine, replicas, tasks, upgrade);
     resources.add("cluster watch", cluster.watch(replicas, catalog, health, registry));
-    CompletableFuture<Boolean> folderRead = watchCatalog(catalog);
+    CompletableFuture<Boolean> folderRead = rules.watch(catalog, identity.nodeId());
     disk.start(loops.vertx(), health, missing -> partitions.retain(folder, missing));
     watch(replicas);
     deployWorkflowEngine(cluster, partitions, replicas, catalog, disk, tasks);
@@ -244,28 +240,6 @@ public final class Node implements RunningNode {
     resources.add("trace collector", tracing);
   }
 
-  private CatalogService openCatalog(
-      CatalogMachine machine, Replicas replicas, TaskRegistry tasks, ClusterUpgrade upgrade) {
-    CatalogService catalog =
-        new CatalogService(
-            machine,
-            replicas.group("catalog"),
-            tasks::find,
-            () -> upgrade.reaches(EngineFeature.ALL_STEPS),
-            config,
-            InstantSource.system(),
-            event -> {
-              // ClusterNews publishes it if the cluster can store events.
-              if (!table.isAvailable()) {
-                loops.vertx().eventBus().publish(Addresses.LIVE, event, Delivery.LOCAL);
-              }
-            },
-            registry);
-    resources.add("catalog", catalog);
-    catalog.register(health);
-    return catalog;
-  }
-
   private void deployWorkflowEngine(
       Cluster cluster,
       Partitions partitions,
@@ -311,19 +285,6 @@ public final class Node implements RunningNode {
               config, identity.nodeId(), session, tasks, registry, InstantSource.system(), tracing);
       resources.add("task execution", loops.deploy(worker));
     }
-  }
-
-  /** Completes when the watched folder was read, or refused. */
-  private CompletableFuture<Boolean> watchCatalog(CatalogService catalog) throws IOException {
-    if (config.catalog().dir().isEmpty()) {
-      return CompletableFuture.completedFuture(true);
-    }
-    CatalogFolder watched =
-        new CatalogFolder(
-            Path.of(config.catalog().dir()), catalog, config.catalog(), InstantSource.system());
-    resources.add("catalog folder", watched);
-    watched.register(health);
-    return watched.start();
   }
 
   /** Starts to gossip. Returns the address for other members; empty if gossip is off. */

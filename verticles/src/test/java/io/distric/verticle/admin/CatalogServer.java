@@ -45,7 +45,7 @@ final class CatalogServer implements AutoCloseable {
             machine,
             new MemoryGroup(machine),
             _ -> null,
-            () -> true,
+            _ -> true,
             config,
             InstantSource.system(),
             _ -> {},

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 public final class EventCommand implements CliCommand {
 
   private static final List<String> DEFAULT_TYPES =
-      List.of("catalog.changed", "node.*", "leader.changed", "task.failed", "instance.failed");
+      List.of("catalog.*", "node.*", "leader.changed", "task.failed", "instance.failed");
 
   /** Gives up after this number of failed subscriptions in a row. */
   private static final int FAILURES_MAX = 30;

@@ -53,6 +53,7 @@ final class Diagnosis {
   static List<Finding> of(List<Report> reports) {
     Diagnosis diagnosis = new Diagnosis();
     reports.forEach(diagnosis::checkHealth);
+    reports.forEach(report -> diagnosis.findings.addAll(CatalogFindings.of(report)));
     Report first = reports.getFirst();
     diagnosis.checkLogs(first.cluster());
     diagnosis.checkUpgrade(first.cluster().getJsonObject("engine_level", new JsonObject()));

@@ -32,9 +32,14 @@ public final class DoctorCommand implements CliCommand {
     Terminal terminal = session.terminal();
     List<Finding> findings = new ArrayList<>();
     List<Report> reports = new ArrayList<>();
+    List<Finding> hints = List.of();
     for (NodeClient client : node.clients("http")) {
       try {
-        reports.add(report(client));
+        Report report = report(client);
+        if (reports.isEmpty()) {
+          hints = PartitionHints.of(report, client);
+        }
+        reports.add(report);
       } catch (CliException e) {
         findings.add(
             new Finding(true, client.base() + " gives no report", String.valueOf(e.getMessage())));
@@ -43,6 +48,7 @@ public final class DoctorCommand implements CliCommand {
     if (!reports.isEmpty()) {
       findings.addAll(Diagnosis.of(reports));
     }
+    findings.addAll(hints);
     findings.forEach(finding -> print(terminal, finding));
     if (findings.isEmpty() && !output.json()) {
       terminal.print("No problems found.");

@@ -1,0 +1,82 @@
+package io.distric.catalog;
+
+import io.distric.catalog.Declaration.OfItem;
+import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.StartOptions;
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
+import io.distric.protocol.EngineFeature;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A part of the rule language that older releases do not know. {@link UpgradeGate} refuses it until
+ * the cluster has its feature. Add each new part of the language to {@link #ALL}.
+ *
+ * @param feature the feature that begins with the same release
+ * @param use continues a sentence that begins with the item, such as "uses foreach, which"
+ * @param isIn whether an item contains it; descriptor sets have no declaration
+ */
+record Construct(
+    EngineFeature feature, String use, BiPredicate<ItemKey, @Nullable Declaration> isIn) {
+
+  static final List<Construct> ALL =
+      List.of(
+          kind(EngineFeature.ALL_STEPS, ItemKind.DESCRIPTOR),
+          kind(EngineFeature.SCHEDULES, ItemKind.SCHEDULE),
+          item(
+              EngineFeature.ALL_STEPS,
+              "configuration",
+              Workflow.class,
+              workflow -> !workflow.configuration().isEmpty()),
+          step(EngineFeature.ALL_STEPS, "foreach", Step.Foreach.class::isInstance),
+          step(EngineFeature.ALL_STEPS, "repeat", Step.Repeat.class::isInstance),
+          step(EngineFeature.ALL_STEPS, "wait", Step.Wait.class::isInstance),
+          step(EngineFeature.ALL_STEPS, "a child workflow", Step.Child.class::isInstance),
+          step(EngineFeature.OPTIONAL_STEPS, "the option 'optional'", Step::optional),
+          runOption(EngineFeature.BUSINESS_KEYS, StartOptions.KEY),
+          runOption(EngineFeature.BUSINESS_KEYS, StartOptions.ON_RUNNING),
+          runOption(EngineFeature.BUSINESS_KEYS, StartOptions.PARALLEL),
+          runOption(EngineFeature.DELAYED_STARTS, StartOptions.DELAY),
+          runOption(EngineFeature.DELAYED_STARTS, StartOptions.START_AT));
+
+  /** A kind of items. */
+  private static Construct kind(EngineFeature feature, ItemKind kind) {
+    return new Construct(feature, "is an item that", (key, _) -> key.kind() == kind);
+  }
+
+  /** A part of the items of one class. */
+  private static <T> Construct item(
+      EngineFeature feature, String name, Class<T> type, Predicate<T> uses) {
+    return new Construct(
+        feature,
+        "uses " + name + ", which",
+        (_, declaration) ->
+            declaration instanceof OfItem(var item)
+                && type.isInstance(item)
+                && uses.test(type.cast(item)));
+  }
+
+  /** A kind or part of steps, at any depth of a workflow. */
+  private static Construct step(EngineFeature feature, String name, Predicate<Step> uses) {
+    return item(feature, name, Workflow.class, it -> it.allSteps().stream().anyMatch(uses));
+  }
+
+  /** An option of {@code run} in a rule. */
+  private static Construct runOption(EngineFeature feature, String option) {
+    return item(
+        feature, "the option '" + option + "'", Rule.class, rule -> hasRunOption(rule, option));
+  }
+
+  /** Returns whether a rule starts a workflow with an option. */
+  static boolean hasRunOption(Rule rule, String option) {
+    return rule.effects().stream()
+        .anyMatch(
+            effect ->
+                effect instanceof Effect.Run run
+                    && run.options().more().stream().anyMatch(it -> it.key().equals(option)));
+  }
+}

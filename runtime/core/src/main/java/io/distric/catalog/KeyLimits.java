@@ -1,0 +1,48 @@
+package io.distric.catalog;
+
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.StartOptions;
+import io.distric.dsl.source.Diagnostic;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Finds rules that limit the instances of a business key. Each partition enforces such a limit only
+ * for its own instances.
+ */
+final class KeyLimits {
+
+  private KeyLimits() {}
+
+  /** Returns the number of such rules. */
+  static long count(Model model) {
+    return model.rules().stream().filter(KeyLimits::hasLimit).count();
+  }
+
+  /** Returns a warning for each such rule that a change creates or updates. */
+  static List<Diagnostic> warnings(ChangePlan plan, int partitions) {
+    if (partitions == 1) {
+      return List.of();
+    }
+    List<Diagnostic> warnings = new ArrayList<>();
+    for (Rule rule : plan.model().rules()) {
+      ItemKey key = new ItemKey(ItemKind.RULE, rule.id());
+      if (plan.edits().containsKey(key) && hasLimit(rule)) {
+        warnings.add(
+            CatalogFault.LIMIT_PER_PARTITION.at(
+                plan.files().getOrDefault(key, "catalog"),
+                rule.span(),
+                "%s limits the instances of a business key, but each of the %d partitions counts only its own"
+                    .formatted(key, partitions),
+                "send all messages of a business key with the same header Message-Key"));
+      }
+    }
+    return warnings;
+  }
+
+  private static boolean hasLimit(Rule rule) {
+    return Construct.hasRunOption(rule, StartOptions.ON_RUNNING)
+        || Construct.hasRunOption(rule, StartOptions.PARALLEL);
+  }
+}

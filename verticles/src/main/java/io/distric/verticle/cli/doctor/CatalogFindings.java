@@ -1,0 +1,50 @@
+package io.distric.verticle.cli.doctor;
+
+import io.distric.catalog.CatalogFolder;
+import io.distric.verticle.cli.doctor.Diagnosis.Report;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds rules that a coordinator should have, but does not use. */
+final class CatalogFindings {
+
+  private CatalogFindings() {}
+
+  static List<Finding> of(Report report) {
+    List<Finding> findings = new ArrayList<>();
+    Metrics metrics = report.metrics();
+    JsonObject folder = folderCheck(report.health());
+    String detail = folder.getString("detail", "");
+    if (metrics.sum("distric_catalog_folder_rejected") > 0) {
+      findings.add(
+          new Finding(
+              true,
+              "%s does not apply its watched folder: %s".formatted(report.url(), detail),
+              "correct this, and the node applies the folder by itself; 'distric check -f DIR'"
+                  + " shows the errors in rule files"));
+    } else if (metrics.sum("distric_catalog_folder_skipped") > 0) {
+      findings.add(
+          new Finding(
+              true,
+              "%s skips files of its watched folder: %s".formatted(report.url(), detail),
+              "rename these files; their rules are not active"));
+    } else if (metrics.sum("distric_catalog_awaited") > 0) {
+      findings.add(
+          new Finding(
+              false,
+              report.url() + " has no rules yet, and answers messages with status 503",
+              "add rules with 'distric apply -f DIR', or with a watched folder"));
+    }
+    return findings;
+  }
+
+  private static JsonObject folderCheck(JsonObject health) {
+    return health.getJsonArray("checks", new JsonArray()).stream()
+        .map(JsonObject.class::cast)
+        .filter(check -> CatalogFolder.CHECK.equals(check.getString("name")))
+        .findFirst()
+        .orElseGet(JsonObject::new);
+  }
+}

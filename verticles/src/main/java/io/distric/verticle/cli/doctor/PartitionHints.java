@@ -1,0 +1,58 @@
+package io.distric.verticle.cli.doctor;
+
+import io.distric.verticle.cli.client.NodeClient;
+import io.distric.verticle.cli.doctor.Diagnosis.Report;
+import io.distric.verticle.cli.session.CliException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Finds limits that have another effect than users expect, because there are several partitions.
+ */
+final class PartitionHints {
+
+  private PartitionHints() {}
+
+  /**
+   * Returns the hints for a cluster.
+   *
+   * @param client client of the coordinator that gave the report
+   */
+  static List<Finding> of(Report report, NodeClient client)
+      throws CliException, InterruptedException {
+    long partitions =
+        report.cluster().getJsonArray("groups", new JsonArray()).stream()
+            .map(group -> ((JsonObject) group).getString("id"))
+            .filter(id -> id.startsWith("tasks-"))
+            .count();
+    if (partitions <= 1) {
+      return List.of();
+    }
+    List<Finding> hints = new ArrayList<>();
+    long rules = report.metrics().sum("distric_catalog_key_limits");
+    if (rules > 0) {
+      hints.add(
+          new Finding(
+              false,
+              "%d rules limit the instances of a business key, but each of the %d partitions counts only its own"
+                  .formatted(rules, partitions),
+              "send all messages of a business key with the same header Message-Key"));
+    }
+    List<String> types =
+        client.get("/api/v1/task-limits").getJsonArray("limits").stream()
+            .map(limit -> ((JsonObject) limit).getString("task_type"))
+            .toList();
+    if (!types.isEmpty()) {
+      hints.add(
+          new Finding(
+              false,
+              "each of the %d partitions can use only its share of the limits for %s"
+                  .formatted(partitions, String.join(", ", types)),
+              "messages with the same Message-Key go to one partition, so that their tasks get"
+                  + " only this share; see 'Partitions' in docs/cluster.md"));
+    }
+    return hints;
+  }
+}

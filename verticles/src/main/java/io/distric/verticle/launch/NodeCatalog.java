@@ -1,0 +1,74 @@
+package io.distric.verticle.launch;
+
+import io.distric.catalog.CatalogFolder;
+import io.distric.catalog.CatalogMachine;
+import io.distric.catalog.CatalogService;
+import io.distric.config.NodeConfig;
+import io.distric.protocol.Addresses;
+import io.distric.protocol.WorkerHello;
+import io.distric.replica.Replicas;
+import io.distric.task.TaskRegistry;
+import io.distric.telemetry.Health;
+import io.distric.verticle.Delivery;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.eventbus.EventBus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Starts the catalog of a node and its watched folder.
+ *
+ * @param resources closes both
+ * @param table stores the events of the catalog
+ */
+record NodeCatalog(
+    NodeConfig config,
+    OpenResources resources,
+    EventLoops loops,
+    ClusterTable table,
+    Health health,
+    MeterRegistry registry) {
+
+  CatalogService open(
+      CatalogMachine machine, Replicas replicas, TaskRegistry tasks, ClusterUpgrade upgrade) {
+    EventBus bus = loops.vertx().eventBus();
+    OfferedTypes types = new OfferedTypes(tasks, config.coordinate().leaseDuration());
+    bus.<WorkerHello>localConsumer(Addresses.WORKERS, hello -> types.onHeartbeat(hello.body()));
+    CatalogService catalog =
+        new CatalogService(
+            machine,
+            replicas.group("catalog"),
+            types,
+            upgrade::reaches,
+            config,
+            InstantSource.system(),
+            event -> {
+              // ClusterNews publishes it if the cluster can store events.
+              if (!table.isAvailable()) {
+                bus.publish(Addresses.LIVE, event, Delivery.LOCAL);
+              }
+            },
+            registry);
+    resources.add("catalog", catalog);
+    catalog.register(health);
+    return catalog;
+  }
+
+  /** Completes when the watched folder was read, or refused. */
+  CompletableFuture<Boolean> watch(CatalogService catalog, String nodeId) throws IOException {
+    if (config.catalog().dir().isEmpty()) {
+      return CompletableFuture.completedFuture(true);
+    }
+    CatalogFolder watched =
+        new CatalogFolder(
+            Path.of(config.catalog().dir()), catalog, config.catalog(), InstantSource.system());
+    resources.add("catalog folder", watched);
+    watched.register(health);
+    watched.register(registry);
+    resources.add(
+        "events of the folder", new FolderNews(watched, catalog.reference(), table, nodeId));
+    return watched.start();
+  }
+}

@@ -1,0 +1,56 @@
+package io.distric.verticle.launch;
+
+import io.distric.catalog.TaskTypes;
+import io.distric.protocol.WorkerHello;
+import io.distric.task.TaskRegistry;
+import io.distric.task.api.TaskPlugin;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The task types of this node's plugins and of the connected workers. Thread-safe. */
+final class OfferedTypes implements TaskTypes {
+
+  private record Heartbeat(WorkerHello hello, long nanos) {}
+
+  private final TaskRegistry plugins;
+  private final long leaseNanos;
+  private final Map<String, Heartbeat> workers = new ConcurrentHashMap<>();
+
+  /**
+   * Creates a list without workers.
+   *
+   * @param lease how long a worker counts as connected after its last heartbeat
+   */
+  OfferedTypes(TaskRegistry plugins, Duration lease) {
+    this.plugins = plugins;
+    this.leaseNanos = lease.toNanos();
+  }
+
+  /** Stores a heartbeat. A new worker removes the silent ones, which limits the table. */
+  void onHeartbeat(WorkerHello hello) {
+    if (workers.put(hello.worker(), new Heartbeat(hello, System.nanoTime())) == null) {
+      removeSilent();
+    }
+  }
+
+  private void removeSilent() {
+    long now = System.nanoTime();
+    workers.values().removeIf(heartbeat -> now - heartbeat.nanos > leaseNanos);
+  }
+
+  @Override
+  public @Nullable TaskPlugin find(String type) {
+    return plugins.find(type);
+  }
+
+  @Override
+  public boolean isOffered(String type) {
+    removeSilent();
+    // A worker without a list runs all types.
+    return workers.values().stream()
+        .map(heartbeat -> heartbeat.hello.types())
+        .anyMatch(types -> types.isEmpty() || types.contains(type));
+  }
+}
