@@ -113,6 +113,7 @@ public final class OfflineModel {
   }
 
   private void read(Path path) throws IOException {
+    warnings += RuleFiles.warnOfSkipped(path, terminal);
     List<Model> models = new ArrayList<>();
     for (SourceText source : RuleFiles.under(path)) {
       ReadResult result = new SourceReader().read(source);

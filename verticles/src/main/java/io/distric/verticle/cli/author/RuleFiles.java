@@ -2,6 +2,7 @@ package io.distric.verticle.cli.author;
 
 import io.distric.catalog.TableFiles;
 import io.distric.dsl.source.SourceText;
+import io.distric.verticle.cli.session.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,13 @@ public final class RuleFiles {
       sources.add(read(file, path));
     }
     return sources;
+  }
+
+  /** Names the files that {@link #under} skips because of their names. Returns their number. */
+  public static int warnOfSkipped(Path path, Terminal terminal) throws IOException {
+    List<String> warnings = Files.isDirectory(path) ? TableFiles.skipped(path) : List.of();
+    warnings.forEach(warning -> terminal.err().println(path + ": warning: " + warning));
+    return warnings.size();
   }
 
   /** Reads a file. Its tables can have their rows in CSV files below the root folder. */

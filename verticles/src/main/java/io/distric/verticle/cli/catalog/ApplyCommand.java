@@ -1,12 +1,14 @@
 package io.distric.verticle.cli.catalog;
 
 import io.distric.verticle.cli.author.RuleFiles;
+import io.distric.verticle.cli.client.NodeClient;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +43,7 @@ public final class ApplyCommand implements CliCommand {
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
+    RuleFiles.warnOfSkipped(path, terminal);
     Bundle bundle = Bundle.of(RuleFiles.under(path));
     String query = "?dry_run=" + dryRun + "&prune=" + prune;
     byte[] body = bundle.text().getBytes(StandardCharsets.UTF_8);
@@ -51,8 +54,23 @@ public final class ApplyCommand implements CliCommand {
       List<JsonObject> placed = e.diagnostics().stream().map(bundle::withOriginalPosition).toList();
       throw CliException.withDiagnostics(String.valueOf(e.getMessage()), e.exitCode(), placed);
     }
-    terminal.print(answer.body());
+    print(terminal, bundle, answer);
     ProposalCommand.tellIfWaitingForApproval(terminal, answer);
     return ExitCode.OK;
+  }
+
+  /** Prints the warnings for people, and the whole answer for programs. */
+  private static void print(Terminal terminal, Bundle bundle, HttpResponse<String> answer)
+      throws CliException {
+    JsonObject result = NodeClient.json(answer);
+    JsonArray warnings = result.getJsonArray("diagnostics");
+    if (warnings == null) {
+      terminal.print(answer.body());
+      return;
+    }
+    List<JsonObject> placed =
+        warnings.stream().map(JsonObject.class::cast).map(bundle::withOriginalPosition).toList();
+    placed.forEach(warning -> terminal.err().println(bundle.print(warning)));
+    terminal.print(result.put("diagnostics", new JsonArray(placed)).encode());
   }
 }

@@ -1,12 +1,17 @@
 package io.distric.verticle.cli.catalog;
 
+import io.distric.dsl.print.DiagnosticPrinter;
 import io.distric.dsl.print.FileFormat;
+import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.source.Span;
 import io.distric.verticle.cli.session.CliException;
 import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -20,6 +25,9 @@ record Bundle(String text, TreeMap<Integer, Piece> files) {
 
   private static final String BORDER = "---\n";
 
+  /** The name that a node gives to the text. */
+  private static final String BODY = "body.yaml";
+
   /** Combines files. Throws an exception if a file of the rule language has errors. */
   static Bundle of(List<SourceText> sources) throws CliException {
     StringBuilder text = new StringBuilder();
@@ -29,7 +37,7 @@ record Bundle(String text, TreeMap<Integer, Piece> files) {
       Piece piece =
           needsJson(source)
               ? RuleLanguageToJson.of(source)
-              : new Piece(source.name(), source.text(), List.of());
+              : new Piece(source, source.text(), List.of(), List.of());
       String part = piece.text().endsWith("\n") ? piece.text() : piece.text() + "\n";
       files.put(line + 1, piece);
       text.append(BORDER).append(part);
@@ -48,29 +56,75 @@ record Bundle(String text, TreeMap<Integer, Piece> files) {
   JsonObject withOriginalPosition(JsonObject diagnostic) {
     int line = diagnostic.getInteger("line", 0);
     Map.Entry<Integer, Piece> file = files.floorEntry(line);
-    if (file == null) {
+    // Diagnostics of items that are not in this request have positions in the stored catalog.
+    if (file == null || !diagnostic.getString("file", BODY).equals(BODY)) {
       return diagnostic;
     }
     int offset = line - file.getKey();
     Piece piece = file.getValue();
-    JsonObject placed = diagnostic.copy().put("file", piece.name());
+    JsonObject placed = diagnostic.copy().put("file", piece.source().name());
     if (piece.places().isEmpty()) {
       return placed.put("line", offset + 1);
     }
-    Span place = piece.places().get(Math.min(offset, piece.places().size() - 1));
+    Span place =
+        piece
+            .stepAt(offset + 1, diagnostic.getInteger("column", 0))
+            .orElse(piece.places().get(Math.min(offset, piece.places().size() - 1)));
     return placed.put("line", place.line()).put("column", place.column());
+  }
+
+  /** Prints a diagnostic with its source line, as {@code distric check} does. */
+  String print(JsonObject placed) {
+    String file = placed.getString("file", "");
+    int line = placed.getInteger("line", 0);
+    int column = placed.getInteger("column", 0);
+    Diagnostic diagnostic =
+        new Diagnostic(
+            placed.getString("code"),
+            "error".equals(placed.getString("severity")) ? Severity.ERROR : Severity.WARNING,
+            placed.getString("message"),
+            file,
+            new Span(line, column, line, column),
+            "",
+            placed.getString("hint", ""));
+    SourceText source =
+        files.values().stream()
+            .map(Piece::source)
+            .filter(it -> it.name().equals(file))
+            .findFirst()
+            .orElseGet(() -> new SourceText(file, ""));
+    return DiagnosticPrinter.print(diagnostic, source);
   }
 
   /**
    * A file of the bundle.
    *
-   * @param name name of the file
+   * @param source the original file
    * @param text the file as YAML or JSON
    * @param places position of each line in the original file; empty if the text is unchanged
+   * @param steps positions of the steps of workflows; empty if the text is unchanged
    */
-  record Piece(String name, String text, List<Span> places) {
+  record Piece(SourceText source, String text, List<Span> places, List<StepPlace> steps) {
     Piece {
       places = List.copyOf(places);
+      steps = List.copyOf(steps);
+    }
+
+    /** Returns the original position of the innermost step at a position in the converted text. */
+    Optional<Span> stepAt(int line, int column) {
+      return steps.stream()
+          .filter(step -> step.contains(line, column))
+          .max(Comparator.comparingInt(step -> step.converted.column()))
+          .map(StepPlace::original);
+    }
+  }
+
+  /** The position of a step in the converted text, where it has one line, and in its file. */
+  record StepPlace(Span converted, Span original) {
+    boolean contains(int line, int column) {
+      return converted.line() == line
+          && converted.column() <= column
+          && column <= converted.endColumn();
     }
   }
 }

@@ -7,6 +7,7 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Workflow;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Converts a rule file to JSON for a {@link Bundle}. Each declaration gets its own line, so that
@@ -50,7 +52,26 @@ final class RuleLanguageToJson {
     }
     RuleLanguageToJson piece = new RuleLanguageToJson();
     piece.model(result.model());
-    return new Bundle.Piece(source.name(), piece.text.toString(), piece.places);
+    return new Bundle.Piece(
+        source, piece.text.toString(), piece.places, piece.steps(result.model()));
+  }
+
+  /** Reads the converted workflows again, to find their steps in the text. */
+  private List<Bundle.StepPlace> steps(Model model) {
+    if (model.workflows().isEmpty()) {
+      return List.of();
+    }
+    List<Step> original = allSteps(model);
+    List<Step> converted =
+        allSteps(
+            new SourceReader().read(new SourceText("converted.yaml", text.toString())).model());
+    return IntStream.range(0, Math.min(original.size(), converted.size()))
+        .mapToObj(i -> new Bundle.StepPlace(converted.get(i).span(), original.get(i).span()))
+        .toList();
+  }
+
+  private static List<Step> allSteps(Model model) {
+    return model.workflows().stream().flatMap(workflow -> workflow.allSteps().stream()).toList();
   }
 
   private void model(Model model) {
