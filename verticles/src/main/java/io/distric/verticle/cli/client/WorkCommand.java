@@ -12,9 +12,8 @@ import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -118,7 +117,7 @@ public final class WorkCommand implements CliCommand {
       case show -> show(terminal, node.client().get("/api/v1/" + kind + "/" + id()));
       case why -> why(terminal, node.client());
       case cancel -> show(terminal, cancel(node.client()));
-      case retry -> show(terminal, retry(node.client()));
+      case retry -> show(terminal, retry(terminal, node.client()));
       case signal -> show(terminal, signal(terminal, node.client()));
       case move ->
           show(terminal, node.client().post(instance() + "/move?to=" + NodeClient.encoded(to)));
@@ -152,9 +151,24 @@ public final class WorkCommand implements CliCommand {
     return client.post(path.toString());
   }
 
-  private JsonObject retry(NodeClient client) throws CliException, InterruptedException {
+  private JsonObject retry(Terminal terminal, NodeClient client)
+      throws CliException, InterruptedException {
     String path = instance() + "/retry" + (from == null ? "" : "?from=" + NodeClient.encoded(from));
-    return client.post(path);
+    JsonObject instance = client.post(path);
+    String workflow = instance.getString("workflow_id", "");
+    long used = instance.getLong("workflow_version", 0L);
+    HttpResponse<String> stored =
+        client.answer("/api/v1/workflows/" + NodeClient.encoded(workflow));
+    long newest = stored.statusCode() == 200 ? NodeClient.json(stored).getLong("version", 0L) : 0;
+    if (newest > used) {
+      terminal
+          .err()
+          .println(
+              ("the instance continues with version %d of workflow '%s', but there is version %d;"
+                   + " to use that, run 'distric instance move %s' before a retry")
+                  .formatted(used, workflow, newest, id));
+    }
+    return instance;
   }
 
   private JsonObject signal(Terminal terminal, NodeClient client)
@@ -184,57 +198,13 @@ public final class WorkCommand implements CliCommand {
     return "/api/v1/instances/" + id();
   }
 
-  /** Prints what an instance or one of its tasks waits for, and its attempts. */
   private void why(Terminal terminal, NodeClient client) throws CliException, InterruptedException {
     JsonObject item = client.get("/api/v1/" + kind + "/" + id());
-    JsonArray tasks = new JsonArray().add(item);
-    JsonObject instance = item;
-    // Null for an instance.
-    String step = item.getString("task_definition_id");
-    if (step == null) {
-      tasks = item.getJsonArray("tasks");
+    WhyReport report = new WhyReport(terminal, output, client);
+    if (kind.equals("tasks")) {
+      report.printTask(item);
     } else {
-      instance = client.get("/api/v1/instances/" + item.getString("workflow_instance_id"));
-    }
-    JsonArray attempts =
-        new JsonArray(
-            Stream.concat(
-                    instance.getJsonArray("past_attempts", new JsonArray()).stream(),
-                    tasks.stream())
-                .map(JsonObject.class::cast)
-                .filter(it -> step == null || step.equals(it.getString("task_definition_id")))
-                .filter(it -> it.getInteger("attempt") > 0)
-                .sorted(Comparator.comparing(it -> String.valueOf(it.getString("started_at"))))
-                .toList());
-    if (output.json()) {
-      terminal.print(item.put("attempts", attempts).encode());
-      return;
-    }
-    JsonObject error = instance.getJsonObject("error");
-    terminal.print(
-        "the instance is "
-            + instance.getString("status")
-            + (error == null ? "" : ": " + error.getString("message")));
-    printWaiting(terminal, tasks);
-    terminal.print("");
-    new ItemList(
-            "task_definition_id",
-            "attempt",
-            "assigned_worker",
-            "started_at",
-            "completed_at",
-            "error")
-        .print(terminal, output, attempts);
-  }
-
-  private void printWaiting(Terminal terminal, JsonArray tasks) {
-    for (Object each : tasks) {
-      JsonObject task = (JsonObject) each;
-      String event = task.getString("waiting_for");
-      if (event != null) {
-        terminal.print(
-            "task '%s' waits for %s".formatted(task.getString("task_definition_id"), event));
-      }
+      report.printInstance(item);
     }
   }
 
@@ -244,6 +214,7 @@ public final class WorkCommand implements CliCommand {
       return;
     }
     JsonArray tasks = item.getJsonArray("tasks");
+    boolean hasNested = NestedInstances.areIn(item);
     item.remove("tasks");
     Table table = new Table("FIELD", "VALUE");
     item.forEach(field -> table.row(field.getKey(), String.valueOf(field.getValue())));
@@ -252,7 +223,14 @@ public final class WorkCommand implements CliCommand {
       terminal.print("");
       new ItemList("task_definition_id", "status", "attempt", "started_at", "completed_at", "error")
           .print(terminal, output, tasks);
-      printWaiting(terminal, tasks);
+      WhyReport.printWaiting(terminal, tasks);
+    }
+    if (hasNested) {
+      terminal
+          .err()
+          .println(
+              "for the tasks of loops and child workflows, run distric instance why "
+                  + item.getString("workflow_instance_id"));
     }
   }
 }

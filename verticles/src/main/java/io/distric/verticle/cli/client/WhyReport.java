@@ -1,0 +1,80 @@
+package io.distric.verticle.cli.client;
+
+import io.distric.verticle.cli.session.CliException;
+import io.distric.verticle.cli.session.ItemList;
+import io.distric.verticle.cli.session.OutputOption;
+import io.distric.verticle.cli.session.Terminal;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Prints what an instance or one of its tasks waits for, and its attempts. */
+record WhyReport(Terminal terminal, OutputOption output, NodeClient client) {
+
+  private static final String STEP = "task_definition_id";
+
+  /** Includes the tasks of loops and child workflows. */
+  void printInstance(JsonObject instance) throws CliException, InterruptedException {
+    NestedInstances nested = NestedInstances.of(instance, client);
+    List<JsonObject> tasks = objects(instance, "tasks");
+    tasks.addAll(nested.tasks("tasks"));
+    List<JsonObject> past = objects(instance, "past_attempts");
+    past.addAll(nested.tasks("past_attempts"));
+    print(instance, instance, tasks, past);
+    if (!output.json() && !nested.instances().isEmpty()) {
+      terminal.print("");
+      new ItemList("path", "status", "workflow_instance_id")
+          .print(terminal, output, new JsonArray(nested.instances()));
+    }
+    nested.incomplete().forEach(command -> terminal.err().println("for more, run " + command));
+  }
+
+  void printTask(JsonObject task) throws CliException, InterruptedException {
+    JsonObject instance = client.get("/api/v1/instances/" + task.getString("workflow_instance_id"));
+    List<JsonObject> past = objects(instance, "past_attempts");
+    past.removeIf(attempt -> !task.getString(STEP).equals(attempt.getString(STEP)));
+    print(task, instance, List.of(task.copy()), past);
+  }
+
+  private void print(
+      JsonObject item, JsonObject instance, List<JsonObject> tasks, List<JsonObject> past) {
+    JsonArray attempts =
+        new JsonArray(
+            Stream.concat(past.stream(), tasks.stream())
+                .filter(it -> it.getInteger("attempt") > 0)
+                .sorted(Comparator.comparing(it -> String.valueOf(it.getString("started_at"))))
+                .toList());
+    if (output.json()) {
+      terminal.print(item.put("attempts", attempts).encode());
+      return;
+    }
+    JsonObject error = instance.getJsonObject("error");
+    terminal.print(
+        "the instance is "
+            + instance.getString("status")
+            + (error == null ? "" : ": " + error.getString("message")));
+    printWaiting(terminal, new JsonArray(tasks));
+    terminal.print("");
+    new ItemList(STEP, "attempt", "assigned_worker", "started_at", "completed_at", "error")
+        .print(terminal, output, attempts);
+  }
+
+  static void printWaiting(Terminal terminal, JsonArray tasks) {
+    for (Object each : tasks) {
+      JsonObject task = (JsonObject) each;
+      String event = task.getString("waiting_for");
+      if (event != null) {
+        terminal.print("task '%s' waits for %s".formatted(task.getString(STEP), event));
+      }
+    }
+  }
+
+  private static List<JsonObject> objects(JsonObject instance, String field) {
+    List<JsonObject> objects = new ArrayList<>();
+    instance.getJsonArray(field, new JsonArray()).forEach(each -> objects.add((JsonObject) each));
+    return objects;
+  }
+}
