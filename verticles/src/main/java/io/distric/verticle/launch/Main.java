@@ -3,6 +3,7 @@ package io.distric.verticle.launch;
 import io.distric.config.ConfigException;
 import io.distric.config.LoadedConfig;
 import io.distric.config.NodeConfig;
+import io.distric.task.HttpConnections;
 import io.distric.verticle.cli.Cli;
 import io.distric.verticle.cli.session.MemberPlan;
 import io.distric.verticle.cli.session.RunningMember;
@@ -21,6 +22,7 @@ public final class Main {
     Utf8Locale.ensure(arguments);
     Utf8Locale.applyToOutput();
     UnsafeWarning.turnOff();
+    HttpConnections.allowHostHeader();
     Logging.warningsOnly();
     ProcessSettings.setStartedByMain();
     int exitCode = Cli.run(arguments, Main::launch, Main::join, Main::work);
