@@ -24,7 +24,7 @@ typedef struct {
     const char* task_id;         /* the same for all attempts */
     const char* step_id;         /* name of the task in its workflow */
     const char* idempotency_key; /* send it to other systems, so that they recognize repeated requests */
-    const char* traceparent;     /* header for requests to other systems, or NULL if the task is not traced */
+    const char* traceparent;     /* header for requests to other systems, or NULL if the task has none */
     int64_t deadline;            /* end of the time limit, in milliseconds since 1970 */
     int32_t attempt;             /* number of the attempt, starting from 1 */
     volatile int32_t stop;       /* 1 after the time limit or a cancellation: return within a second */

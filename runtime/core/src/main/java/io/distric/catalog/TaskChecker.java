@@ -8,6 +8,7 @@ import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
+import io.distric.task.HideableTask;
 import io.distric.task.TaskParameters;
 import io.distric.task.api.TaskPlugin;
 import java.util.ArrayList;
@@ -81,7 +82,12 @@ public final class TaskChecker {
       return;
     }
     TaskParameters.of(type).ifPresent(known -> checkNames(type, known, params, span));
-    Severity severity = onNode ? Severity.ERROR : Severity.WARNING;
+    if (plugin instanceof HideableTask builtIn) {
+      checkNames(type, builtIn.parameters(), params, span);
+    }
+    // A worker can have a type of its own with this name, and with other parameters.
+    boolean certain = onNode && !(plugin instanceof HideableTask);
+    Severity severity = certain ? Severity.ERROR : Severity.WARNING;
     for (String fault : faults(plugin, ConstantParams.of(params))) {
       report(DiagnosticCode.BAD_PARAMETERS, severity, span, type + ": " + fault, "");
     }

@@ -35,6 +35,7 @@ public final class WorkerLoads {
   private final FailureWatch failures = new FailureWatch(sessions.values());
   private final DemandReservations special;
   private final Map<UUID, Running> running = new HashMap<>();
+  private final HiddenTypes hidden = new HiddenTypes();
   private long turn;
 
   /** Creates an instance without workers. */
@@ -65,6 +66,11 @@ public final class WorkerLoads {
     boolean more = false;
     for (Slots slots : offered) {
       WorkerSession.Type type = known.type(slots.type());
+      if (!type.offered) {
+        type.offered = true;
+        type.hideable = slots.hideable();
+        hidden.update(slots.type(), sessions.values());
+      }
       boolean full = known.room(type) == 0;
       type.capacity = slots.capacity();
       type.strays = Math.max(0, slots.running() - type.running);

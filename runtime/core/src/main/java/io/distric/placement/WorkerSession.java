@@ -54,6 +54,14 @@ final class WorkerSession {
     /** Whether {@link FailureWatch} leaves tasks of this type to other workers. */
     boolean avoided;
 
+    /** Whether a heartbeat has named the type. */
+    boolean offered;
+
+    /** Whether the type is built in, and whether {@link HiddenTypes} has hidden it. */
+    boolean hideable;
+
+    boolean hidden;
+
     void halve() {
       ended /= 2;
       failed /= 2;
@@ -91,7 +99,7 @@ final class WorkerSession {
   /** Returns whether the worker runs a type, even if all slots are in use. */
   boolean offers(String name) {
     Type type = types.get(name);
-    return capacity > 0 && type != null && type.capacity > 0;
+    return capacity > 0 && type != null && type.capacity > 0 && !type.hidden;
   }
 
   /** Returns whether other workers have to run a type. */
@@ -110,7 +118,7 @@ final class WorkerSession {
 
   /** Returns the number of attempts of a type that could start. */
   int room(@Nullable Type type) {
-    if (type == null) {
+    if (type == null || type.hidden) {
       return 0;
     }
     int free = Math.max(0, type.capacity - type.strays - type.running - type.reserved);

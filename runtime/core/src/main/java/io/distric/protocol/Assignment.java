@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     Addresses#LEASE_ENDED}
  * @param atMostOnce whether the task fails if the worker interrupts the attempt, instead of
  *     starting again elsewhere
- * @param trace refers to the span of the workflow instance, see {@link TraceParent}; null if the
- *     task is not traced
+ * @param trace refers to the span of the workflow instance, or to that of the client if the
+ *     instance is not traced; see {@link TraceContext}. Null if there is neither
  */
 public record Assignment(
     int partition,

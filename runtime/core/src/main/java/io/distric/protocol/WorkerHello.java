@@ -64,8 +64,15 @@ public record WorkerHello(
    *
    * @param capacity maximum number of attempts at the same time
    * @param running number of running attempts
+   * @param hideable whether the type is built in, and a user's type with its name replaces it
    */
-  public record Slots(String type, int capacity, int running) {}
+  public record Slots(String type, int capacity, int running, boolean hideable) {
+
+    /** Creates the slots of a user's type, or of one with a reserved name. */
+    public Slots(String type, int capacity, int running) {
+      this(type, capacity, running, false);
+    }
+  }
 
   /** Returns the task types that the worker runs. */
   public List<String> types() {

@@ -9,8 +9,10 @@ import java.net.http.HttpRequest;
 /**
  * The span of an HTTP request. Its name and attributes follow the conventions of OpenTelemetry for
  * HTTP clients. It has no effect if the task is not traced.
+ *
+ * @param state the header {@code tracestate}; can be empty
  */
-record HttpSpan(Span span) {
+record HttpSpan(Span span, String state) {
 
   static HttpSpan start(TaskContext context, String method, HttpAddress address) {
     Span span =
@@ -23,7 +25,7 @@ record HttpSpan(Span span) {
       span.setAttribute("server.port", address.port());
       span.setAttribute("url.full", address.toString());
     }
-    return new HttpSpan(span);
+    return new HttpSpan(span, context.tracestate().orElse(""));
   }
 
   /** Adds the trace context to a request, unless the task names a trace itself. */
@@ -31,6 +33,9 @@ record HttpSpan(Span span) {
     String reference = Tracing.reference(span);
     if (reference != null && !content.hasHeader(Tracing.HEADER)) {
       request.setHeader(Tracing.HEADER, reference);
+      if (!state.isEmpty()) {
+        request.setHeader(Tracing.STATE_HEADER, state);
+      }
     }
   }
 

@@ -77,7 +77,8 @@ final class IsolatedTask implements TaskPlugin {
             context.taskId(),
             context.stepId(),
             context.idempotencyKey(),
-            context.traceparent().orElse(""));
+            context.traceparent().orElse(""),
+            context.tracestate().orElse(""));
     TaskCall call =
         new TaskCall(
             TaskCall.Kind.EXECUTE,

@@ -32,10 +32,10 @@ public record TaskParameters(
           new TaskParameters("http.request", List.of("method", "url"), REQUEST, false),
           new TaskParameters("notify.webhook", List.of("url"), List.of("headers"), true));
 
-  /** The built-in task types. */
+  /** The built-in task types whose names are reserved. Other ones are {@link HideableTask}s. */
   public static final List<String> BUILT_IN = ALL.stream().map(TaskParameters::type).toList();
 
-  /** Returns the parameters of a built-in task type, or empty for another type. */
+  /** Returns the parameters of a reserved task type, or empty for another type. */
   public static Optional<TaskParameters> of(String type) {
     return ALL.stream().filter(known -> known.type.equals(type)).findFirst();
   }

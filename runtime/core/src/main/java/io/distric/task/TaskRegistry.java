@@ -75,6 +75,11 @@ public final class TaskRegistry {
         : Integer.MAX_VALUE;
   }
 
+  /** Returns whether a type is built in, and gives way to a user's type with the same name. */
+  public boolean isHideable(String type) {
+    return plugins.get(type) instanceof HideableTask;
+  }
+
   /** Returns all task types, sorted. */
   public List<String> types() {
     return List.copyOf(plugins.sequencedKeySet());
@@ -87,6 +92,9 @@ public final class TaskRegistry {
 
   void add(TaskPlugin plugin, String origin) {
     String type = plugin.name();
+    if (isHideable(type)) {
+      plugins.remove(type);
+    }
     if (plugins.putIfAbsent(type, plugin) != null) {
       problem(
           "cannot load task type '%s' of %s, because %s already has this type; use another name"

@@ -3,6 +3,7 @@ package io.distric.task;
 import io.distric.dsl.ast.TaskError;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.Command;
+import io.distric.protocol.TraceContext;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
 import io.distric.task.api.TaskPlugin;
@@ -267,6 +268,11 @@ public final class TaskRunner {
     @Override
     public Optional<String> traceparent() {
       return Optional.ofNullable(Tracing.reference(span));
+    }
+
+    @Override
+    public Optional<String> tracestate() {
+      return Optional.of(TraceContext.state(assignment.trace())).filter(state -> !state.isEmpty());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.distric.tracing;
 
 import io.distric.config.TracingConfig;
+import io.distric.protocol.TraceContext;
 import io.distric.protocol.TraceParent;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.common.Attributes;
@@ -31,6 +32,9 @@ public final class Tracing implements AutoCloseable {
 
   /** Name of the header that refers to the span of a caller. */
   public static final String HEADER = "traceparent";
+
+  /** Name of the header with data of tracing systems, which belongs to {@link #HEADER}. */
+  public static final String STATE_HEADER = "tracestate";
 
   /** Creates no spans. Passes on references to the spans of other nodes. */
   public static final Tracing OFF = new Tracing(null, 0, new SpanIds());
@@ -117,7 +121,29 @@ public final class Tracing implements AutoCloseable {
    * @param parent reference to the parent; null: returns an invalid span
    */
   public Span start(String name, SpanKind kind, @Nullable String parent) {
-    return parent == null ? Span.getInvalid() : span(name, parent).setSpanKind(kind).startSpan();
+    if (parent == null) {
+      return Span.getInvalid();
+    }
+    Span outer = Span.fromContext(context(parent));
+    // A trace that is not recorded passes on its reference unchanged.
+    return outer.getSpanContext().isSampled()
+        ? span(name, parent).setSpanKind(kind).startSpan()
+        : outer;
+  }
+
+  /**
+   * Returns what tasks must know of a client's context, apart from the span of its message.
+   *
+   * @param client see {@link TraceContext}
+   * @param message the span that {@link #receive} has returned
+   * @return null if the context is missing or invalid, or the span has all of it
+   */
+  public static @Nullable String passedOn(@Nullable String client, Span message) {
+    String state = TraceContext.state(client);
+    if (client == null || (message.isRecording() && state.isEmpty())) {
+      return null;
+    }
+    return TraceContext.of(reference(Span.fromContext(context(client))), state);
   }
 
   public SpanBuilder span(String name, String parent) {
@@ -152,6 +178,7 @@ public final class Tracing implements AutoCloseable {
   }
 
   private static Context context(String reference) {
-    return W3CTraceContextPropagator.getInstance().extract(Context.root(), reference, REFERENCE);
+    return W3CTraceContextPropagator.getInstance()
+        .extract(Context.root(), TraceContext.parent(reference), REFERENCE);
   }
 }

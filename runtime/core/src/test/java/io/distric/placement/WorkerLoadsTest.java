@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class WorkerLoadsTest {
 
@@ -44,6 +46,27 @@ final class WorkerLoadsTest {
     assertEquals(1, running);
     assertEquals(1, stale);
     assertEquals(2, free());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldHideABuiltInTypeThatAWorkerHasItself(boolean ownFirst) {
+    // given
+    Runnable own = () -> offer("1", 2, "mail.send");
+    List<Slots> types = List.of(new Slots("mail.send", 2, 0, true));
+    Runnable builtIn = () -> loads.offer("w2", "s2", 2, Map.of(), types);
+    (ownFirst ? own : builtIn).run();
+    assertEquals(2, free());
+
+    // when
+    (ownFirst ? builtIn : own).run();
+    List<Entry.SlotReservation> both = loads.reserve(5);
+    loads.clear();
+    builtIn.run();
+
+    // then
+    assertEquals(List.of(new Entry.SlotReservation("w1", "s1", List.of("mail.send"), 2)), both);
+    assertEquals(0, free(), "the tasks wait for the worker that has left");
   }
 
   @Test

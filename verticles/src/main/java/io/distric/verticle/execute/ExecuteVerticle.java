@@ -162,7 +162,10 @@ public final class ExecuteVerticle extends VerticleBase {
             session,
             Addresses.worker(session),
             registry.types().stream()
-                .map(type -> new WorkerHello.Slots(type, slots(type), attempts.size(type)))
+                .map(
+                    type ->
+                        new WorkerHello.Slots(
+                            type, slots(type), attempts.size(type), registry.isHideable(type)))
                 .toList(),
             capacity(),
             instances,

@@ -15,11 +15,11 @@ import io.distric.protocol.AssignmentBatch;
 import io.distric.protocol.Command;
 import io.distric.protocol.NodeResources;
 import io.distric.protocol.ReportBatch;
+import io.distric.protocol.TraceContext;
 import io.distric.protocol.WorkerHello;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 
 /** Converts messages between workers and coordinators to and from Protocol Buffers. */
@@ -52,7 +52,8 @@ final class WorkerMessages {
           TaskType.newBuilder()
               .setName(slots.type())
               .setSlots(slots.capacity())
-              .setRunning(slots.running()));
+              .setRunning(slots.running())
+              .setHideable(slots.hideable()));
     }
     return encoded.build();
   }
@@ -69,7 +70,9 @@ final class WorkerMessages {
   static WorkerHello decode(Hello hello, String address) {
     List<WorkerHello.Slots> slots = new ArrayList<>(hello.getTaskTypesCount());
     for (TaskType type : hello.getTaskTypesList()) {
-      slots.add(new WorkerHello.Slots(type.getName(), type.getSlots(), type.getRunning()));
+      slots.add(
+          new WorkerHello.Slots(
+              type.getName(), type.getSlots(), type.getRunning(), type.getHideable()));
     }
     return new WorkerHello(
         hello.getWorker(),
@@ -125,7 +128,8 @@ final class WorkerMessages {
               .setInput(UnsafeByteOperations.unsafeWrap(assignment.input()))
               .setExclusive(assignment.exclusive())
               .setAtMostOnce(assignment.atMostOnce())
-              .setTraceparent(Objects.requireNonNullElse(assignment.trace(), "")));
+              .setTraceparent(TraceContext.parent(assignment.trace()))
+              .setTracestate(TraceContext.state(assignment.trace())));
     }
     batch.cancel().forEach(task -> encoded.addCancel(encode(task)));
     return encoded.build();
@@ -149,7 +153,7 @@ final class WorkerMessages {
               assignment.getInput().toByteArray(),
               assignment.getExclusive(),
               assignment.getAtMostOnce(),
-              assignment.getTraceparent().isEmpty() ? null : assignment.getTraceparent()));
+              TraceContext.of(assignment.getTraceparent(), assignment.getTracestate())));
     }
     return new AssignmentBatch(
         batch.getPartition(),

@@ -11,8 +11,9 @@ import java.util.List;
  * A request of a node to the process of a task.
  *
  * @param type the task type, because a file can have several
- * @param texts ids of the instance, the task and the step, the idempotency key, and the reference
- *     to the span, which can be empty; no texts if the request is not about an attempt
+ * @param texts ids of the instance, the task and the step, the idempotency key, and the headers
+ *     {@code traceparent} and {@code tracestate}, which can be empty; no texts if the request is
+ *     not about an attempt
  * @param deadline end of the time limit, in milliseconds since 1970
  * @param json input of the task, or its constant parameters
  */

@@ -27,10 +27,16 @@ public interface TaskContext {
   String idempotencyKey();
 
   /**
-   * Reference to the span of the attempt, if it is traced. Send it to other systems in the HTTP
-   * header {@code traceparent}, so that their spans become part of the trace.
+   * Reference to the span of the attempt if it is traced, or else to that of the client. Send it to
+   * other systems in the HTTP header {@code traceparent}, so that their spans become part of the
+   * trace.
    */
   default Optional<String> traceparent() {
+    return Optional.empty();
+  }
+
+  /** The header {@code tracestate} of the message. Send it together with {@link #traceparent}. */
+  default Optional<String> tracestate() {
     return Optional.empty();
   }
 

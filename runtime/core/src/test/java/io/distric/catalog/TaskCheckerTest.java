@@ -1,0 +1,57 @@
+package io.distric.catalog;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.read.SourceReader;
+import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.Severity;
+import io.distric.dsl.source.SourceText;
+import io.distric.task.HideableTask;
+import io.distric.task.TaskParameters;
+import io.distric.task.api.TaskContext;
+import io.distric.task.api.TaskOutcome;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class TaskCheckerTest {
+
+  /** A built-in task of a later release. */
+  private static final class Mail implements HideableTask {
+    @Override
+    public String name() {
+      return "mail.send";
+    }
+
+    @Override
+    public TaskParameters parameters() {
+      return new TaskParameters(name(), List.of(), List.of("to"), false);
+    }
+
+    @Override
+    public List<String> validate(Map<String, Object> constants) {
+      return List.of("it has no recipient");
+    }
+
+    @Override
+    public TaskOutcome execute(TaskContext context) {
+      return TaskOutcome.completed();
+    }
+  }
+
+  @Test
+  void shouldAcceptAWorkflowThatMayMeanTheTypeOfAWorker() {
+    // given
+    SourceText text = new SourceText("a.distric", "workflow a { task b: mail.send { user: 7 } }");
+    Workflow workflow = new SourceReader().read(text).model().workflows().getFirst();
+
+    // when
+    List<Diagnostic> found = TaskChecker.check(workflow, _ -> new Mail(), "a.distric");
+
+    // then
+    assertEquals(
+        List.of(Severity.WARNING, Severity.WARNING),
+        found.stream().map(Diagnostic::severity).toList());
+  }
+}

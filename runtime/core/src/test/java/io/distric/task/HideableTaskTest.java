@@ -1,0 +1,73 @@
+package io.distric.task;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.config.NodeConfig;
+import io.distric.task.api.TaskContext;
+import io.distric.task.api.TaskOutcome;
+import io.distric.task.api.TaskPlugin;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class HideableTaskTest {
+
+  private final TaskPlugin builtIn = new Mail();
+  private final TaskPlugin own = new InlineTask("mail.send", _ -> TaskOutcome.completed());
+
+  /** A built-in task of a later release. */
+  private static final class Mail implements HideableTask {
+    @Override
+    public String name() {
+      return "mail.send";
+    }
+
+    @Override
+    public TaskParameters parameters() {
+      return new TaskParameters(name(), List.of("to"), List.of(), false);
+    }
+
+    @Override
+    public TaskOutcome execute(TaskContext context) {
+      return TaskOutcome.completed();
+    }
+  }
+
+  @Test
+  void shouldReserveOnlyTheNamesOfTheReleasedTasks() {
+    // given
+    TaskRegistry registry = load();
+
+    // then
+    assertEquals(
+        "core.echo core.fail core.noop core.sleep http.get http.post http.request notify.webhook",
+        String.join(
+            " ", registry.types().stream().filter(type -> !registry.isHideable(type)).toList()),
+        "a new built-in task must implement HideableTask");
+  }
+
+  @Test
+  void shouldUseTheBuiltInTaskWithoutAPlugin() {
+    // then
+    assertSame(builtIn, load(builtIn).find("mail.send"));
+    assertTrue(load(builtIn).isHideable("mail.send"));
+  }
+
+  @Test
+  void shouldPreferThePluginOfAUser() {
+    // when
+    TaskRegistry registry = load(builtIn, own);
+
+    // then
+    assertSame(own, registry.find("mail.send"));
+    assertFalse(registry.isHideable("mail.send"));
+    assertEquals(List.of(), registry.problems());
+    assertEquals(1, load(builtIn, own, own).problems().size());
+  }
+
+  private static TaskRegistry load(TaskPlugin... more) {
+    return TaskRegistry.load(NodeConfig.defaults().execute(), List.of(more));
+  }
+}
