@@ -57,8 +57,13 @@ final class FullYamlReader implements EventReader {
             .setBufferSize(Math.clamp(source.text().length(), BUFFER_MIN, BUFFER_MAX))
             .setParseComments(source.text().indexOf('#') >= 0)
             .build();
-    this.reader = new StreamReader(settings, new StringReader(source.text()));
-    this.parser = new ParserImpl(settings, reader);
+    boolean tabs = source.text().indexOf('\t') >= 0;
+    String text = tabs ? TabScanner.withSpacesBeforeComments(source.text()) : source.text();
+    this.reader = new StreamReader(settings, new StringReader(text));
+    this.parser =
+        tabs
+            ? new ParserImpl(settings, new TabScanner(settings, reader, text))
+            : new ParserImpl(settings, reader);
   }
 
   /**

@@ -65,10 +65,6 @@ final class YamlMistakes {
       return fault(
           problem, column - 2, "a value that begins with ! needs quotes", "write not_equals");
     }
-    int tab = line.indexOf('\t');
-    if (tab > 0 && line.substring(0, tab).stripTrailing().matches(".*[:-]")) {
-      return fault(problem, tab, "there is a tab after ':' or '-'", "replace it by a space");
-    }
     boolean field = column < line.length() && line.charAt(column) == '@';
     if (sentence.contains("cannot start any token") && field) {
       String name = line.substring(column).split("[\\s,}\\]]", 2)[0];

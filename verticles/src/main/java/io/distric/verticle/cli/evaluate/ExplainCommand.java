@@ -5,6 +5,7 @@ import io.distric.dsl.explain.Explanation;
 import io.distric.dsl.explain.ExplanationJson;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.source.TextFiles;
 import io.distric.protocol.Problem;
 import io.distric.protocol.ProblemCode;
 import io.distric.protocol.Refusals;
@@ -153,11 +154,15 @@ public final class ExplainCommand implements CliCommand {
 
   private byte[] message(Terminal terminal, Given given) throws IOException {
     if (given.message.equals("-")) {
-      return terminal.in().readAllBytes();
+      return utf8(terminal.in().readAllBytes(), "standard input");
     }
     return given.message.stripLeading().startsWith("{")
         ? given.message.getBytes(StandardCharsets.UTF_8)
-        : Files.readAllBytes(Path.of(given.message));
+        : utf8(Files.readAllBytes(Path.of(given.message)), given.message);
+  }
+
+  private static byte[] utf8(byte[] file, String name) throws IOException {
+    return TextFiles.decode(file, name).getBytes(StandardCharsets.UTF_8);
   }
 
   private int explainAccepted(Terminal terminal, String id)

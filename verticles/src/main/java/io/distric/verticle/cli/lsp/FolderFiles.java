@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.lsp;
 
 import io.distric.dsl.print.FileFormat;
+import io.distric.dsl.source.TextFiles;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -66,7 +67,9 @@ final class FolderFiles {
           FileFormat.ofFile(file.toString()).isPresent()
               && Files.isRegularFile(file)
               && Files.size(file) <= FILE_BYTES_MAX;
-      return fits ? Optional.of(Files.readString(file)) : Optional.empty();
+      return fits
+          ? Optional.of(TextFiles.decode(Files.readAllBytes(file), file.toString()))
+          : Optional.empty();
     } catch (IOException unreadable) {
       return Optional.empty();
     }
