@@ -38,7 +38,10 @@ final class ExpressionChecker {
 
   /** Checks an expression that must be a condition. */
   void checkCondition(Expr expr) {
-    Kind kind = kind(expr);
+    requireCondition(expr, kind(expr));
+  }
+
+  private void requireCondition(Expr expr, Kind kind) {
     if (!kind.isOneOf(Kind.ANY, Kind.BOOLEAN)) {
       notACondition(expr, kind.words());
     } else if (kind == Kind.ANY && ArithmeticKinds.isArithmetic(expr)) {
@@ -140,18 +143,38 @@ final class ExpressionChecker {
     };
   }
 
+  /** Follows the left operands in a loop, because a thousand of them would overflow the stack. */
   private Kind binary(Expr.Binary binary) {
-    return switch (binary.operator()) {
-      case AND, OR -> {
-        checkCondition(binary.left());
-        checkCondition(binary.right());
-        yield Kind.BOOLEAN;
+    if (binary.operator().isTest()) {
+      return comparison(binary);
+    }
+    List<Expr.Binary> row = new ArrayList<>();
+    Expr first = binary;
+    while (first instanceof Expr.Binary next && !next.operator().isTest()) {
+      if (ArithmeticKinds.isArithmetic(next)) {
+        misreadings.checkArithmetic(next);
       }
-      case COALESCE -> common(kind(binary.left()), kind(binary.right()));
-      case ADD, SUBTRACT, MULTIPLY, DIVIDE -> arithmetic(binary);
-      case EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL -> comparison(binary);
-      case IN, NOT_IN, CONTAINS, STARTS_WITH, ENDS_WITH, MATCHES -> comparison(binary);
-    };
+      row.add(next);
+      first = next.left();
+    }
+    Kind kind = kind(first);
+    for (Expr.Binary next : row.reversed()) {
+      kind = combined(next, kind);
+    }
+    return kind;
+  }
+
+  /** Checks an operation that is no comparison, and whose left operand is already checked. */
+  private Kind combined(Expr.Binary binary, Kind left) {
+    if (binary.operator() == Expr.BinaryOperator.COALESCE) {
+      return common(left, kind(binary.right()));
+    }
+    if (ArithmeticKinds.isArithmetic(binary)) {
+      return arithmetic(binary, isAnyElement(binary.left()) ? Kind.LIST : left);
+    }
+    requireCondition(binary.left(), left);
+    checkCondition(binary.right());
+    return Kind.BOOLEAN;
   }
 
   private Kind comparison(Expr.Binary binary) {
@@ -164,9 +187,7 @@ final class ExpressionChecker {
     return Kind.BOOLEAN;
   }
 
-  private Kind arithmetic(Expr.Binary binary) {
-    misreadings.checkArithmetic(binary);
-    Kind left = operand(binary.left());
+  private Kind arithmetic(Expr.Binary binary, Kind left) {
     Kind right = operand(binary.right());
     Optional<Kind> result = ArithmeticKinds.result(binary.operator(), left, right);
     if (result.isEmpty()) {
@@ -195,7 +216,7 @@ final class ExpressionChecker {
     List<Kind> arguments = call.arguments().stream().map(this::operand).toList();
     Optional<Builtin> found = Builtin.named(call.function());
     Optional<Macro> macro = scope.macros().named(call.function());
-    if (macro.isPresent() && (found.isEmpty() || Macros.canReplace(found.get()))) {
+    if (macro.isPresent() && Macros.isFree(call.function())) {
       return new MacroCall(scope, diagnostics).check(call, macro.get(), arguments);
     }
     String reasonAgainst = scope.reasonAgainst(call.function());

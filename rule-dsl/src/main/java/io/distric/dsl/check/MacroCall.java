@@ -42,6 +42,14 @@ record MacroCall(Scope scope, ItemDiagnostics diagnostics) {
           "compute long arguments in a let, and pass the name of the let");
       return Kind.ANY;
     }
+    if (scope.macros().isTooDeep(call)) {
+      diagnostics.error(
+          DiagnosticCode.TOO_DEEP,
+          call.span(),
+          "this expression is nested too deep with its macros expanded",
+          "compute long arguments in a let, and pass the name of the let");
+      return Kind.ANY;
+    }
     checkElementReads(call, macro);
     return checkBody(call, macro, arguments);
   }

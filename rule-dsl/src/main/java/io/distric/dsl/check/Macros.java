@@ -3,10 +3,11 @@ package io.distric.dsl.check;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.expand.Calls;
+import io.distric.dsl.expand.ExpressionDepth;
 import io.distric.dsl.expand.SubExpressions;
-import io.distric.dsl.mvel.MvelExpression;
 import io.distric.dsl.source.DiagnosticCode;
-import io.distric.dsl.value.Builtin;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,6 +25,19 @@ final class Macros {
   /** Maximum number of nodes in the tree of an expression after its macros have been expanded. */
   static final int NODES_MAX = 5_000;
 
+  /** The depth that a call adds to that of the body. Its check needs several stack frames. */
+  private static final int CALL_DEPTH = 4;
+
+  /**
+   * The functions whose names no macro can have. Never add a name: existing rules can have a macro
+   * with it, which must keep its meaning.
+   */
+  private static final Set<String> RESERVED =
+      Set.of(
+          "now today round floor ceil abs min max sum length lower upper trim text number timestamp duration mvel"
+              .split(" "));
+
+  private final Map<String, Integer> depths = new HashMap<>();
   private final Map<String, Macro> byName = new LinkedHashMap<>();
   private final Map<String, Long> sizes = new HashMap<>();
   private final Set<String> faulty = new HashSet<>();
@@ -52,6 +66,7 @@ final class Macros {
   /** Checks all declarations. Begins with cycles, because the other checks follow the calls. */
   void check(Scope around, Function<Macro, ItemDiagnostics> diagnostics) {
     checkCycles(diagnostics);
+    checkDepths(diagnostics);
     for (Macro macro : byName.values()) {
       checkNames(macro, diagnostics.apply(macro));
     }
@@ -81,14 +96,52 @@ final class Macros {
     }
   }
 
-  /** Whether a macro can have the name of this function, and is then called instead of it. */
-  static boolean canReplace(Builtin function) {
-    return function == Builtin.IS_VALID;
+  /** Measures the macros, each after those that it calls. A long chain of calls is an error. */
+  private void checkDepths(Function<Macro, ItemDiagnostics> diagnostics) {
+    Deque<Macro> open = new ArrayDeque<>(byName.values());
+    while (!open.isEmpty()) {
+      Macro macro = open.element();
+      List<Macro> before =
+          Calls.in(macro.body()).stream()
+              .flatMap(call -> named(call.function()).stream())
+              .filter(called -> isSound(called) && !depths.containsKey(called.name()))
+              .toList();
+      if (!isSound(macro) || depths.containsKey(macro.name())) {
+        open.remove();
+      } else if (!before.isEmpty()) {
+        before.forEach(open::push);
+      } else if (isTooDeep(macro.body())) {
+        faulty.add(macro.name());
+        diagnostics
+            .apply(macro)
+            .error(
+                DiagnosticCode.TOO_DEEP,
+                macro.span(),
+                "macro '%s' is nested too deep with the macros that it calls"
+                    .formatted(macro.name()),
+                "move a part of it to a let in the rule, and pass the name of the let");
+      } else {
+        depths.put(macro.name(), CALL_DEPTH + depth(macro.body()));
+      }
+    }
+  }
+
+  /** Whether an expression is too deep after its macros have been expanded. */
+  boolean isTooDeep(Expr expr) {
+    return depth(expr) > ExpressionDepth.MAX;
+  }
+
+  private int depth(Expr expr) {
+    return ExpressionDepth.of(expr, name -> depths.getOrDefault(name, 0));
+  }
+
+  /** Whether a macro can have a name. It then hides a built-in function with this name. */
+  static boolean isFree(String name) {
+    return !RESERVED.contains(name);
   }
 
   private void checkNames(Macro macro, ItemDiagnostics diagnostics) {
-    boolean isBuiltin = Builtin.named(macro.name()).filter(b -> !canReplace(b)).isPresent();
-    if (isBuiltin || macro.name().equals(MvelExpression.FUNCTION)) {
+    if (!isFree(macro.name())) {
       faulty.add(macro.name());
       diagnostics.error(
           DiagnosticCode.BAD_MACRO,

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -93,10 +94,17 @@ public final class ExpressionPrinter {
     return few ? number.toPlainString() : number.toString();
   }
 
+  /** Prints several equal signs in a loop, because a thousand of them would overflow the stack. */
   private static String unary(Expr.Unary unary) {
+    int signs = 1;
+    Expr operand = unary.operand();
+    while (operand instanceof Expr.Unary inner && inner.operator() == unary.operator()) {
+      operand = inner.operand();
+      signs++;
+    }
     return switch (unary.operator()) {
-      case NOT -> "not " + at(unary.operand(), Precedence.NEGATION);
-      case NEGATE -> "-" + negated(unary.operand());
+      case NOT -> "not ".repeat(signs) + at(operand, Precedence.NEGATION);
+      case NEGATE -> "-".repeat(signs) + negated(operand);
     };
   }
 
@@ -109,14 +117,25 @@ public final class ExpressionPrinter {
     return constant ? "(" + print(operand) + ")" : at(operand, Precedence.SIGNED);
   }
 
+  /** Prints operators of the same precedence in a loop, like {@link #unary}. */
   private static String binary(Expr.Binary binary) {
     Precedence level = Precedence.of(binary.operator());
     boolean comparison = level == Precedence.COMPARISON;
-    return "%s %s %s"
-        .formatted(
-            comparison ? above(binary.left(), level) : at(binary.left(), level),
-            binary.operator().word(),
-            above(binary.right(), level));
+    List<Expr.Binary> row = new ArrayList<>(List.of(binary));
+    while (!comparison
+        && row.getLast().left() instanceof Expr.Binary inner
+        && Precedence.of(inner.operator()) == level) {
+      row.add(inner);
+    }
+    Expr first = row.getLast().left();
+    StringBuilder text = new StringBuilder(comparison ? above(first, level) : at(first, level));
+    for (Expr.Binary next : row.reversed()) {
+      text.append(' ')
+          .append(next.operator().word())
+          .append(' ')
+          .append(above(next.right(), level));
+    }
+    return text.toString();
   }
 
   /** Prints an operand, in parentheses if it binds less than a precedence. */

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TextPattern {
 
+  /** Maximum depth of groups. The library overflows the stack with some thousands. */
+  private static final int DEPTH_MAX = 1_000;
+
   private static final String META = "\\.+*?()|[]{}^$";
 
   private final String source;
@@ -40,6 +43,9 @@ public final class TextPattern {
 
   /** Compiles a pattern; empty if its syntax is invalid. */
   public static Optional<TextPattern> compile(String source) {
+    if (isTooDeep(source)) {
+      return Optional.empty();
+    }
     try {
       return Optional.of(new TextPattern(source, Pattern.compile(source)));
     } catch (PatternSyntaxException e) {
@@ -49,12 +55,31 @@ public final class TextPattern {
 
   /** Returns why RE2 cannot read a pattern; empty if the pattern is valid. */
   public static Optional<String> fault(String source) {
+    if (isTooDeep(source)) {
+      return Optional.of("groups are nested deeper than " + DEPTH_MAX);
+    }
     try {
       Pattern.compile(source);
       return Optional.empty();
     } catch (PatternSyntaxException e) {
       return Optional.of(e.getDescription());
     }
+  }
+
+  private static boolean isTooDeep(String source) {
+    int depth = 0;
+    boolean inClass = false;
+    for (int at = 0; at < source.length() && depth <= DEPTH_MAX; at++) {
+      switch (source.charAt(at)) {
+        case '\\' -> at++;
+        case '[' -> inClass = true;
+        case ']' -> inClass = false;
+        case '(' -> depth += inClass ? 0 : 1;
+        case ')' -> depth = inClass ? depth : Math.max(0, depth - 1);
+        default -> {}
+      }
+    }
+    return depth > DEPTH_MAX;
   }
 
   public String source() {

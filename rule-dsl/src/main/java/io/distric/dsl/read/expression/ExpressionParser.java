@@ -180,7 +180,9 @@ public final class ExpressionParser {
           "move parts of it to a let, or compare with a list: field in [...]");
       return false;
     }
-    return true;
+    Optional<TreeDepth.Excess> excess = TreeDepth.excess(tokens.getTokens(), limits);
+    excess.ifPresent(found -> found.report(errors));
+    return excess.isEmpty();
   }
 
   /** Replaces an invalid expression, so that the rest of the source can be read. */

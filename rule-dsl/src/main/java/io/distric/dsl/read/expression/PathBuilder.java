@@ -18,6 +18,9 @@ import org.antlr.v4.runtime.Token;
  */
 public record PathBuilder(ExpressionBuilder expressions, SyntaxErrors errors, ParserLimits limits) {
 
+  /** Maximum number of names and positions in a path. No message is nested so deep. */
+  static final int SEGMENTS_MAX = 1_000;
+
   private static final BigDecimal INDEX_MAX = BigDecimal.valueOf(Integer.MAX_VALUE);
 
   /** Returns a name without its backticks. */
@@ -45,11 +48,15 @@ public record PathBuilder(ExpressionBuilder expressions, SyntaxErrors errors, Pa
             default -> throw ExpressionBuilder.unknown("part of a path", step);
           });
     }
+    var _ = isTooLong(segments.size(), tree);
     return new Expr.Path(segments, expressions.span(tree));
   }
 
   Expr postfix(DistricParser.PostfixContext tree) {
     Expr target = expressions.primary(tree.primary());
+    if (isTooLong(tree.getChildCount(), tree)) {
+      return target;
+    }
     // In (a)["b"], the parentheses end the path, so that the key belongs to the value of a.
     boolean grouped = !(tree.primary() instanceof DistricParser.FieldContext);
     // Counts the parts that are not stored in a path, because each of them nests the expression.
@@ -70,6 +77,18 @@ public record PathBuilder(ExpressionBuilder expressions, SyntaxErrors errors, Pa
           "move a part of it to a let");
     }
     return target;
+  }
+
+  /** Reports a path with too many parts. */
+  private boolean isTooLong(int parts, ParserRuleContext tree) {
+    if (parts > SEGMENTS_MAX) {
+      errors.report(
+          DiagnosticCode.TOO_DEEP,
+          tree.getStart(),
+          "this path has more than " + SEGMENTS_MAX + " parts",
+          "shorten it; no message is nested so deep");
+    }
+    return parts > SEGMENTS_MAX;
   }
 
   private Expr onPath(Expr.Path path, DistricParser.SuffixContext suffix, Span span) {

@@ -28,7 +28,9 @@ final class PlainPath {
         return Optional.empty();
       }
     }
-    return Optional.of(new Expr.Path(segments, span));
+    return segments.size() > PathBuilder.SEGMENTS_MAX
+        ? Optional.empty()
+        : Optional.of(new Expr.Path(segments, span));
   }
 
   private static boolean isNamePart(char c, boolean first) {

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Clause;
 import io.distric.dsl.read.expression.ParserLimits;
 import io.distric.dsl.read.expression.SyntaxErrors;
 import io.distric.dsl.read.expression.TokenTypes;
+import io.distric.dsl.read.expression.TreeDepth;
 import io.distric.dsl.read.expression.TreeParser;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
@@ -39,7 +40,9 @@ final class DeclarationParser {
   /** Reports errors. Returns the tree without invalid clauses; empty if the rest is invalid. */
   Optional<DistricParser.DeclarationContext> parse(List<Token> tokens) {
     errors.beginPart();
-    if (!withinLimits(tokens)) {
+    Optional<TreeDepth.Excess> excess = excess(tokens);
+    if (excess.isPresent()) {
+      excess.get().report(errors);
       return Optional.empty();
     }
     Optional<DistricParser.OneDeclarationContext> tree =
@@ -51,6 +54,13 @@ final class DeclarationParser {
         new ArrayList<>(
             tokens.stream().filter(t -> t.getChannel() == Token.DEFAULT_CHANNEL).toList());
     return checkKeyword(visible) ? reportErrors(visible) : Optional.empty();
+  }
+
+  /** Parses an expression without reporting errors; empty if it is invalid. */
+  Optional<DistricParser.ExprContext> expression(List<Token> tokens) {
+    return excess(tokens).isPresent()
+        ? Optional.empty()
+        : parseFast(tokens, DistricParser::expression).map(DistricParser.ExpressionContext::expr);
   }
 
   /**
@@ -192,7 +202,7 @@ final class DeclarationParser {
    * Checks the limits for nested brackets and for operators, which determine the depth of
    * recursion.
    */
-  private boolean withinLimits(List<Token> tokens) {
+  private Optional<TreeDepth.Excess> excess(List<Token> tokens) {
     int depth = 0;
     int operators = 0;
     int line = 0;
@@ -205,22 +215,22 @@ final class DeclarationParser {
       operators += TokenTypes.isOperator(type) ? 1 : 0;
       line = token.getLine();
       if (depth > limits.depthMax()) {
-        errors.report(
-            DiagnosticCode.TOO_DEEP,
-            token,
-            "brackets are nested deeper than " + limits.depthMax(),
-            "move parts of it to a let");
-        return false;
+        return Optional.of(
+            new TreeDepth.Excess(
+                DiagnosticCode.TOO_DEEP,
+                token,
+                "brackets are nested deeper than " + limits.depthMax(),
+                "move parts of it to a let"));
       }
       if (operators > limits.operatorsMax()) {
-        errors.report(
-            DiagnosticCode.EXPRESSION_TOO_LARGE,
-            token,
-            "the expression has more than " + limits.operatorsMax() + " operators",
-            "move parts of it to a let, or compare with a list: field in [...]");
-        return false;
+        return Optional.of(
+            new TreeDepth.Excess(
+                DiagnosticCode.EXPRESSION_TOO_LARGE,
+                token,
+                "the expression has more than " + limits.operatorsMax() + " operators",
+                "move parts of it to a let, or compare with a list: field in [...]"));
       }
     }
-    return true;
+    return TreeDepth.excess(tokens, limits);
   }
 }

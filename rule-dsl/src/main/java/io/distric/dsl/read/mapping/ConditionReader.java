@@ -2,10 +2,12 @@ package io.distric.dsl.read.mapping;
 
 import io.distric.dsl.ast.ConditionOperator;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.expand.ExpressionDepth;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +20,11 @@ import org.jspecify.annotations.Nullable;
  * conditions must be true. {@code all}, {@code any} and {@code not} combine conditions.
  */
 record ConditionReader(ReadContext context, ParameterReader parameters) {
+
+  /** Lists of conditions up to this length cannot make an expression too deep. */
+  private static final int SHORT_LIST = 8;
+
+  private static final int LONG_LIST = 1_000;
 
   private static final Set<String> COMPARISON = Keys.of("field", "operator", "value");
   private static final Set<String> FORMS = Keys.of("all", "any", "not", "expr", "ref", "field");
@@ -78,9 +85,35 @@ record ConditionReader(ReadContext context, ParameterReader parameters) {
     if (operands.isEmpty()) {
       return new Expr.Literal(Value.Bool.of(operator == Expr.BinaryOperator.AND), at.span());
     }
-    Expr left = condition(operands.getFirst());
-    for (Node operand : operands.subList(1, operands.size())) {
-      left = new Expr.Binary(operator, left, condition(operand), at.span());
+    List<Expr> conditions = new ArrayList<>(operands.size());
+    for (Node operand : operands) {
+      conditions.add(condition(operand));
+    }
+    Expr left = tree(operator, conditions, at.span());
+    if (operands.size() > SHORT_LIST && ExpressionDepth.of(left, _ -> 0) > ExpressionDepth.MAX) {
+      context.error(
+          DiagnosticCode.EXPRESSION_TOO_LARGE,
+          at,
+          "the condition is nested deeper than " + ExpressionDepth.MAX + " operators",
+          "instead of many comparisons of one field, use the operator in with a list");
+      return invalid(at);
+    }
+    return left;
+  }
+
+  /** Joins conditions from left to right. Halves a long list, so that the tree is not too deep. */
+  private static Expr tree(Expr.BinaryOperator operator, List<Expr> conditions, Span span) {
+    int size = conditions.size();
+    if (size > LONG_LIST) {
+      return new Expr.Binary(
+          operator,
+          tree(operator, conditions.subList(0, size / 2), span),
+          tree(operator, conditions.subList(size / 2, size), span),
+          span);
+    }
+    Expr left = conditions.getFirst();
+    for (Expr right : conditions.subList(1, size)) {
+      left = new Expr.Binary(operator, left, right, span);
     }
     return left;
   }
