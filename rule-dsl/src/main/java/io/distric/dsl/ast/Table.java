@@ -22,7 +22,8 @@ public record Table(
     implements Commented<Table> {
 
   public Table {
-    rows = List.copyOf(rows);
+    // CompactRows is immutable too, and a copy would need ten times the memory.
+    rows = rows instanceof CompactRows ? rows : List.copyOf(rows);
   }
 
   /** A table without comments. */

@@ -1,37 +1,69 @@
 package io.distric.dsl.check;
 
+import io.distric.dsl.ast.CompactRows;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.expand.TableRows;
 import io.distric.dsl.source.DiagnosticCode;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Checks that a table has rows, that each row has its own key, and that all cells are constants.
  */
 final class TableChecker {
 
+  /** Maximum number of errors for a table. A large one could have millions. */
+  private static final int ERRORS_MAX = 1_000;
+
+  private static final List<String> SPREADSHEETS =
+      List.of("xlsx", "xlsm", "xlsb", "xls", "ods", "numbers");
+
   private TableChecker() {}
 
   static void check(Table table, ItemDiagnostics diagnostics) {
     if (table.rows().isEmpty()) {
-      diagnostics.error(
-          DiagnosticCode.TABLE_FILE,
-          table.span(),
-          table
-              .from()
-              .map(
-                  file ->
-                      "table '%s' has no rows, because file '%s' is missing or empty"
-                          .formatted(table.name(), file))
-              .orElse("table '" + table.name() + "' has no rows"),
-          "write the rows in the table, or put its CSV file into the folder of the rule file");
+      reportNoRows(table, diagnostics);
+    } else if (!(table.rows() instanceof CompactRows rows && rows.hasUniqueKeys(table.key()))) {
+      checkRows(table, diagnostics);
     }
-    Map<String, Expr.MapOf> rows = new HashMap<>();
+  }
+
+  private static void reportNoRows(Table table, ItemDiagnostics diagnostics) {
+    String file = table.from().orElse("");
+    String extension = file.substring(file.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+    String reason = "";
+    String hint =
+        "write the rows in the table, or put its CSV file into the folder of the rule file";
+    if (SPREADSHEETS.contains(extension)) {
+      reason = ", because file '%s' is a spreadsheet, which cannot be read".formatted(file);
+      hint = "save it as CSV in UTF-8, and name that file here";
+    } else if (extension.equals("csv")) {
+      reason = ", because file '%s' was not found".formatted(file);
+      hint =
+          "put it into the folder of the rule file; a Java application passes its text in"
+              + " SourceText.beside";
+    } else if (!file.isEmpty()) {
+      reason = ", because the name of file '%s' does not end with .csv".formatted(file);
+      hint = "save it as CSV, or rename it; commas, semicolons, tabs or | can separate its cells";
+    }
+    diagnostics.error(
+        DiagnosticCode.TABLE_FILE,
+        table.span(),
+        "table '" + table.name() + "' has no rows" + reason,
+        hint);
+  }
+
+  private static void checkRows(Table table, ItemDiagnostics diagnostics) {
+    Set<String> keys = new HashSet<>();
     int number = 0;
     for (Expr.MapOf row : table.rows()) {
+      if (diagnostics.errors() >= ERRORS_MAX) {
+        return;
+      }
       number++;
       for (Expr.Entry cell : row.entries()) {
         if (TableRows.constant(cell.value()).isEmpty()) {
@@ -51,7 +83,7 @@ final class TableChecker {
             "row %d of table '%s' needs a text or a number in the key column '%s'"
                 .formatted(number, table.name(), table.key()),
             "add a value for " + table.key());
-      } else if (rows.putIfAbsent(key.get(), row) != null) {
+      } else if (!keys.add(key.get())) {
         diagnostics.error(
             DiagnosticCode.BAD_TABLE,
             row.span(),

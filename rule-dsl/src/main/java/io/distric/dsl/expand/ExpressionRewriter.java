@@ -15,10 +15,10 @@ import java.util.function.UnaryOperator;
  * @param change applied to each whole expression, such as a condition; to change its parts too, it
  *     must call {@link #parts}
  */
-record ExpressionRewriter(UnaryOperator<Expr> change) {
+public record ExpressionRewriter(UnaryOperator<Expr> change) {
 
   /** Returns an expression with a change applied to each direct part. */
-  static Expr parts(Expr expr, UnaryOperator<Expr> change) {
+  public static Expr parts(Expr expr, UnaryOperator<Expr> change) {
     return parts(expr, expr.span(), change);
   }
 

@@ -1,5 +1,6 @@
 package io.distric.dsl.expand;
 
+import io.distric.dsl.ast.CompactRows;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.value.JsonWriter;
@@ -14,6 +15,9 @@ public final class TableRows {
 
   /** Returns a table as a map from keys to rows, so that {@code fx[currency]} is a hash lookup. */
   public static Value.Fields of(Table table) {
+    if (table.rows() instanceof CompactRows compact && compact.hasUniqueKeys(table.key())) {
+      return new Value.Fields(new RowsByKey(table, compact));
+    }
     LinkedHashMap<String, Value> rows = LinkedHashMap.newLinkedHashMap(table.rows().size());
     for (Expr.MapOf row : table.rows()) {
       Optional<Value> value = constant(row);

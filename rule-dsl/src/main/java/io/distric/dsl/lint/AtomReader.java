@@ -27,6 +27,9 @@ final class AtomReader {
   /** Maximum number of lets that are replaced inside each other. */
   private static final int DEPTH_MAX = 16;
 
+  /** Maximum length of a list that is analysed. Each rule needs a copy of it. */
+  private static final int LIST_LENGTH_MAX = 10_000;
+
   private final Map<String, Value> constants = new HashMap<>();
 
   AtomReader(Model model) {
@@ -153,7 +156,9 @@ final class AtomReader {
   }
 
   private static Optional<Set<Value>> elements(Value list) {
-    return list instanceof Value.Items(var values) ? set(values) : Optional.empty();
+    return list instanceof Value.Items(var values) && values.size() <= LIST_LENGTH_MAX
+        ? set(values)
+        : Optional.empty();
   }
 
   private static Optional<Set<Value>> set(List<Value> values) {

@@ -19,6 +19,12 @@ import org.jspecify.annotations.Nullable;
  */
 record FieldTests(FieldResolver fields) {
 
+  /**
+   * Maximum length of a list in the index, which copies it for each rule. Rules share one hash
+   * table for a longer list.
+   */
+  private static final int LIST_LENGTH_MAX = 10_000;
+
   /** Converts a test with these accepted results; empty if the index cannot check it. */
   Optional<Literal> literal(Expr expr, int wanted) {
     return switch (expr) {
@@ -103,7 +109,7 @@ record FieldTests(FieldResolver fields) {
    * false into unknown.
    */
   private static @Nullable Test in(Value constant, int wanted) {
-    if (!(constant instanceof Value.Items(var elements))) {
+    if (!(constant instanceof Value.Items(var elements)) || elements.size() > LIST_LENGTH_MAX) {
       return null;
     }
     boolean truthOnly = wanted == TRUE || wanted == Literal.NOT_TRUE;

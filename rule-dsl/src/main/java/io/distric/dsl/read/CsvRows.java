@@ -7,6 +7,8 @@ import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -53,9 +55,17 @@ final class CsvRows implements AutoCloseable {
       }
       rows.close();
     }
-    CsvRows rows = new CsvRows(text, ',');
+    CsvRows rows = new CsvRows(text, likelySeparator(text));
     rows.columns = rows.header();
     return rows;
+  }
+
+  /** Returns the separator that the first line has most often, or a comma. */
+  private static char likelySeparator(String text) {
+    String first = text.lines().filter(line -> !line.isBlank()).findFirst().orElse("");
+    return Collections.max(
+        SEPARATORS,
+        Comparator.comparingLong(separator -> first.chars().filter(c -> c == separator).count()));
   }
 
   /** Skips lines above the header, which has the key column. Returns false if there is none. */

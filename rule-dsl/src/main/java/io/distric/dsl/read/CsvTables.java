@@ -1,6 +1,7 @@
 package io.distric.dsl.read;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.distric.dsl.ast.CompactRows;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Table;
@@ -8,15 +9,11 @@ import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Diagnostics;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.source.Suggestion;
-import io.distric.dsl.value.Json;
-import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Value;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,17 +25,19 @@ import java.util.regex.Pattern;
  */
 public final class CsvTables {
 
-  private static final int ROWS_MAX = 200_000;
   private static final int COLUMNS_MAX = 256;
   private static final int MENTIONS_MAX = 64;
   private static final String SUFFIX = ".csv";
-  private static final Pattern DECIMAL_COMMA = Pattern.compile("-?[0-9]+(\\.[0-9]{3})*,[0-9]+");
-  private static final Pattern THOUSANDS = Pattern.compile("-?[0-9]{1,3}(,[0-9]{3})+(\\.[0-9]+)?");
+
+  /** Maximum number of characters that are searched before and after an extension. */
+  private static final int AROUND_MAX = 1_000;
+
   private static final Pattern MENTION =
       Pattern.compile(
           "\"([^\"\\n]{1,200}\\.csv)\""
               + "|'([^'\\n]{1,200}\\.csv)'"
-              + "|([^\\s\"',:{}\\[\\]]{1,200}\\.csv)");
+              + "|([^\\s\"',:{}\\[\\]]{1,200}\\.csv)",
+          Pattern.CASE_INSENSITIVE);
 
   private final Diagnostics diagnostics;
 
@@ -50,16 +49,33 @@ public final class CsvTables {
   public static List<String> mentioned(String source) {
     List<String> names = new ArrayList<>();
     Matcher matcher = MENTION.matcher(source);
-    // Only lines that contain the extension are searched, because a source can have many megabytes.
-    int at = source.indexOf(SUFFIX);
-    while (at >= 0 && names.size() < MENTIONS_MAX) {
-      int newline = source.indexOf('\n', at);
-      int end = newline < 0 ? source.length() : newline;
-      matcher.region(source.lastIndexOf('\n', at) + 1, end);
-      collect(matcher, names);
-      at = source.indexOf(SUFFIX, end);
+    // Only text around the extension is searched, because a source can have many megabytes.
+    int end = 0;
+    for (int at = suffix(source, 0);
+        at >= 0 && names.size() < MENTIONS_MAX;
+        at = suffix(source, end)) {
+      int start = at;
+      while (start > Math.max(0, at - AROUND_MAX) && source.charAt(start - 1) != '\n') {
+        start--;
+      }
+      end = at;
+      while (end < Math.min(source.length(), at + AROUND_MAX) && source.charAt(end) != '\n') {
+        end++;
+      }
+      collect(matcher.region(start, end), names);
+      // An extension can begin just before the end of the region.
+      end = Math.max(at + 1, end - SUFFIX.length());
     }
     return names;
+  }
+
+  /** Returns the position of the next extension, in capitals or not; -1 if there is none. */
+  private static int suffix(String source, int from) {
+    int at = source.indexOf('.', from);
+    while (at >= 0 && !source.regionMatches(true, at, SUFFIX, 0, SUFFIX.length())) {
+      at = source.indexOf('.', at + 1);
+    }
+    return at;
   }
 
   private static void collect(Matcher matcher, List<String> names) {
@@ -101,7 +117,11 @@ public final class CsvTables {
 
   private Table fill(Table table, CsvRows file) throws IOException {
     List<String> columns = file.columns();
-    List<Expr.MapOf> rows = new ArrayList<>();
+    CompactRows.Builder rows = new CompactRows.Builder();
+    List<CsvColumn> content =
+        columns.stream()
+            .map(name -> new CsvColumn(name, name.equals(table.key()), file.separator()))
+            .toList();
     boolean warned = false;
     for (List<String> cells = file.next(); !cells.isEmpty(); cells = file.next()) {
       if (cells.size() > columns.size()) {
@@ -112,37 +132,16 @@ public final class CsvTables {
             "put cells that contain " + CsvRows.shown(file.separator()) + " in double quotes");
         return table;
       }
-      if (rows.size() == ROWS_MAX) {
-        error(table, "it has more than " + ROWS_MAX + " rows", "split the table");
-        return table;
-      }
-      warned = warned || warnOfSeparator(table, file, cells) || warnOfComma(table, file, cells);
-      rows.add(row(columns, cells, table));
+      warned = warned || warnOfSeparator(table, file, cells);
+      rows.add(row(content, cells, file.line(), table));
     }
-    if (rows.isEmpty()) {
+    if (rows.size() == 0) {
       error(table, "it has a header, but no rows", "add a row below the header");
     }
-    return table.withRows(rows);
-  }
-
-  /**
-   * Warns of numbers with commas. They are not converted, because a comma can also be part of a
-   * text.
-   */
-  private boolean warnOfComma(Table table, CsvRows file, List<String> cells) {
-    Pattern number = file.separator() == ',' ? THOUSANDS : DECIMAL_COMMA;
-    Optional<String> found = cells.stream().filter(c -> number.matcher(c).matches()).findFirst();
-    found.ifPresent(
-        cell ->
-            warning(
-                table,
-                file,
-                "the cell '" + cell + "', which is read as text",
-                number.equals(THOUSANDS)
-                    ? "write the number without commas: " + cell.replace(",", "")
-                    : "write the number with a decimal point: "
-                        + cell.replace(".", "").replace(',', '.')));
-    return found.isPresent();
+    for (CsvColumn column : content) {
+      column.doubts().forEach(doubt -> warning(table, doubt.line(), doubt.found(), doubt.hint()));
+    }
+    return table.withRows(rows.build(table.key()));
   }
 
   /** Warns of lines with another separator than the header, which are read as a single cell. */
@@ -154,19 +153,19 @@ public final class CsvTables {
     if (other) {
       warning(
           table,
-          file,
+          file.line(),
           "only one cell, '" + cells.getFirst() + "'",
           "separate the cells by " + CsvRows.shown(file.separator()) + ", as in the header");
     }
     return other;
   }
 
-  private void warning(Table table, CsvRows file, String found, String hint) {
+  private void warning(Table table, int line, String found, String hint) {
     diagnostics.warning(
         DiagnosticCode.TABLE_FILE,
         table.span(),
         "",
-        "line %d of the file '%s' has %s".formatted(file.line(), table.from().orElse(""), found),
+        "line %d of the file '%s' has %s".formatted(line, table.from().orElse(""), found),
         hint);
   }
 
@@ -213,32 +212,15 @@ public final class CsvTables {
         hint);
   }
 
-  private static Expr.MapOf row(List<String> columns, List<String> cells, Table table) {
+  private static Expr.MapOf row(
+      List<CsvColumn> columns, List<String> cells, int line, Table table) {
     List<Expr.Entry> entries = new ArrayList<>();
     for (int i = 0; i < cells.size(); i++) {
-      String text = cells.get(i);
-      if (!text.isEmpty()) {
-        Value value = columns.get(i).equals(table.key()) ? new Value.Text(text) : value(text);
-        entries.add(new Expr.Entry(columns.get(i), new Expr.Literal(value, table.span())));
+      if (!cells.get(i).isEmpty()) {
+        Value value = columns.get(i).read(cells.get(i), line);
+        entries.add(new Expr.Entry(columns.get(i).name(), new Expr.Literal(value, table.span())));
       }
     }
     return new Expr.MapOf(entries, table.span());
-  }
-
-  private static Value value(String text) {
-    if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) {
-      return Value.Bool.of(text.equalsIgnoreCase("true"));
-    }
-    char first = text.charAt(0);
-    if (first == '-' || Character.isDigit(first)) {
-      try {
-        if (Json.parse(text.getBytes(StandardCharsets.UTF_8)) instanceof Value.Num number) {
-          return number;
-        }
-      } catch (MalformedJson e) {
-        // Another text that begins with a digit, such as a date.
-      }
-    }
-    return new Value.Text(text);
   }
 }

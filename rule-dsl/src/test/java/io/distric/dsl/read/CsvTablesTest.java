@@ -1,6 +1,8 @@
 package io.distric.dsl.read;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.SourceText;
@@ -56,9 +58,97 @@ final class CsvTablesTest {
     // then
     assertEquals(1, found.size());
     assertEquals(
-        "line 2 of the file 't.csv' has the cell '1.100,5', which is read as text",
+        "line 2 of the file 't.csv' has the cell '1.100,5' in column 'limit', which is read as"
+            + " text",
         found.getFirst().message());
     assertEquals("write the number with a decimal point: 1100.5", found.getFirst().hint());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "1.500",
+        "-20.000",
+        "1 500",
+        "1\u00A0500",
+        "1\u202F500,25",
+        "1'500",
+        "1.234.567",
+        "1,234,567",
+        "12,5",
+        "25.11.2026",
+        "5.1.2026 08:00",
+        "25.11.26",
+        "11/25/2026",
+        "2026/11/25",
+        "2026-1-5",
+        "25-Nov-2026",
+        "Nov 25, 2026",
+        "40 pts",
+        "EUR 40",
+        "1000 €",
+        "$1,000.50",
+        "5%",
+        "5 %",
+        "(12)",
+        "12-",
+        "\u221212",
+        ".5",
+        "open\u00A0"
+      })
+  void shouldNameACellInTheNotationOfASpreadsheet(String cell) {
+    // when
+    ReadResult read = read("country;limit\nDE;\nFR;" + cell + "\n");
+
+    // then
+    assertWarnsOf(cell, read);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"40 pts", "1O0", "n/a", "-", "#N/A", "+5", "007", "1 000", "1.000"})
+  void shouldNameAnOddCellAmongNumbers(String cell) {
+    // when
+    ReadResult read = read("country\tlimit\nDE\t300\nFR\t" + cell + "\nAT\t5\n");
+
+    // then
+    assertWarnsOf(cell, read);
+  }
+
+  @Test
+  void shouldNameATextAmongBooleansAndARoundedKey() {
+    assertWarnsOf("yes", read("country,open\nDE,true\nFR,yes\n"));
+    assertWarnsOf("4.11111E+15", read("country,open\nDE,true\n4.11111E+15,true\n"));
+  }
+
+  private static void assertWarnsOf(String cell, ReadResult read) {
+    assertFalse(read.hasErrors());
+    assertEquals(1, read.diagnostics().size(), read.diagnostics()::toString);
+    String message = read.diagnostics().getFirst().message();
+    assertTrue(
+        message.startsWith("line 3 of the file 't.csv' has the cell '" + cell + "' in column"),
+        message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "country,v\nDE,1.500\n",
+        "country;v\nDE;1.085\nFR;0.92\n",
+        "country;v\nDE;1.5000\n",
+        "country;v\n1.500;2026-11-25\n0742;2026-11-25 12:00\n",
+        "country;v\nDE;30s\nFR;5m\n",
+        "country;v\nDE;1.2.10\nFR;192.168.100.200\n",
+        "country;v\nDE;12 Main\nFR;7 Oak\n",
+        "country;v\nDE;+4930123456\n"
+      })
+  void shouldNotWarnOfCellsWithOneMeaning(String csv) {
+    assertEquals(List.of(), read(csv).diagnostics());
+  }
+
+  @Test
+  void shouldSuggestTheKeyColumnOfAFileWithSemicolons() {
+    assertEquals(
+        "did you mean Country?", read("Country;limit\nDE;1\n").diagnostics().getFirst().hint());
   }
 
   private static String fault(String csv) {
@@ -89,6 +179,7 @@ final class CsvTablesTest {
 
     // then
     assertEquals(List.of("rates.csv", "two words.csv", "other.csv", "last.csv"), names);
+    assertEquals(List.of("A.CSV"), CsvTables.mentioned("table a from \"A.CSV\" key k"));
     assertEquals(List.of(), CsvTables.mentioned("rules:\n  - id: csv\n"));
   }
 }

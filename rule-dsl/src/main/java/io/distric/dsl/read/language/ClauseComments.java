@@ -101,6 +101,10 @@ final class ClauseComments {
   }
 
   private String place(Token comment) {
+    // A table can have a comment for each of its rows, and the search below would take too long.
+    if (clauses.size() == 1 && clauses.getFirst().place().equals(Comments.SELF)) {
+      return Comments.SELF;
+    }
     int index = tokens.indexOf(comment);
     Token before = visible(index, -1);
     Token after = visible(index, 1);

@@ -27,8 +27,12 @@ final class DeclarationSplitter {
     lexer.removeErrorListeners();
   }
 
-  /** The tokens of the next declaration, comments included; empty at the end of the source. */
-  Optional<List<Token>> next() {
+  /**
+   * The tokens of the next declaration, comments included; empty at the end of the source.
+   *
+   * @param early takes most elements of a long list, whose tokens are then left out
+   */
+  Optional<List<Token>> next(EarlyElements early) {
     List<Token> piece = new ArrayList<>();
     int depth = 0;
     boolean hasContent = false;
@@ -46,6 +50,7 @@ final class DeclarationSplitter {
       depth = Math.max(0, depth + TokenTypes.nesting(token.getType()));
       behindDot = previous != null && previous.getType() == DistricLexer.DOT;
       previous = token;
+      early.follow(piece, depth);
     }
     return piece.isEmpty() ? Optional.empty() : Optional.of(piece);
   }

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Header;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Written;
 import io.distric.dsl.read.expression.ParserLimits;
 import io.distric.dsl.source.DiagnosticCode;
@@ -43,17 +44,20 @@ public final class LanguageReader {
   }
 
   public Model read() {
-    Optional<List<Token>> piece = splitter.next();
-    while (piece.isPresent()) {
-      declaration(piece.get());
-      piece = splitter.next();
+    while (true) {
+      EarlyElements early = new EarlyElements(parser, parts);
+      Optional<List<Token>> piece = splitter.next(early);
+      if (piece.isEmpty()) {
+        break;
+      }
+      declaration(piece.get(), early);
     }
     Comments comments = Comments.of(headerComments).withWritten(new Written(sourceTexts));
     header = new Header(header.name(), header.version(), comments);
     return Model.of(header, constants, lists, declared);
   }
 
-  private void declaration(List<Token> tokens) {
+  private void declaration(List<Token> tokens, EarlyElements early) {
     ClauseComments comments = new ClauseComments(tokens);
     if (comments.isOnlyComments()) {
       headerComments.putAll(comments.all("end"));
@@ -72,9 +76,19 @@ public final class LanguageReader {
       }
       case DistricParser.ConstantValueContext it ->
           entry("constants", builder.entry(it.id(), it.expr()), it, constants, comments);
-      case DistricParser.NamedListContext it ->
-          entry("lists", builder.entry(it.id(), it.expr()), it, lists, comments);
-      default -> declared.add(builder.declaration(tree.get()));
+      case DistricParser.NamedListContext it -> {
+        Expr.Entry list = builder.entry(it.id(), it.expr());
+        entry(
+            "lists",
+            new Expr.Entry(list.key(), early.completed(list.value())),
+            it,
+            lists,
+            comments);
+      }
+      default -> {
+        Commented<?> built = builder.declaration(tree.get());
+        declared.add(built instanceof Table table ? early.completed(table) : built);
+      }
     }
   }
 

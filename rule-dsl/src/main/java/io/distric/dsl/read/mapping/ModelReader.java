@@ -65,8 +65,9 @@ public final class ModelReader {
     this.source = source;
     this.diagnostics = diagnostics;
     this.context = new ReadContext(diagnostics, limits);
-    this.nodes = new NodeReader(source, limits, diagnostics, context.comments());
     this.parameters = new ParameterReader(context);
+    LongLists longLists = new LongLists(parameters);
+    this.nodes = new NodeReader(source, limits, diagnostics, context.comments(), longLists);
     ConditionReader conditions = new ConditionReader(context, parameters);
     OptionsReader options = new OptionsReader(context, parameters);
     FieldReader fields = new FieldReader(context, parameters);
@@ -87,7 +88,8 @@ public final class ModelReader {
     DeclarationReader others =
         new DeclarationReader(context, parameters, conditions, fields, options);
     declare("schemas", "a schema", DeclarationReader.SCHEMA, others::schema);
-    declare("tables", "a table", DeclarationReader.TABLE, others::table);
+    declare(
+        "tables", "a table", DeclarationReader.TABLE, map -> longLists.withRows(others.table(map)));
     declare("macros", "a macro", DeclarationReader.MACRO, others::macro);
     declare("chains", "a chain", DeclarationReader.CHAIN, others::chain);
     declare("schedules", "a schedule", DeclarationReader.SCHEDULE, others::schedule);

@@ -27,16 +27,25 @@ final class NodeReader {
    */
   private static final int COMPARED_MAX = 9;
 
+  /** Number of elements of a list from which {@link #longLists} gets the further ones. */
+  private static final int LONG_LIST = 1_000;
+
   private final EventReader source;
   private final ParserLimits limits;
   private final Diagnostics diagnostics;
   private final PendingComments comments;
+  private final LongLists longLists;
 
   /** The last value. A comment after it on the same line belongs to it. */
   private JsonPointer last = JsonPointer.ROOT;
 
   NodeReader(
-      EventReader source, ParserLimits limits, Diagnostics diagnostics, PendingComments comments) {
+      EventReader source,
+      ParserLimits limits,
+      Diagnostics diagnostics,
+      PendingComments comments,
+      LongLists longLists) {
+    this.longLists = longLists;
     this.comments = comments;
     this.source = source;
     this.limits = limits;
@@ -156,8 +165,13 @@ final class NodeReader {
     Span start = source.span();
     List<Node> elements = new ArrayList<>();
     EventReader.Event event = source.next();
-    while (event != EventReader.Event.END_ITEMS) {
-      elements.add(read(event, pointer.then(elements.size()), depth + 1));
+    for (int index = 0; event != EventReader.Event.END_ITEMS; index++) {
+      Node element = read(event, pointer.then(index), depth + 1);
+      if (index < LONG_LIST) {
+        elements.add(element);
+      } else {
+        longLists.add(element, pointer, elements);
+      }
       event = source.next();
       if (event == EventReader.Event.END_ITEMS) {
         storeTrailingComments();

@@ -1,0 +1,63 @@
+package io.distric.dsl.expand;
+
+import io.distric.dsl.ast.CompactRows;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Table;
+import io.distric.dsl.value.Value;
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A view of a large table as a map from keys to rows. Each row must have its own key. Immutable.
+ */
+final class RowsByKey extends AbstractMap<String, Value> implements SequencedMap<String, Value> {
+
+  private final Table table;
+  private final CompactRows rows;
+
+  RowsByKey(Table table, CompactRows rows) {
+    this.table = table;
+    this.rows = rows;
+  }
+
+  @Override
+  public @Nullable Value get(@Nullable Object key) {
+    return key instanceof String text ? rows.find(text) : null;
+  }
+
+  @Override
+  public boolean containsKey(@Nullable Object key) {
+    return get(key) != null;
+  }
+
+  @Override
+  public Set<Map.Entry<String, Value>> entrySet() {
+    return new AbstractSet<>() {
+      @Override
+      public Iterator<Map.Entry<String, Value>> iterator() {
+        return rows.stream().map(RowsByKey.this::entry).iterator();
+      }
+
+      @Override
+      public int size() {
+        return rows.size();
+      }
+    };
+  }
+
+  private Map.Entry<String, Value> entry(Expr.MapOf row) {
+    return Map.entry(
+        TableRows.key(table, row).orElseThrow(), TableRows.constant(row).orElseThrow());
+  }
+
+  @Override
+  public SequencedMap<String, Value> reversed() {
+    return new LinkedHashMap<>(this).reversed();
+  }
+}

@@ -1,0 +1,134 @@
+package io.distric.dsl.read;
+
+import io.distric.dsl.value.Times;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Recognises numbers and dates in the notations of spreadsheets, which tables read as texts. */
+final class CellNotations {
+
+  /** No number or date in these notations is longer. */
+  private static final int LENGTH_MAX = 48;
+
+  private static final String SIGN = "[-+\u2212\u2013]?";
+  private static final String DIGITS = "[0-9](?:[0-9.,'\u2019\\h]*[0-9])?";
+  private static final String MONTH =
+      "(?:jan|feb|m[aä]r|apr|ma[iy]|jun|jul|aug|sep|o[ck]t|nov|de[cz])\\p{L}{0,6}\\.?";
+  private static final String TIME = "(?:,?[ T]+[0-9]{1,2}:[0-9]{2}.*)?";
+
+  private static final Pattern JSON_NUMBER =
+      Pattern.compile("-?(?:0|[1-9][0-9]*)(?:\\.[0-9]+)?(?:[eE][-+]?[0-9]+)?");
+  private static final Pattern DECIMAL_COMMA =
+      Pattern.compile("-?[0-9]+(?:[.\\h][0-9]{3})*,[0-9]+(?:[eE][-+]?[0-9]+)?");
+  private static final Pattern COMMA_THOUSANDS =
+      Pattern.compile("-?[1-9][0-9]{0,2}(?:,[0-9]{2,3})*,[0-9]{3}(?:\\.[0-9]+)?");
+
+  /** With three points, it could be an IP address. */
+  private static final Pattern GROUPS =
+      Pattern.compile(
+          "-?[1-9][0-9]{0,2}(?:(?:['\u2019_\\h][0-9]{3})+(?:[.,][0-9]+)?|(?:\\.[0-9]{3}){2})");
+
+  private static final Pattern SYMBOL =
+      Pattern.compile(
+          "\\(?"
+              + SIGN
+              + "(?:\\p{Sc}\\h?"
+              + SIGN
+              + DIGITS
+              + "|"
+              + DIGITS
+              + "\\h?[\\p{Sc}%\u2030])\\)?");
+
+  /** A plus before more digits begins a telephone number. */
+  private static final Pattern ODD_SIGN =
+      Pattern.compile(
+          "\\+[0-9]+\\.[0-9]+|\\+[0-9]{5,6}|[\u2212\u2013]"
+              + DIGITS
+              + "|"
+              + DIGITS
+              + "-|\\("
+              + DIGITS
+              + "\\)|-?\\.[0-9]+");
+
+  private static final Pattern DATE =
+      Pattern.compile(
+          "(?:[0-3]?[0-9]([-/.]) ?[0-3]?[0-9]\\1 ?[12][0-9]{3}"
+              + "|[0-3]?[0-9]/[0-3]?[0-9]/[0-9]{2}|[0-3][0-9]\\.[01][0-9]\\.[0-9]{2}"
+              + "|[12][0-9]{3}([-/.])[01]?[0-9]\\2[0-3]?[0-9]"
+              + "|[0-3]?[0-9]\\.?[- ]"
+              + MONTH
+              + "[- ][0-9]{2,4}"
+              + "|"
+              + MONTH
+              + " [0-3]?[0-9],? [12][0-9]{3})"
+              + TIME,
+          Pattern.CASE_INSENSITIVE);
+  private static final Pattern UNIT =
+      Pattern.compile(SIGN + DIGITS + "\\h(\\p{L}{1,8}\\.?)|([A-Z]{3})\\h" + SIGN + DIGITS);
+  private static final Pattern ROUNDED = Pattern.compile("[0-9](?:[.,][0-9]+)?E\\+[0-9]{2}");
+
+  private CellNotations() {}
+
+  static boolean isJsonNumber(String cell) {
+    char first = cell.charAt(0);
+    return (first == '-' || (first >= '0' && first <= '9')) && JSON_NUMBER.matcher(cell).matches();
+  }
+
+  /** Returns a hint if a key was probably damaged by a spreadsheet; otherwise an empty text. */
+  static String ofKey(String cell) {
+    if (cell.indexOf('+') > 0 && ROUNDED.matcher(cell).matches()) {
+      return "a spreadsheet has rounded this key; format the column as text, and enter its cells"
+                 + " again";
+    }
+    return invisible(cell);
+  }
+
+  private static String invisible(String cell) {
+    for (char c : new char[] {cell.charAt(0), cell.charAt(cell.length() - 1)}) {
+      if (c > ' ' && (Character.isSpaceChar(c) || Character.getType(c) == Character.FORMAT)) {
+        return "remove the invisible character U+%04X at its beginning or end".formatted((int) c);
+      }
+    }
+    return "";
+  }
+
+  /** Returns a hint if a text is probably a number or a date; otherwise an empty text. */
+  static String ofValue(String cell, char separator) {
+    if (cell.length() > LENGTH_MAX || cell.chars().noneMatch(c -> c >= '0' && c <= '9')) {
+      return invisible(cell);
+    }
+    boolean decimal = DECIMAL_COMMA.matcher(cell).matches();
+    if (COMMA_THOUSANDS.matcher(cell).matches() && (separator == ',' || !decimal)) {
+      return "write the number without commas: " + cell.replace(",", "");
+    }
+    if (decimal) {
+      return "write the number with a decimal point: "
+          + cell.replaceAll("[.\\h]", "").replace(',', '.');
+    }
+    if (GROUPS.matcher(cell).matches()) {
+      String separators = cell.indexOf('.') < cell.lastIndexOf('.') ? "\\." : "[^-0-9.,]";
+      return "write the number without separators: "
+          + cell.replaceAll(separators, "").replace(',', '.');
+    }
+    if (SYMBOL.matcher(cell).matches()) {
+      return "write only the number, such as 1000 or 0.05, without a currency or percent sign";
+    }
+    if (ODD_SIGN.matcher(cell).matches()) {
+      return "write the number as in 0.5 or -12";
+    }
+    if (DATE.matcher(cell).matches() && Times.instant(cell).isEmpty()) {
+      return "write a date as year-month-day: 2026-01-31, or 2026-01-31T12:00:00Z with a time";
+    }
+    return invisible(cell);
+  }
+
+  /** Returns the word beside a number, as in "40 pts" or "EUR 5"; otherwise an empty text. */
+  static String unit(String cell) {
+    if (cell.length() > LENGTH_MAX) {
+      return "";
+    }
+    Matcher matcher = UNIT.matcher(cell);
+    return matcher.matches() ? Objects.requireNonNullElse(matcher.group(1), matcher.group(2)) : "";
+  }
+}

@@ -1,0 +1,184 @@
+package io.distric.dsl.read;
+
+import io.distric.dsl.print.ExpressionPrinter;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.MalformedJson;
+import io.distric.dsl.value.Value;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the cells of one column of a CSV file, and finds those that are probably not read as their
+ * author meant them. They are not converted, because their meaning depends on the country. Confined
+ * to one thread.
+ */
+final class CsvColumn {
+
+  private static final int SHOWN_MAX = 60;
+
+  /** Numbers are an accident in a column with more texts than this for each of them. */
+  private static final int TEXTS_PER_NUMBER_MAX = 10;
+
+  private static final Pattern POINT_OR_THOUSANDS = Pattern.compile("-?[1-9][0-9]{0,2}\\.[0-9]{3}");
+
+  private final String name;
+  private final boolean key;
+  private final char separator;
+  private final Cells numbers = new Cells();
+  private final Cells booleans = new Cells();
+  private final Cells texts = new Cells();
+
+  /** Numbers such as 1.500, whose point may separate thousands. */
+  private final Cells ambiguous = new Cells();
+
+  private boolean decimalPoints;
+
+  /** Texts that are a number or a date in another notation. */
+  private final Cells misread = new Cells();
+
+  private String misreadHint = "";
+
+  /** The unit of all texts so far, as in "40 pts"; empty if they have none in common. */
+  private String unit = "";
+
+  /**
+   * A warning about cells.
+   *
+   * @param line line of the first of them
+   */
+  record Doubt(int line, String found, String hint) {}
+
+  /** Counts the cells of one kind, and remembers the first. */
+  private static final class Cells {
+    int count;
+    int line;
+    String first = "";
+
+    void add(String cell, int at) {
+      if (count++ == 0) {
+        first = cell;
+        line = at;
+      }
+    }
+  }
+
+  /**
+   * Creates a column without cells.
+   *
+   * @param key whether it has the keys of the table, which are always texts
+   */
+  CsvColumn(String name, boolean key, char separator) {
+    this.name = name;
+    this.key = key;
+    this.separator = separator;
+  }
+
+  String name() {
+    return name;
+  }
+
+  /** Returns the value of a cell that is not empty. */
+  Value read(String cell, int line) {
+    if (key) {
+      note(cell, line, CellNotations.ofKey(cell));
+      return new Value.Text(cell);
+    }
+    if (cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false")) {
+      booleans.add(cell, line);
+      return Value.Bool.of(cell.equalsIgnoreCase("true"));
+    }
+    Value.Num number = number(cell);
+    if (number == null) {
+      return text(cell, line);
+    }
+    numbers.add(cell, line);
+    // Spreadsheets use other separators in countries where a point separates thousands.
+    if (separator != ',' && !decimalPoints && cell.indexOf('.') >= 0) {
+      decimalPoints = !POINT_OR_THOUSANDS.matcher(cell).matches();
+      ambiguous.add(cell, line);
+    }
+    return number;
+  }
+
+  private static Value.@Nullable Num number(String cell) {
+    // Most other texts are recognised here, because an exception for each of them would be slow.
+    if (!CellNotations.isJsonNumber(cell)) {
+      return null;
+    }
+    try {
+      return Json.parse(cell.getBytes(StandardCharsets.UTF_8)) instanceof Value.Num number
+          ? number
+          : null;
+    } catch (MalformedJson beyondLimits) {
+      return null;
+    }
+  }
+
+  private Value text(String cell, int line) {
+    if (!note(cell, line, CellNotations.ofValue(cell, separator))) {
+      if (texts.count == 0 || !unit.isEmpty()) {
+        String own = CellNotations.unit(cell);
+        unit = texts.count == 0 || own.equals(unit) ? own : "";
+      }
+      texts.add(cell, line);
+    }
+    return new Value.Text(cell);
+  }
+
+  private boolean note(String cell, int line, String hint) {
+    if (!hint.isEmpty()) {
+      misreadHint = misread.count == 0 ? hint : misreadHint;
+      misread.add(cell, line);
+    }
+    return !hint.isEmpty();
+  }
+
+  /** Returns the warnings for the cells that were read, one for each kind of mistake. */
+  List<Doubt> doubts() {
+    List<Doubt> doubts = new ArrayList<>();
+    if (ambiguous.count > 0 && !decimalPoints) {
+      String cell = ambiguous.first;
+      doubts.add(
+          doubt(
+              ambiguous,
+              "the number " + new BigDecimal(cell).stripTrailingZeros().toPlainString(),
+              "write %s if the point separates thousands, or %s0 if it is a decimal point"
+                  .formatted(cell.replace(".", ""), cell)));
+    }
+    if (misread.count > 0) {
+      doubts.add(doubt(misread, "text", misreadHint));
+    }
+    if (texts.count > 0
+        && numbers.count > 0
+        && texts.count / TEXTS_PER_NUMBER_MAX <= numbers.count) {
+      doubts.add(
+          doubt(
+              texts,
+              "text, although line %d has a number there".formatted(numbers.line),
+              "write only the number, or leave the cell empty; a text is never equal to a number,"
+                  + " nor greater or less"));
+    } else if (texts.count > 0 && booleans.count >= texts.count) {
+      doubts.add(
+          doubt(
+              texts,
+              "text, although line %d has a boolean there".formatted(booleans.line),
+              "write true or false, or leave the cell empty"));
+    } else if (!unit.isEmpty()) {
+      doubts.add(doubt(texts, "text", "if it is a number, write it without '" + unit + "'"));
+    }
+    return doubts;
+  }
+
+  private Doubt doubt(Cells cells, String readAs, String hint) {
+    String more = cells.count == 1 ? "" : " (%d such cells in all)".formatted(cells.count);
+    return new Doubt(
+        cells.line,
+        "the cell '%s' in column '%s', which is read as %s%s"
+            .formatted(ExpressionPrinter.shortened(cells.first, SHOWN_MAX), name, readAs, more),
+        hint);
+  }
+}
