@@ -98,13 +98,19 @@ public enum Clause {
       "Runs another workflow and waits for its end: `workflow id: other { parameters }`."),
 
   AFTER(Parent.STEP, "after", "after", "Steps that must end before this one starts."),
-  IF(Parent.STEP, "if", "if", "Skips the step if this condition does not hold."),
+  IF(
+      Parent.STEP,
+      "if",
+      "if",
+      "Skips a task or a child workflow if this condition does not hold. Put other steps into a"
+          + " `switch`."),
   WITH(Parent.STEP, "with", "", "Options of the step, such as `timeout` and `retry`."),
   UNDO(
       Parent.STEP,
       "undo",
       "undo",
-      "Task that reverses this one if the workflow fails and has `on failure { compensate }`."),
+      "Task that reverses this task if the workflow, or one that started it, fails and has `on"
+          + " failure { compensate }`."),
 
   AT(Parent.TEST, "at", "at", "Time of the test: `at @2026-01-15T12:00:00Z`."),
   GIVEN(Parent.TEST, "given", "given", "Message to evaluate."),

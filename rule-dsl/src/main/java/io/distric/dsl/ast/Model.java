@@ -1,6 +1,7 @@
 package io.distric.dsl.ast;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 
@@ -72,6 +73,14 @@ public record Model(
     return new Model(
         header, others, constants, lists, tables, macros, rules, chains, workflows, schedules,
         tests);
+  }
+
+  /**
+   * Sorts the schemas by their names, as a node does. A message gets the first schema whose
+   * condition is true.
+   */
+  public Model withSchemasByName() {
+    return withSchemas(schemas.stream().sorted(Comparator.comparing(Schema::name)).toList());
   }
 
   public Model withConstants(List<Expr.Entry> others) {

@@ -1,6 +1,7 @@
 package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Dialects;
+import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schedule;
@@ -97,6 +98,13 @@ public final class Checker {
       List<Rule> readers = Expansion.of(model.withRules(fresh.readers())).rules();
       SetOrder.check(readers, fresh.setters(), declared, this::diagnosticsOf);
       UndeclaredFieldChecker.check(readers, fresh.setters(), declared, this::diagnosticsOf);
+    }
+    List<Rule> setters =
+        fresh.rules().stream()
+            .filter(rule -> rule.effects().stream().anyMatch(Effect.SetField.class::isInstance))
+            .toList();
+    for (Rule rule : Expansion.of(model.withRules(setters).withLists(List.of())).rules()) {
+      MissingOperands.check(rule, declared, diagnosticsOf(rule));
     }
   }
 

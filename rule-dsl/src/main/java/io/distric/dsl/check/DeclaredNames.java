@@ -1,5 +1,6 @@
 package io.distric.dsl.check;
 
+import io.distric.dsl.ast.CompactRows;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
@@ -10,6 +11,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.source.Suggestion;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +32,7 @@ final class DeclaredNames {
   private final Map<String, Schema> schemas = new TreeMap<>();
   private final Map<String, Workflow> workflows = new TreeMap<>();
 
+  private final Set<String> compensated = new HashSet<>();
   private final Dialects dialects;
 
   DeclaredNames(Model model, Dialects dialects) {
@@ -46,6 +49,12 @@ final class DeclaredNames {
     macros = new Macros(model.macros());
     model.schemas().forEach(s -> schemas.put(s.name(), s));
     model.workflows().forEach(w -> workflows.put(w.id(), w));
+    for (Workflow workflow : model.workflows()) {
+      if (workflow.onFailure().filter(Workflow.OnFailure::compensate).isPresent()
+          && compensated.add(workflow.id())) {
+        compensated.addAll(WorkflowCalls.reachable(workflow, this::workflow));
+      }
+    }
   }
 
   Dialects dialects() {
@@ -54,7 +63,11 @@ final class DeclaredNames {
 
   private static List<String> columns(Table table) {
     Set<String> columns = new TreeSet<>(Set.of(table.key()));
-    table.rows().forEach(row -> row.entries().forEach(cell -> columns.add(cell.key())));
+    if (table.rows() instanceof CompactRows compact) {
+      columns.addAll(compact.columns());
+    } else {
+      table.rows().forEach(row -> row.entries().forEach(cell -> columns.add(cell.key())));
+    }
     return List.copyOf(columns);
   }
 
@@ -97,6 +110,11 @@ final class DeclaredNames {
 
   Optional<Workflow> workflow(String id) {
     return Optional.ofNullable(workflows.get(id));
+  }
+
+  /** Whether a workflow compensates, or is started by one that does, also indirectly. */
+  boolean isCompensated(String workflow) {
+    return compensated.contains(workflow);
   }
 
   Set<String> workflowIds() {

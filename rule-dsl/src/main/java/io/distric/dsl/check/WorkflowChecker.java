@@ -124,12 +124,14 @@ final class WorkflowChecker {
     task.condition().ifPresent(expressions::checkCondition);
     expressions.entries(task.params());
     options.check(task.options(), task.type(), task.span());
+    SqlStatements.check(task.type(), task.params(), diagnostics);
     if (task.undo().isPresent()) {
       Step.Undo undo = task.undo().get();
       // An undo runs after all other steps, and may read any result.
       scope.leave();
       expressions.entries(undo.params());
       options.check(undo.options(), undo.type(), task.span());
+      SqlStatements.check(undo.type(), undo.params(), diagnostics);
       checkUndoRuns(task);
       checkDeadline(undo.id(), undo.options(), task.span());
       checkUndoParameters(task.id(), undo);
@@ -137,7 +139,7 @@ final class WorkflowChecker {
   }
 
   private void checkUndoRuns(Step.Task task) {
-    if (workflow.onFailure().filter(Workflow.OnFailure::compensate).isEmpty()) {
+    if (!declared.isCompensated(workflow.id())) {
       diagnostics.warning(
           DiagnosticCode.WITHOUT_EFFECT,
           task.span(),

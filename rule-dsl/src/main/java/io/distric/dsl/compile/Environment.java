@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Environment {
 
   private final Model shared;
+  private final List<Schema> schemas;
   private final Dialects dialects;
   private final boolean validates;
   private final Map<String, Value> values = new HashMap<>();
@@ -35,6 +36,7 @@ final class Environment {
     this.validates = validates;
     this.shared = shared(model);
     Model expanded = Expansion.of(shared);
+    this.schemas = expanded.schemas();
     Scope scope = name -> values.getOrDefault(name, Value.Missing.MISSING);
     shared.tables().forEach(table -> values.put(table.name(), TableRows.of(table)));
     evaluate(expanded.constants(), scope);
@@ -80,8 +82,9 @@ final class Environment {
     return shared;
   }
 
+  /** The schemas, with the macros in their conditions expanded. */
   List<Schema> schemas() {
-    return shared.schemas();
+    return schemas;
   }
 
   /** Returns a constant, list or table, or null. */

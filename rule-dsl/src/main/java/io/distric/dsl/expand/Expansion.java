@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
@@ -41,8 +42,8 @@ public final class Expansion {
   }
 
   /**
-   * Expands the macros in rules, constants and lists. Rules without macros and tables are not
-   * copied.
+   * Expands the macros in rules, schemas, constants and lists. Rules without macros and tables are
+   * not copied.
    *
    * @param model a checked model, whose macros do not call each other in a cycle
    */
@@ -54,12 +55,30 @@ public final class Expansion {
     List<Rule> rules = model.rules().stream().map(expansion::rule).toList();
     return model
         .withRules(rules)
+        .withSchemas(model.schemas().stream().map(expansion::schema).toList())
         .withConstants(expansion.expanded(model.constants()))
         .withLists(expansion.expanded(model.lists()));
   }
 
   private List<Expr.Entry> expanded(List<Expr.Entry> entries) {
-    return new ExpressionRewriter(expr -> expand(expr, Set.of())).entries(entries);
+    return new ExpressionRewriter(expr -> isLiterals(expr) ? expr : expand(expr, Set.of()))
+        .entries(entries);
+  }
+
+  /** Such a list can have millions of elements, and is not copied. */
+  private static boolean isLiterals(Expr expr) {
+    return expr instanceof Expr.ListOf list
+        && list.elements().stream().allMatch(Expr.Literal.class::isInstance);
+  }
+
+  private Schema schema(Schema schema) {
+    return new Schema(
+        schema.name(),
+        schema.fields(),
+        schema.match().map(match -> expand(match, Set.of())),
+        schema.key(),
+        schema.comments(),
+        schema.span());
   }
 
   private Rule rule(Rule rule) {

@@ -65,7 +65,7 @@ public final class Explainer {
     this.order = expanded.rules().stream().sorted(Rule.ORDER).toList();
     order.forEach(rule -> rules.put(rule.id(), rule));
     model.schemas().forEach(schema -> schemas.put(schema.name(), schema));
-    this.conditional = model.schemas().stream().filter(s -> s.match().isPresent()).toList();
+    this.conditional = expanded.schemas().stream().filter(s -> s.match().isPresent()).toList();
     Fields nothing = new Fields(new LinkedHashMap<>());
     Evaluator before =
         new Evaluator(new RuleVariables(shared, nothing, Value.Missing.MISSING, true, false));
@@ -194,6 +194,7 @@ public final class Explainer {
         rule.excepts().stream().filter(e -> evaluator.truth(e.when()) == Truth.TRUE).toList();
     if (failed.isEmpty() && hit.isEmpty()) {
       String reason = held == 0 ? "the rule has no condition" : "all conditions hold";
+      reason += rule.shadow() ? "" : missingResults(rule, inRule(rule, names));
       List<Explanation.Seen> values = rule.when().map(wording::values).orElse(List.of());
       return new Explanation(rule.id(), Outcome.MATCHED, "", reason, values, held, 0, rule.span());
     }
@@ -208,6 +209,25 @@ public final class Explainer {
         held,
         failed.size() + hit.size(),
         decisive.span());
+  }
+
+  /** Names the fields that a rule was to set, but for which it computed a missing value. */
+  private static String missingResults(Rule rule, RuleVariables before) {
+    StringBuilder text = new StringBuilder();
+    RuleVariables names = before;
+    for (Effect effect : rule.effects()) {
+      Evaluator evaluator = new Evaluator(names);
+      if (effect instanceof Effect.SetField(var path, var value, _)
+          && evaluator.value(value) instanceof Value.Missing) {
+        boolean existed = !(evaluator.value(path) instanceof Value.Missing);
+        text.append(existed ? "; removed " : "; did not set ")
+            .append(ReasonText.shown(path))
+            .append(", because ")
+            .append(new ReasonText(evaluator, rule.lets()).whyMissing(value));
+      }
+      names = names.after(List.of(effect));
+    }
+    return text.toString();
   }
 
   private static String holds(Rule.Except except) {

@@ -1,8 +1,10 @@
 package io.distric.dsl.explain;
 
+import io.distric.dsl.ast.CompactRows;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
 import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.value.Comparison;
 import io.distric.dsl.value.Json;
@@ -49,6 +51,18 @@ final class ReasonText {
       case Expr.Call _, Expr.ListOf _, Expr.MapOf _, Expr.Template _ ->
           seen(expr) + ", needs to be true";
     };
+  }
+
+  /** Names the operand that makes the value of an expression missing. */
+  String whyMissing(Expr expr) {
+    if (expr instanceof Expr.Binary || expr instanceof Expr.Unary || expr instanceof Expr.Call) {
+      for (Expr operand : SubExpressions.of(expr)) {
+        if (Comparison.isAbsent(evaluator.value(operand))) {
+          return whyMissing(operand);
+        }
+      }
+    }
+    return seen(expr);
   }
 
   /** Returns the fields and variables that an expression reads, without duplicates. */
@@ -193,6 +207,10 @@ final class ReasonText {
       case Value.Missing _ -> "missing";
       case Value.Null _ -> "null";
       case Value.Time(var time) -> time.toString();
+      case Value.Items(var elements) when elements.size() > SHOWN_MAX ->
+          text(new Value.Items(elements.subList(0, SHOWN_MAX)));
+      case Value.Fields(var fields) when fields.size() >= CompactRows.ROWS_MIN ->
+          "an object with %d fields".formatted(fields.size());
       case Value.Bool _, Value.Num _, Value.Text _, Value.Length _, Value.Items _, Value.Fields _ ->
           ExpressionPrinter.shortened(Json.text(value), SHOWN_MAX);
     };

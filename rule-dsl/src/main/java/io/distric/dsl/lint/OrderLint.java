@@ -153,15 +153,20 @@ final class OrderLint {
         }
         Ranked one = rules.get(i);
         Ranked other = rules.get(j);
-        if (one.rule().canSeeSameMessageAs(other.rule()) && !one.when().excludes(other.when())) {
+        if (one.rule().canSeeSameMessageAs(other.rule())
+            && !one.when().excludes(other.when())
+            && !FieldUpdates.commute(one.rule(), other.rule(), field)) {
           findings.add(
               other.rule(),
               DiagnosticCode.OVERLAPPING,
               other.rule().span(),
               "rules '%s' and '%s' have priority %d, can match together, and both change %s"
                   .formatted(one.rule().id(), other.rule().id(), one.rule().priority(), field),
-              "give them different priorities; otherwise the rule whose id comes last sets the"
-                  + " final value");
+              FieldUpdates.reads(other.rule(), field)
+                  ? "give them different priorities; otherwise their ids decide which change comes"
+                        + " first"
+                  : "give them different priorities; otherwise the rule whose id comes last sets"
+                        + " the final value");
           return;
         }
       }

@@ -26,7 +26,8 @@ public enum DiagnosticCode {
   TOO_DEEP(
       "R104",
       "the nesting is too deep",
-      "Maps, lists or brackets are nested too deep. Move parts of the expression to a let."),
+      "Maps, lists, brackets, types or macros are nested too deep. Move parts of the expression to"
+          + " a let."),
   UNKNOWN_KEY(
       "R105", "unknown key", "Correct the key, or remove it. Unknown keys are not ignored."),
   MISSING_KEY("R106", "a key is missing", "Add the key that the message names."),
@@ -193,9 +194,10 @@ public enum DiagnosticCode {
       "Each row needs a unique key, and all cells must be constants."),
   TABLE_FILE(
       "R324",
-      "the file of a table cannot be used",
-      "The file must be in the folder of the rule file or below, and contain CSV in UTF-8 or"
-          + " UTF-16. Its first line contains the names of the columns."),
+      "the file of a table cannot be used, or a cell is probably misread",
+      "The file must be in the folder of the rule file or below, end with .csv, and contain CSV in"
+          + " UTF-8 or UTF-16 with a header. Write numbers as in 1500.5, without units and"
+          + " separators of thousands, and dates as in 2026-01-31."),
   UNKNOWN_RULE("R325", "unknown rule", "Chains and tests name rules by their ids."),
   CHAIN_CYCLE(
       "R326",
@@ -237,6 +239,11 @@ public enum DiagnosticCode {
       "If the day of the month and the day of the week are set, the schedule runs only on days that"
           + " match both. Many other programs run it on days that match one of them."),
 
+  SET_CAN_REMOVE(
+      "R336",
+      "a missing value makes 'set' remove the field",
+      "A calculation with a missing value is missing, and 'set' then removes its field. Give a row"
+          + " of a table or an optional field a default, as in score + (risk[code].points ?? 0)."),
   DUPLICATE_STEP(
       "R401", "two tasks have the same id", "The ids of tasks must be unique in a workflow."),
   UNKNOWN_AFTER("R402", "'after' names an unknown task", "Write ids of tasks in the same list."),
@@ -300,6 +307,11 @@ public enum DiagnosticCode {
       "a workflow starts itself",
       "A workflow cannot start itself, not even indirectly. To repeat tasks, use 'repeat'."),
 
+  VALUE_IN_SQL(
+      "R417",
+      "a value becomes a part of an SQL statement",
+      "Nothing in the parameter sql is quoted, so a text from a message can change the statement."
+          + " Write ? for each value, and pass the values in the parameter values."),
   DECLARED_TWICE("R501", "an id is declared twice", "Remove one of the two declarations."),
   OWNED(
       "R502",
@@ -314,7 +326,11 @@ public enum DiagnosticCode {
       "no worker offers this task type",
       "The tasks wait for a worker. Correct the name, or install the plugin in"
           + " execute.pluginsDir."),
-  ITEM_TOO_LONG("R505", "a rule or workflow is too long", "Split it into several ones."),
+  ITEM_TOO_LONG(
+      "R505",
+      "a declaration is too large for a catalog",
+      "As JSON, a table or list can have 100 million characters, and any other declaration 2"
+          + " million. Split it, or remove unused columns."),
   UNREACHABLE_ID(
       "R506",
       "the HTTP API cannot use this id",
@@ -353,8 +369,8 @@ public enum DiagnosticCode {
   OVERLAPPING(
       "R706",
       "two rules with the same priority set the same field",
-      "The value of the rule with the later id is used. Give the rules different priorities to"
-          + " make the order explicit."),
+      "Their ids decide which one is evaluated first, and so the final value. Give the rules"
+          + " different priorities to make the order explicit."),
   TWINS("R707", "two rules are identical", "They have the same condition and effects. Remove one."),
   UNUSED("R708", "the declaration is not used", "It can be removed without any effect."),
   MIXED_TYPES(

@@ -150,4 +150,28 @@ class ExplainerTest {
   private static byte[] bytes(String json) {
     return json.getBytes(StandardCharsets.UTF_8);
   }
+
+  @Test
+  void shouldSayThatASetRemovedItsField() throws MalformedMessage {
+    // given
+    String rules =
+        """
+        table risk key code rows [{ code: "a", points: 1 }]
+        rule r { set score = 100  set score = score + risk[code].points  set other = absent }
+        """;
+    Model model = new SourceReader().read(new SourceText("a.distric", rules)).model();
+    Explainer explainer =
+        new Explainer(
+            model, new MatcherCompiler(DecoderLimits.STANDARD).compile(model, 1), Dialects.NONE);
+
+    // when
+    Explanation explained =
+        explainer.one("r", "{\"code\": \"b\"}".getBytes(StandardCharsets.UTF_8), 0, null);
+
+    // then
+    assertEquals(
+        "the rule has no condition; removed score, because risk[code].points is missing (code is"
+            + " \"b\"); did not set other, because absent is missing",
+        explained.reason());
+  }
 }

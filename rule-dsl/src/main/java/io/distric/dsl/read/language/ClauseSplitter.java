@@ -106,6 +106,9 @@ final class ClauseSplitter {
     }
     int next = index + 1 < tokens.size() ? tokens.get(index + 1).getType() : Token.EOF;
     boolean operand = TokenTypes.isName(next) || TokenTypes.isOperand(next);
+    if (isUnknownClause(index, next)) {
+      return true;
+    }
     if (ownLine && (word || (operand && token.getType() == DistricLexer.NAME))) {
       return !kind.continuesClause(token.getType()) && !kind.expectsMoreAfter(before.getType());
     }
@@ -115,6 +118,24 @@ final class ClauseSplitter {
         && whole
         && TokenTypes.canEndClause(before.getType())
         && !kind.begins(before.getType());
+  }
+
+  /**
+   * Whether a name with a block follows a complete expression, as in {@code when a reply { … }}.
+   */
+  private boolean isUnknownClause(int index, int next) {
+    int before = tokens.get(index - 1).getType();
+    boolean complete =
+        TokenTypes.canEndClause(before)
+            && !TokenTypes.isClauseWord(before)
+            && !TokenTypes.beginsDeclaration(before);
+    boolean operator = before >= DistricLexer.BETWEEN && before <= DistricLexer.ENDS_WITH;
+    return kind == Kind.RULE
+        && complete
+        && !operator
+        && tokens.get(index).getType() == DistricLexer.NAME
+        && next == DistricLexer.LEFT_BRACE
+        && !Keys.ANY_OPTIONS.contains(tokens.get(index).getText());
   }
 
   /** Index of the first opening brace; -1 if there is none. */

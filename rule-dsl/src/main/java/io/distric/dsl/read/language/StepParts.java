@@ -36,7 +36,11 @@ record StepParts(
       boolean fits = word.equals("after") || List.of(allowed.split(", ")).contains(word);
       if (!fits) {
         String message = "'" + word + "' is not allowed in " + what;
-        parts.report(DiagnosticCode.UNKNOWN_KEY, tree.getStart(), message, "remove this part");
+        String hint =
+            word.equals("if")
+                ? "put the step into a switch: switch NAME: CONDITION { case true { … } }"
+                : "remove this part";
+        parts.report(DiagnosticCode.UNKNOWN_KEY, tree.getStart(), message, hint);
       } else if (!seen.add(word)) {
         parts.reportTwice(tree, what + " already has '" + word + "'");
       }

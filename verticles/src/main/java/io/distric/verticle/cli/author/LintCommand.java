@@ -63,7 +63,13 @@ public final class LintCommand implements CliCommand {
       terminal.print(new JsonObject().put("findings", all).encode());
     } else {
       found.forEach(d -> terminal.print(catalog.text(d)));
-      terminal.print(found.isEmpty() ? "no findings" : found.size() + " findings");
+      String findings = found.isEmpty() ? "no findings" : found.size() + " findings";
+      int warnings = catalog.warnings();
+      terminal.print(
+          warnings == 0
+              ? findings
+              : "%d warnings of distric check, and %d other findings"
+                  .formatted(warnings, found.size()));
     }
     boolean mistakes = found.stream().anyMatch(d -> !d.code().equals(RECOMMENDATION));
     return mistakes ? ExitCode.FINDINGS : ExitCode.OK;

@@ -78,7 +78,8 @@ final class TestLens {
     if (test.isEmpty()) {
       return new Result(name, false, "there is no test '" + name + "'");
     }
-    Model model = Model.join(catalog.values().stream().map(ReadResult::model).toList());
+    Model model =
+        Model.join(catalog.values().stream().map(ReadResult::model).toList()).withSchemasByName();
     TestRunner runner =
         new TestRunner(
             model,
