@@ -260,8 +260,8 @@ history:
   url: ""
   # Password for the database server. Prefer `DISTRIC_HISTORY_PASSWORD_FILE`, which names a file.
   password: ""
-  # PEM file with the authorities that sign the certificate of the database server, for URLs with
-  # `sslmode=verify-full` or `sslmode=verify-ca`.
+  # PEM file with the authorities that sign the certificate of the database server; if it is set,
+  # the node requires TLS and checks the certificate.
   authoritiesFile: ""
   # Time after the end of an instance at which it is deleted from the database.
   retention: 90d

@@ -14,7 +14,7 @@ import java.time.Duration;
  * @param password password for the database server. Prefer {@code DISTRIC_HISTORY_PASSWORD_FILE},
  *     which names a file
  * @param authoritiesFile PEM file with the authorities that sign the certificate of the database
- *     server, for URLs with {@code sslmode=verify-full} or {@code sslmode=verify-ca}
+ *     server; if it is set, the node requires TLS and checks the certificate
  * @param retention time after the end of an instance at which it is deleted from the database
  * @param retentionBytes maximum size of all instances in the database, without indexes; those that
  *     ended first are deleted first

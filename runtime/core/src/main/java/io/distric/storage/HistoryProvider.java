@@ -3,6 +3,8 @@ package io.distric.storage;
 import io.distric.config.HistoryConfig;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /** Opens a {@link HistoryBackend}. Packages name their class in {@code META-INF/services}. */
 public interface HistoryProvider {
@@ -25,6 +27,13 @@ public interface HistoryProvider {
    *
    * @param folder folder for files of the database; does not have to exist
    * @param scanMax maximum number of instances that are read for one page of a list
+   * @param warnings receives warnings for the operator, from any thread
    */
-  record NodeContext(Path folder, String cluster, int scanMax) {}
+  record NodeContext(Path folder, String cluster, int scanMax, Consumer<String> warnings) {
+
+    /** Creates a context that writes warnings to the log. */
+    public NodeContext(Path folder, String cluster, int scanMax) {
+      this(folder, cluster, scanMax, LoggerFactory.getLogger(HistoryProvider.class)::warn);
+    }
+  }
 }

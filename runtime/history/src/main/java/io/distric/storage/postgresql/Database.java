@@ -10,6 +10,7 @@ import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.PoolOptions;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
+import io.vertx.sqlclient.SqlConnection;
 import io.vertx.sqlclient.Tuple;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -37,8 +38,6 @@ final class Database implements AutoCloseable {
 
   Database(PgConnectOptions address) {
     server = "%s:%d".formatted(address.getHost(), address.getPort());
-    address.addProperty("statement_timeout", STATEMENT_SECONDS + "s");
-    address.addProperty("client_min_messages", "warning");
     PoolOptions limits =
         new PoolOptions()
             .setMaxSize(CONNECTIONS_MAX)
@@ -49,7 +48,23 @@ final class Database implements AutoCloseable {
             .setConnectTimeout((int) TimeUnit.SECONDS.toMillis(CONNECT_SECONDS))
             .setIdleTimeout(SILENCE_SECONDS)
             .setIdleTimeoutUnit(TimeUnit.SECONDS);
-    pool = PgBuilder.pool().with(limits).with(network).connectingTo(address).using(vertx).build();
+    pool =
+        PgBuilder.pool()
+            .with(limits)
+            .with(network)
+            .connectingTo(address)
+            .withConnectHandler(Database::configure)
+            .using(vertx)
+            .build();
+  }
+
+  /** Connection pools such as PgBouncer refuse these settings as part of the login. */
+  private static void configure(SqlConnection connection) {
+    String settings =
+        "set statement_timeout = '%ds'; set client_min_messages = warning"
+            .formatted(STATEMENT_SECONDS);
+    // Closing the connection hands it to the pool.
+    var _ = connection.query(settings).execute().eventually(connection::close);
   }
 
   /** Runs a statement that is prepared once for each connection. */

@@ -14,6 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finished instances in the table {@code distric_instances}. Its other columns are for filters and
@@ -70,6 +74,21 @@ final class PostgresHistory implements HistoryBackend {
         first_index bigint,
         last_index bigint not null,
         primary key (cluster_id, log_partition, first_index))
+      """;
+
+  /** Names of the tables and indexes. */
+  private static final List<String> RELATIONS =
+      Pattern.compile("if not exists (\\w+)")
+          .matcher(CREATE)
+          .results()
+          .map(it -> it.group(1))
+          .toList();
+
+  private static final String INSPECT =
+      """
+      select current_setting('server_encoding'), count(*)
+        from pg_class join pg_namespace on pg_namespace.oid = relnamespace
+        where nspname = current_schema() and relname::text = any($1::text[])
       """;
 
   /**
@@ -140,19 +159,21 @@ final class PostgresHistory implements HistoryBackend {
 
   private final Database database;
   private final String cluster;
-  private volatile boolean created;
+  private final Consumer<String> warnings;
+  private final AtomicBoolean warned = new AtomicBoolean();
 
-  PostgresHistory(Database database, String cluster) {
+  /** Null until the tables are known to exist. */
+  private volatile @Nullable ColumnText text;
+
+  PostgresHistory(Database database, String cluster, Consumer<String> warnings) {
+    this.warnings = warnings;
     this.database = database;
     this.cluster = cluster;
   }
 
   @Override
   public long position(int partition) throws IOException {
-    if (!created) {
-      database.runAll(CREATE);
-      created = true;
-    }
+    prepare();
     try {
       RowSet<Row> found = database.run(POSITION, Tuple.of(cluster, partition));
       if (found.size() > 0) {
@@ -165,9 +186,33 @@ final class PostgresHistory implements HistoryBackend {
       return 0;
     } catch (IOException failed) {
       // Somebody may have replaced the database by an empty one.
-      created = false;
+      text = null;
       throw failed;
     }
+  }
+
+  /** Creates missing tables, and returns the conversion of texts for the database's encoding. */
+  private ColumnText prepare() throws IOException {
+    ColumnText known = text;
+    if (known != null) {
+      return known;
+    }
+    Tuple names = Tuple.tuple().addArrayOfString(RELATIONS.toArray(String[]::new));
+    Row found = database.run(INSPECT, names).iterator().next();
+    // Also for an index that exists, the statement waits for a lock, and blocks all writers.
+    if (found.getLong(1) < RELATIONS.size()) {
+      database.runAll(CREATE);
+    }
+    String encoding = found.getString(0);
+    known = ColumnText.forEncoding(encoding);
+    if (!known.isComplete() && warned.compareAndSet(false, true)) {
+      warnings.accept(
+          ("the history database has the encoding %s, so that its text columns get escape sequences"
+                  + " for missing characters; prefer a database with the encoding UTF8")
+              .formatted(encoding));
+    }
+    text = known;
+    return known;
   }
 
   @Override
@@ -177,7 +222,7 @@ final class PostgresHistory implements HistoryBackend {
       // If the next statement fails, the same gap is stored again.
       database.run(MARK_GAP, range);
     }
-    Columns columns = new Columns(batch.instances());
+    Columns columns = new Columns(batch.instances(), prepare());
     int moved = database.run(STORE, columns.addTo(range)).rowCount();
     return moved == 1 ? batch.to() : position(batch.partition());
   }
@@ -204,7 +249,7 @@ final class PostgresHistory implements HistoryBackend {
 
   @Override
   public Found newest(InstanceFilter filter, UUID before, int limit) throws IOException {
-    SelectText select = SelectText.of(filter, before, limit);
+    SelectText select = SelectText.of(filter, before, limit, prepare());
     return new Found(instances(database.run(select.text(), select.parameters())), null);
   }
 
@@ -234,8 +279,9 @@ final class PostgresHistory implements HistoryBackend {
     if (surplus <= 0) {
       return false;
     }
-    // Number of instances that have the size of the surplus on average.
-    long share = size.getLong(1) * surplus / Math.max(1, size.getLong(0)) + 1;
+    // Number of instances that have the size of the surplus on average. The product of instances
+    // and bytes can exceed a long.
+    long share = (long) ((double) surplus / size.getLong(0) * size.getLong(1)) + 1;
     return delete(YEAR_9999, Math.min(share, DELETED_MAX)) > 0;
   }
 

@@ -15,6 +15,7 @@ public final class PostgresProvider implements HistoryProvider {
 
   @Override
   public HistoryBackend open(HistoryConfig config, NodeContext context) throws IOException {
-    return new PostgresHistory(new Database(DatabaseAddress.of(config)), context.cluster());
+    Database database = new Database(DatabaseAddress.of(config, context.warnings()));
+    return new PostgresHistory(database, context.cluster(), context.warnings());
   }
 }

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  */
 record SelectText(String text, Tuple parameters) {
 
-  static SelectText of(InstanceFilter filter, UUID before, int limit) {
+  static SelectText of(InstanceFilter filter, UUID before, int limit, ColumnText text) {
     StringBuilder where = new StringBuilder("select record from distric_instances where id < $1");
     Tuple values = Tuple.of(before);
-    equal(where, values, "workflow", filter.workflow());
-    equal(where, values, "rule_id", filter.ruleId());
-    equal(where, values, "message_id", filter.messageId());
-    equal(where, values, "error_code", filter.errorCode());
-    equal(where, values, "business_key", filter.businessKey());
+    equal(where, values, text, "workflow", filter.workflow());
+    equal(where, values, text, "rule_id", filter.ruleId());
+    equal(where, values, text, "message_id", filter.messageId());
+    equal(where, values, text, "error_code", filter.errorCode());
+    equal(where, values, text, "business_key", filter.businessKey());
     if (!filter.statuses().isEmpty()) {
       add(
               where,
@@ -52,9 +52,9 @@ record SelectText(String text, Tuple parameters) {
   }
 
   private static void equal(
-      StringBuilder where, Tuple values, String column, @Nullable String value) {
+      StringBuilder where, Tuple values, ColumnText text, String column, @Nullable String value) {
     if (value != null) {
-      add(where, values, column + " = ", Columns.text(value));
+      add(where, values, column + " = ", text.of(value));
     }
   }
 

@@ -8,13 +8,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.protocol.InstanceFilter;
 import io.distric.protocol.InstanceRecord;
 import io.distric.storage.HistoryBackend;
+import io.distric.storage.HistoryBackend.Batch;
 import io.distric.storage.HistoryProvider.NodeContext;
 import io.distric.storage.contract.DatabaseContract;
 import io.distric.storage.contract.TestHistory;
 import io.distric.storage.contract.TestInstances;
+import io.vertx.sqlclient.Row;
+import io.vertx.sqlclient.Tuple;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -23,12 +32,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The contract for PostgreSQL, with a real server. */
 final class PostgresHistoryTest implements DatabaseContract {
 
   private static PostgresServer server;
 
+  private final List<String> warnings = new CopyOnWriteArrayList<>();
   @TempDir Path dir;
 
   /** May download the server. */
@@ -172,5 +184,110 @@ final class PostgresHistoryTest implements DatabaseContract {
       String state = history.database().state();
       assertTrue(state.contains("password authentication failed for user"), state);
     }
+  }
+
+  @Test
+  void shouldLogInOnlyWithSettingsThatPgBouncerAccepts() throws Exception {
+    try (Database database = server.connect()) {
+      // when
+      Row settings =
+          database
+              .run(
+                  "select current_setting('statement_timeout'), string_agg(name, ',' order by"
+                      + " lower(name)) from pg_settings where source = 'client'",
+                  Tuple.tuple())
+              .iterator()
+              .next();
+
+      // then
+      assertEquals("20s", settings.getString(0));
+      assertEquals("application_name,client_encoding,DateStyle", settings.getString(1));
+    }
+  }
+
+  @Test
+  void shouldWarnOfParametersWithoutAnEffect() throws Exception {
+    // given
+    String url =
+        server.url() + "?sslrootcert=ca.pem&connect_timeout=3&work_mem=8MB&search_path=public";
+
+    // when
+    try (HistoryBackend backend = backend(url)) {
+      assertEquals(0, backend.position(0));
+    }
+
+    // then
+    assertEquals(3, warnings.size(), warnings::toString);
+    assertTrue(warnings.get(0).endsWith("set history.authoritiesFile"), warnings::toString);
+    assertTrue(warnings.get(1).contains("'connect_timeout' of history.url has no effect"));
+    assertTrue(warnings.get(2).contains("'work_mem' of history.url is unknown"));
+  }
+
+  @Test
+  void shouldStartWithoutWaitingForAVacuum() throws Exception {
+    // given
+    try (HistoryBackend first = backend()) {
+      first.position(0);
+    }
+    try (Connection vacuum = server.jdbc();
+        Statement statement = vacuum.createStatement();
+        HistoryBackend second = backend()) {
+      vacuum.setAutoCommit(false);
+      statement.execute("lock table distric_instances in share update exclusive mode");
+
+      // when, then
+      assertEquals(0, second.position(0));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"LATIN1", "LATIN9", "WIN1252", "EUC_JP"})
+  void shouldStoreAndFindAnyTextInADatabaseWithoutUtf8(String encoding) throws Exception {
+    // given
+    String name = encoding.toLowerCase(Locale.ROOT);
+    server.execute("create database %s encoding '%s' template template0".formatted(name, encoding));
+    List<String> keys = List.of("Łódź-1", "Łódż-1", "\0😀", "é".repeat(600), "Ł".repeat(600));
+    List<InstanceRecord> ended =
+        IntStream.range(0, keys.size())
+            .mapToObj(i -> TestInstances.withKey(i, keys.get(i)))
+            .toList();
+    try (HistoryBackend backend = backend(server.url().replaceFirst("postgres$", name))) {
+      // when
+      backend.store(new Batch(0, backend.position(0), 1, false, ended));
+
+      // then
+      for (int i = 0; i < keys.size(); i++) {
+        InstanceFilter filter =
+            new InstanceFilter(
+                Set.of(), null, null, null, null, 0, Long.MAX_VALUE, Set.of(), null, keys.get(i));
+        assertEquals(
+            List.of(ended.get(i).id()),
+            ids(backend.newest(filter, new UUID(-1, -1), 9).instances()));
+      }
+      assertEquals(1, warnings.size(), warnings::toString);
+      assertTrue(warnings.getFirst().contains(encoding), warnings::toString);
+    }
+  }
+
+  @Test
+  void shouldDeleteBySizeInAVeryLargeHistory() throws Exception {
+    try (HistoryBackend backend = backend()) {
+      // given
+      InstanceRecord oldest = TestInstances.completed(1, 1);
+      backend.store(new Batch(0, backend.position(0), 1, false, List.of(oldest)));
+      server.execute("update distric_history set instances = 100000000, bytes = " + (100L << 30));
+
+      // when
+      boolean more = backend.retain(0, 10L << 30);
+
+      // then
+      assertTrue(more);
+      assertTrue(backend.find(oldest.id()).isEmpty());
+    }
+  }
+
+  private HistoryBackend backend(String url) throws IOException {
+    return new PostgresProvider()
+        .open(server.config("history.url", url), new NodeContext(dir, "c1", 100, warnings::add));
   }
 }

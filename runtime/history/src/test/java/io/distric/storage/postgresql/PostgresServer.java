@@ -10,6 +10,9 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assertions;
 
 /** A PostgreSQL server on a free port, with a new folder. */
 public final class PostgresServer implements AutoCloseable {
@@ -160,9 +164,20 @@ public final class PostgresServer implements AutoCloseable {
     execute("drop table if exists distric_instances, distric_history, distric_history_gaps");
   }
 
+  /** Opens connections of its own. */
+  Database connect() throws IOException {
+    return new Database(DatabaseAddress.of(config(), Assertions::fail));
+  }
+
+  /** Opens a connection that can stay in a transaction. */
+  Connection jdbc() throws SQLException {
+    return DriverManager.getConnection(
+        "jdbc:postgresql://127.0.0.1:%d/postgres".formatted(port), USER, PASSWORD);
+  }
+
   /** Runs a statement, as soon as the server answers. */
   public void execute(String statement) throws IOException {
-    try (Database database = new Database(DatabaseAddress.of(config()))) {
+    try (Database database = connect()) {
       TestHistory.await(
           () -> {
             try {

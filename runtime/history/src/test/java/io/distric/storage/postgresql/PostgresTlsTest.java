@@ -10,8 +10,10 @@ import io.distric.config.HistoryConfig;
 import io.distric.storage.HistoryBackend;
 import io.distric.storage.HistoryProvider.NodeContext;
 import io.distric.storage.contract.TestHistory;
+import io.vertx.sqlclient.Tuple;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -49,6 +51,20 @@ final class PostgresTlsTest {
       try (HistoryBackend backend =
           open(server.config("history.url", server.url() + "?sslmode=require"))) {
         assertEquals(0, backend.position(0));
+      }
+      for (String mode : List.of("", "?sslmode=prefer", "?sslmode=require")) {
+        String weak = server.url() + mode;
+        try (HistoryBackend right =
+                open(server.config("history.url", weak, "history.authoritiesFile", file));
+            HistoryBackend forged =
+                open(server.config("history.url", weak, "history.authoritiesFile", wrong))) {
+          assertEquals(0, right.position(0), mode);
+          assertThrows(IOException.class, () -> forged.position(0), mode);
+        }
+      }
+      try (Database byDefault = server.connect()) {
+        String encrypted = "select 1 from pg_stat_ssl where pid = pg_backend_pid() and ssl";
+        assertEquals(1, byDefault.run(encrypted, Tuple.tuple()).size());
       }
       IOException missing =
           assertThrows(IOException.class, () -> open(server.config("history.url", url)));
