@@ -33,9 +33,28 @@ final class CatalogItems {
     if (manifest.chunks().isEmpty()) {
       return Optional.empty();
     }
-    List<CatalogItem> items = items(manifest.chunks().get(manifest.position(key)));
+    Chunk chunk = manifest.chunks().get(manifest.position(key));
+    if (chunk.isLarge() && !chunk.first().equals(key)) {
+      return Optional.empty();
+    }
+    List<CatalogItem> items = items(chunk);
     int at = Collections.binarySearch(cachedKeys, key);
     return at < 0 ? Optional.empty() : Optional.of(items.get(at));
+  }
+
+  /** Whether an item exists. Does not read the content of a large one. */
+  boolean contains(ItemKey key) {
+    return !manifest.chunks().isEmpty()
+        && Collections.binarySearch(keys(manifest.chunks().get(manifest.position(key))), key) >= 0;
+  }
+
+  /** Returns the keys of the items in a chunk. Does not read the content of a large one. */
+  List<ItemKey> keys(Chunk chunk) {
+    if (chunk.isLarge()) {
+      return List.of(chunk.first());
+    }
+    var _ = items(chunk);
+    return cachedKeys;
   }
 
   /** Returns items of a kind with ids after the given one, in order. */
@@ -43,7 +62,14 @@ final class CatalogItems {
     List<CatalogItem> page = new ArrayList<>();
     ItemKey start = new ItemKey(kind, after);
     for (int i = manifest.position(start); i < manifest.chunks().size(); i++) {
-      for (CatalogItem item : items(manifest.chunks().get(i))) {
+      Chunk chunk = manifest.chunks().get(i);
+      if (page.size() == limit || chunk.first().kind().compareTo(kind) > 0) {
+        return page;
+      }
+      if (chunk.isLarge() && chunk.first().compareTo(start) <= 0) {
+        continue;
+      }
+      for (CatalogItem item : items(chunk)) {
         if (page.size() == limit || item.key().kind().compareTo(kind) > 0) {
           return page;
         }
@@ -61,7 +87,9 @@ final class CatalogItems {
 
   List<CatalogItem> items(Chunk chunk) {
     if (!chunk.hash().equals(cachedHash)) {
-      cached = ChunkCodec.decode(view.blob(chunk.hash()));
+      List<CatalogItem> stored = ChunkCodec.decode(view.blob(chunk.hash()));
+      cached =
+          chunk.isLarge() ? List.of(stored.getFirst().with(LargeItems.join(chunk, view))) : stored;
       cachedKeys = cached.stream().map(CatalogItem::key).toList();
       cachedHash = chunk.hash();
     }

@@ -233,7 +233,9 @@ final class CatalogState {
   }
 
   private static List<String> parts(String root, Manifest manifest) {
-    Stream<String> chunks = manifest.chunks().stream().map(Manifest.Chunk::hash);
+    Stream<String> chunks =
+        manifest.chunks().stream()
+            .flatMap(chunk -> Stream.concat(Stream.of(chunk.hash()), chunk.parts().stream()));
     return Stream.concat(Stream.of(root, manifest.notes()), chunks)
         .filter(hash -> !hash.isEmpty())
         .distinct()

@@ -22,8 +22,6 @@ import java.util.function.Consumer;
  */
 final class ChangePlanner {
 
-  private static final int ITEM_CHARS_MAX = 2 << 20;
-
   private final CatalogView view;
   private final CatalogItems base;
   private final ItemNotes notes;
@@ -176,16 +174,8 @@ final class ChangePlanner {
   }
 
   private void store(ItemKey key, String origin, String content) {
-    if (content.length() <= ITEM_CHARS_MAX) {
-      edits.store(key, origin, content);
-      return;
-    }
-    diagnostics.add(
-        CatalogFault.TOO_LONG.at(
-            declared.file(key),
-            Span.NONE,
-            "%s has %d characters".formatted(key, content.length()),
-            "an item may have at most %d".formatted(ITEM_CHARS_MAX)));
+    ItemLimits.check(key, content, declared.file(key), declared.span(key))
+        .ifPresentOrElse(diagnostics::add, () -> edits.store(key, origin, content));
   }
 
   private void folder(CatalogChange.Folder folder) throws RefusedException {

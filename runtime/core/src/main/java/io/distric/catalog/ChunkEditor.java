@@ -47,6 +47,8 @@ final class ChunkEditor {
       SortedMap<ItemKey, Optional<CatalogItem>> changed = byChunk.get(i);
       if (changed == null) {
         chunks.add(old.get(i));
+      } else if (old.get(i).isLarge()) {
+        editAround(old.get(i), changed);
       } else {
         split(merged(old.get(i), changed));
       }
@@ -56,6 +58,15 @@ final class ChunkEditor {
     Blob root = manifest.encode();
     blobs.put(root.hash(), root);
     return new Edited(manifest, root.hash(), blobs.values());
+  }
+
+  /** Edits a large item or its neighbours, without reading its old content. */
+  private void editAround(Chunk large, SortedMap<ItemKey, Optional<CatalogItem>> edits) {
+    split(edits.headMap(large.first()).values().stream().flatMap(Optional::stream).toList());
+    if (!edits.containsKey(large.first())) {
+      chunks.add(large);
+    }
+    split(edits.tailMap(large.first()).values().stream().flatMap(Optional::stream).toList());
   }
 
   private Collection<CatalogItem> merged(
@@ -69,11 +80,17 @@ final class ChunkEditor {
 
   /** Divides items into chunks of about the configured size, if they exceed twice this size. */
   private void split(Collection<CatalogItem> items) {
-    int total = items.stream().mapToInt(ChunkEditor::size).sum();
-    int wanted = total <= 2 * chunkBytes ? Integer.MAX_VALUE : chunkBytes;
+    long total = items.stream().mapToLong(ChunkEditor::size).sum();
+    int wanted = total <= 2L * chunkBytes ? Integer.MAX_VALUE : chunkBytes;
     List<CatalogItem> run = new ArrayList<>();
     int bytes = 0;
     for (CatalogItem item : items) {
+      if (LargeItems.isLarge(item)) {
+        close(run, bytes);
+        bytes = 0;
+        addLarge(item);
+        continue;
+      }
       run.add(item);
       bytes += size(item);
       if (bytes >= wanted) {
@@ -88,9 +105,19 @@ final class ChunkEditor {
     if (!run.isEmpty()) {
       Blob blob = ChunkCodec.encode(run);
       blobs.put(blob.hash(), blob);
-      chunks.add(new Chunk(blob.hash(), run.getFirst().key(), run.size(), bytes));
+      chunks.add(new Chunk(blob.hash(), run.getFirst().key(), run.size(), bytes, List.of()));
       run.clear();
     }
+  }
+
+  private void addLarge(CatalogItem item) {
+    List<Blob> parts = LargeItems.split(item.content());
+    parts.forEach(part -> blobs.put(part.hash(), part));
+    List<String> hashes = parts.stream().map(Blob::hash).toList();
+    // The hash of a chunk has to depend on the content of its items.
+    Blob blob = ChunkCodec.encode(List.of(item.with(String.join(",", hashes))));
+    blobs.put(blob.hash(), blob);
+    chunks.add(new Chunk(blob.hash(), item.key(), 1, size(item), hashes));
   }
 
   private static int size(CatalogItem item) {

@@ -3,6 +3,7 @@ package io.distric.catalog;
 import io.distric.config.IngestConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Table;
 import io.distric.dsl.check.RepeatedChecker;
 import io.distric.dsl.check.Sources;
 import io.distric.dsl.compile.MatcherCompiler;
@@ -11,6 +12,7 @@ import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.rule.CompiledMatcher;
 import io.distric.dsl.print.ModelPrinter;
+import io.distric.dsl.print.TableJson;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
@@ -28,6 +30,9 @@ import java.util.stream.Collectors;
 
 /** Parses, checks, prints and compiles the rules and workflows of the catalog. */
 final class DslLanguage implements CatalogLanguage {
+
+  /** Enough room for the names and brackets of all sections in a joined text. */
+  private static final int SECTIONS_CHARS = 256;
 
   private final SourceReader reader = new SourceReader();
   private final MatcherCompiler compiler;
@@ -75,13 +80,13 @@ final class DslLanguage implements CatalogLanguage {
     return printed;
   }
 
-  private static String json(Declaration declaration) {
-    Value value =
-        switch (declaration) {
-          case Declaration.OfValue it -> ModelPrinter.constant(it.entry().value());
-          case Declaration.OfItem it -> ModelPrinter.declaration(it.item());
-        };
-    return Json.text(value);
+  /** Returns the canonical JSON of an item. */
+  static String json(Declaration declaration) {
+    return switch (declaration) {
+      case Declaration.OfValue it -> Json.text(ModelPrinter.constant(it.entry().value()));
+      case Declaration.OfItem(Table table) -> TableJson.of(table);
+      case Declaration.OfItem it -> Json.text(ModelPrinter.declaration(it.item()));
+    };
   }
 
   @Override
@@ -111,16 +116,24 @@ final class DslLanguage implements CatalogLanguage {
 
   @Override
   public String join(Iterable<CatalogItem> items) {
+    return joined(items);
+  }
+
+  /** Does the same as {@link #join}. */
+  static String joined(Iterable<CatalogItem> items) {
+    int length = 0;
     Map<ItemKind, List<String>> sections = new TreeMap<>();
     for (CatalogItem item : items) {
       ItemKind kind = item.key().kind();
       if (kind == ItemKind.DESCRIPTOR) {
         continue;
       }
-      String name = named(kind) ? quoted(item.key().id()) + ":" : "";
-      sections.computeIfAbsent(kind, _ -> new ArrayList<>()).add(name + item.content());
+      String member = named(kind) ? quoted(item.key().id()) + ":" + item.content() : item.content();
+      sections.computeIfAbsent(kind, _ -> new ArrayList<>()).add(member);
+      length += member.length() + 2;
     }
-    StringBuilder text = new StringBuilder("{");
+    // A builder that has to grow would need twice the memory of a large table.
+    StringBuilder text = new StringBuilder(length + SECTIONS_CHARS).append('{');
     sections.forEach(
         (kind, contents) -> {
           text.append(text.length() == 1 ? "" : ",\n").append(quoted(kind.word() + "s"));

@@ -21,6 +21,11 @@ record Manifest(List<Chunk> chunks, String notes) {
 
   private static final int FORMAT = 1;
 
+  /**
+   * Each chunk also lists its parts. Used only if one has parts, because older releases stop at it.
+   */
+  private static final int FORMAT_WITH_PARTS = 2;
+
   Manifest {
     chunks = List.copyOf(chunks);
   }
@@ -30,8 +35,18 @@ record Manifest(List<Chunk> chunks, String notes) {
    *
    * @param first key of the first item
    * @param bytes size of their content in bytes
+   * @param parts hashes of the blobs with the content of a large item, which is the only one in its
+   *     chunk; otherwise empty, see {@link LargeItems}
    */
-  record Chunk(String hash, ItemKey first, int items, int bytes) {}
+  record Chunk(String hash, ItemKey first, int items, int bytes, List<String> parts) {
+    Chunk {
+      parts = List.copyOf(parts);
+    }
+
+    boolean isLarge() {
+      return !parts.isEmpty();
+    }
+  }
 
   long bytes() {
     return chunks.stream().mapToLong(Chunk::bytes).sum();
@@ -72,35 +87,46 @@ record Manifest(List<Chunk> chunks, String notes) {
   }
 
   private void writeTo(DataOutputStream out) throws IOException {
-    out.writeByte(FORMAT);
-    FieldCodec.writeAll(out, chunks, Manifest::write);
+    boolean withParts = chunks.stream().anyMatch(Chunk::isLarge);
+    out.writeByte(withParts ? FORMAT_WITH_PARTS : FORMAT);
+    FieldCodec.writeAll(out, chunks, (to, chunk) -> write(to, chunk, withParts));
     if (!notes.isEmpty()) {
       FieldCodec.write(out, notes);
     }
   }
 
-  private static void write(DataOutputStream out, Chunk chunk) throws IOException {
+  private static void write(DataOutputStream out, Chunk chunk, boolean withParts)
+      throws IOException {
     FieldCodec.write(out, chunk.hash);
     FieldCodec.write(out, chunk.first);
     out.writeInt(chunk.items);
     out.writeInt(chunk.bytes);
+    if (withParts) {
+      FieldCodec.writeAll(out, chunk.parts, FieldCodec::write);
+    }
   }
 
   static Manifest decode(byte[] blob) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(blob))) {
       int format = in.readByte();
-      if (format != FORMAT) {
+      if (format != FORMAT && format != FORMAT_WITH_PARTS) {
         throw new UnknownEntryException(
             "the list of rules and workflows of a catalog version has the format " + format);
       }
-      List<Chunk> chunks = FieldCodec.readAll(in, Manifest::readChunk);
+      List<Chunk> chunks =
+          FieldCodec.readAll(in, from -> readChunk(from, format == FORMAT_WITH_PARTS));
       return new Manifest(chunks, in.available() > 0 ? FieldCodec.read(in) : "");
     } catch (IOException e) {
       throw new IllegalStateException("stored catalog data is damaged" + Blob.REPAIR, e);
     }
   }
 
-  private static Chunk readChunk(DataInputStream in) throws IOException {
-    return new Chunk(FieldCodec.read(in), FieldCodec.readKey(in), in.readInt(), in.readInt());
+  private static Chunk readChunk(DataInputStream in, boolean withParts) throws IOException {
+    return new Chunk(
+        FieldCodec.read(in),
+        FieldCodec.readKey(in),
+        in.readInt(),
+        in.readInt(),
+        withParts ? FieldCodec.readAll(in, FieldCodec::read) : List.of());
   }
 }

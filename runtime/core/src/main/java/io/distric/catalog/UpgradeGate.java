@@ -34,6 +34,9 @@ final class UpgradeGate {
 
   /** Checks the items that a change creates or updates. Deletions always pass. */
   void check(ChangePlan plan) throws RefusedException {
+    if (!available.test(EngineFeature.LARGE_CATALOG_ITEMS)) {
+      refuseLargeItems(plan);
+    }
     List<Construct> missing =
         Construct.ALL.stream().filter(construct -> !available.test(construct.feature())).toList();
     if (missing.isEmpty()) {
@@ -51,18 +54,27 @@ final class UpgradeGate {
       ItemKey key = edit.getKey();
       for (Construct construct : missing) {
         if (edit.getValue().isPresent() && construct.isIn().test(key, declarations.get(key))) {
-          throw refused(key, construct);
+          throw refused(key, construct.use());
         }
       }
     }
   }
 
-  private static RefusedException refused(ItemKey key, Construct construct) {
+  private static void refuseLargeItems(ChangePlan plan) throws RefusedException {
+    for (Optional<CatalogItem> edit : plan.edits().values()) {
+      if (edit.filter(LargeItems::isLarge).isPresent()) {
+        throw refused(
+            edit.get().key(), "has more than " + ItemLimits.CHARS_MAX + " characters, which");
+      }
+    }
+  }
+
+  private static RefusedException refused(ItemKey key, String use) {
     return new RefusedException(
         ProblemCode.UPGRADE_UNFINISHED.retry(
             ("%s %s coordinators of the previous release do not support; first upgrade all"
                     + " coordinators and run 'distric cluster finish-upgrade'")
-                .formatted(key, construct.use()),
+                .formatted(key, use),
             RETRY_SECONDS));
   }
 }

@@ -36,16 +36,15 @@ record VersionReader(CatalogLanguage language, CatalogView view, Model model) {
     }
     Set<ItemKey> removed = new HashSet<>();
     for (Chunk chunk : known.manifest().without(wanted.manifest())) {
-      known.items(chunk).stream()
-          .map(CatalogItem::key)
-          .filter(key -> wanted.find(key).isEmpty())
-          .forEach(removed::add);
+      known.keys(chunk).stream().filter(key -> !wanted.contains(key)).forEach(removed::add);
     }
     return Declaration.patched(model, changed, removed);
   }
 
   private static boolean isChanged(CatalogItem item, CatalogItems known) {
-    return !known.find(item.key()).map(CatalogItem::content).equals(Optional.of(item.content()));
+    // A large item is alone in its chunk, so it has changed if its chunk has.
+    return LargeItems.isLarge(item)
+        || !known.find(item.key()).map(CatalogItem::content).equals(Optional.of(item.content()));
   }
 
   private Model parse(List<CatalogItem> items) {

@@ -121,6 +121,9 @@ public enum EngineFeature {
   /** Values in the URL of {@code http.request} are encoded. */
   URL_ENCODING_OF_REQUESTS(5),
 
+  /** The catalog stores large tables and lists in several parts. */
+  LARGE_CATALOG_ITEMS(6),
+
   /** Compensation undoes tasks that fail with the code {@code effect_unknown}. */
   EFFECT_UNKNOWN_CODE(6);
 

@@ -34,6 +34,29 @@ final class CheckCommandTest {
   }
 
   @Test
+  void shouldRefuseADeclarationThatANodeWouldNotStore() throws IOException {
+    // given
+    Path rules = write("const LONG = '" + "x".repeat(3 << 20) + "'");
+
+    // when
+    int code = console.run("check -f " + rules);
+
+    // then
+    assertEquals(1, code);
+    assertTrue(
+        console.err().contains("R505: constant 'LONG' has 3145730 characters"), console.err());
+  }
+
+  @Test
+  void shouldCountTheWarningsOfCheckInTheSummaryOfLint() throws IOException {
+    // when
+    console.run("lint -f " + write("rule renewed { when since > 2026-01-31  emit \"x\" }"));
+
+    // then
+    assertEquals("1 warnings of distric check, and 0 other findings", console.out().strip());
+  }
+
+  @Test
   void shouldWarnAboutInvalidTasks() throws IOException {
     // given
     Path rules =

@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands that evaluate rules without a node. */
 final class OfflineTest {
@@ -320,6 +322,41 @@ final class OfflineTest {
     assertEquals(1, code);
     assertTrue(
         console.err().contains("DC-1004: line 3 of the file in --message is not"), console.err());
+  }
+
+  @Test
+  void shouldChooseTheFirstSchemaByName() throws IOException {
+    // given
+    Path rules =
+        write(
+            "rules.distric",
+            """
+            schema B match n > 0 { n: int }
+            schema A match n > 0 { n: int }
+            rule on_a { on A  emit "e" }
+            rule on_b { on B  emit "e" }
+            """);
+
+    // when
+    console.run("eval -f " + rules + " -m " + write("m.ndjson", "{\"n\":1}"));
+
+    // then
+    assertTrue(console.out().contains("on_a") && !console.out().contains("on_b"), console.out());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void shouldExplainAMessageWithAByteOrderMark(String charset) throws IOException {
+    // given
+    Path rules = write("rules.distric", "rule r { when name == \"größe\"  emit \"e\" }");
+    byte[] message = "\uFEFF{\"name\": \"größe\"}\r\n".getBytes(Charset.forName(charset));
+
+    // when, then
+    for (Object from : List.of(Files.write(folder.resolve("m.json"), message), "-")) {
+      assertEquals(
+          0, console.input(message).run("explain -f " + rules + " -m " + from), console.err());
+      assertTrue(console.out().contains("all conditions hold"), console.out());
+    }
   }
 
   private Path write(String name, String text) throws IOException {

@@ -23,6 +23,9 @@ public final class CheckCommand implements CliCommand {
   public int run(Session session) throws IOException {
     Terminal terminal = session.terminal();
     OfflineModel all = OfflineModel.checked(rules.path(), terminal, rules.dialects());
+    if (all.errors() == 0) {
+      all.checkLimits();
+    }
     String counts =
         "%d rules, %d workflows, %d errors"
             .formatted(all.model().rules().size(), all.model().workflows().size(), all.errors());

@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.author;
 
+import io.distric.catalog.ItemLimits;
 import io.distric.catalog.TaskChecker;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
@@ -138,6 +139,7 @@ public final class OfflineModel {
   }
 
   private void check() {
+    model = model.withSchemasByName();
     Checker.check(model, files, dialects).forEach(this::report);
     if (!model.workflows().isEmpty()) {
       TaskRegistry tasks = TaskRegistry.load(NodeConfig.defaults().execute());
@@ -146,6 +148,12 @@ public final class OfflineModel {
         TaskChecker.checkOffline(workflow, tasks::find, file).forEach(this::report);
       }
     }
+  }
+
+  /** Reports declarations that a node would not store. */
+  void checkLimits() {
+    ItemLimits.check(model, files, NodeConfig.defaults().catalog().sourceBytesMax())
+        .forEach(this::report);
   }
 
   /** Counts and prints a diagnostic, up to a maximum for each code. */

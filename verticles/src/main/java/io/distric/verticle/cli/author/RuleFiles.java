@@ -12,7 +12,8 @@ import java.util.List;
 /** Reads files of rules and workflows. */
 public final class RuleFiles {
 
-  private static final long TABLE_BYTES_MAX = 64 << 20;
+  /** The default of {@code catalog.sourceBytesMax}, which limits the files of a watched folder. */
+  private static final long TABLE_BYTES_MAX = 128 << 20;
 
   private RuleFiles() {}
 

@@ -13,6 +13,7 @@ import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,13 +64,15 @@ public final class ApplyCommand implements CliCommand {
   private static void print(Terminal terminal, Bundle bundle, HttpResponse<String> answer)
       throws CliException {
     JsonObject result = NodeClient.json(answer);
-    JsonArray warnings = result.getJsonArray("diagnostics");
-    if (warnings == null) {
+    List<JsonObject> placed = new ArrayList<>(bundle.warnings());
+    result.getJsonArray("diagnostics", new JsonArray()).stream()
+        .map(JsonObject.class::cast)
+        .map(bundle::withOriginalPosition)
+        .forEach(placed::add);
+    if (placed.isEmpty()) {
       terminal.print(answer.body());
       return;
     }
-    List<JsonObject> placed =
-        warnings.stream().map(JsonObject.class::cast).map(bundle::withOriginalPosition).toList();
     placed.forEach(warning -> terminal.err().println(bundle.print(warning)));
     terminal.print(result.put("diagnostics", new JsonArray(placed)).encode());
   }

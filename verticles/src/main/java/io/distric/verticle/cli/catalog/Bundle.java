@@ -7,6 +7,7 @@ import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.source.Span;
 import io.distric.verticle.cli.session.CliException;
+import io.distric.verticle.cli.session.DiagnosticText;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
@@ -37,13 +38,27 @@ record Bundle(String text, TreeMap<Integer, Piece> files) {
       Piece piece =
           needsJson(source)
               ? RuleLanguageToJson.of(source)
-              : new Piece(source, source.text(), List.of(), List.of());
+              : new Piece(source, asYaml(source), List.of(), List.of(), List.of());
       String part = piece.text().endsWith("\n") ? piece.text() : piece.text() + "\n";
       files.put(line + 1, piece);
       text.append(BORDER).append(part);
       line += 1 + (int) part.lines().count();
     }
     return new Bundle(text.toString(), files);
+  }
+
+  /** JSON can be indented with tabs, but YAML cannot. The texts in JSON contain no tabs. */
+  private static String asYaml(SourceText source) {
+    boolean json = FileFormat.ofFile(source.name()).equals(Optional.of(FileFormat.JSON));
+    return json ? source.text().replace('\t', ' ') : source.text();
+  }
+
+  /** Returns the warnings that a node cannot give, because it gets converted files. */
+  List<JsonObject> warnings() {
+    return files.values().stream()
+        .flatMap(piece -> piece.warnings().stream())
+        .map(DiagnosticText::json)
+        .toList();
   }
 
   /** Also converts YAML if its tables have rows in other files, which the node cannot read. */
@@ -103,9 +118,16 @@ record Bundle(String text, TreeMap<Integer, Piece> files) {
    * @param text the file as YAML or JSON
    * @param places position of each line in the original file; empty if the text is unchanged
    * @param steps positions of the steps of workflows; empty if the text is unchanged
+   * @param warnings warnings about the original file; empty if the text is unchanged
    */
-  record Piece(SourceText source, String text, List<Span> places, List<StepPlace> steps) {
+  record Piece(
+      SourceText source,
+      String text,
+      List<Span> places,
+      List<StepPlace> steps,
+      List<Diagnostic> warnings) {
     Piece {
+      warnings = List.copyOf(warnings);
       places = List.copyOf(places);
       steps = List.copyOf(steps);
     }

@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.catalog;
 
 import io.distric.dsl.ast.Chain;
+import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Model;
@@ -12,6 +13,7 @@ import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.print.ModelPrinter;
+import io.distric.dsl.print.TableJson;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
@@ -40,6 +42,11 @@ final class RuleLanguageToJson {
   private final StringBuilder text = new StringBuilder();
   private final List<Span> places = new ArrayList<>();
 
+  /** The converted workflows, and the number of lines above their section. */
+  private List<String> workflows = List.of();
+
+  private int workflowsLine;
+
   private RuleLanguageToJson() {}
 
   static Bundle.Piece of(SourceText source) throws CliException {
@@ -53,7 +60,11 @@ final class RuleLanguageToJson {
     RuleLanguageToJson piece = new RuleLanguageToJson();
     piece.model(result.model());
     return new Bundle.Piece(
-        source, piece.text.toString(), piece.places, piece.steps(result.model()));
+        source,
+        piece.text.toString(),
+        piece.places,
+        piece.steps(result.model()),
+        result.diagnostics());
   }
 
   /** Reads the converted workflows again, to find their steps in the text. */
@@ -64,10 +75,20 @@ final class RuleLanguageToJson {
     List<Step> original = allSteps(model);
     List<Step> converted =
         allSteps(
-            new SourceReader().read(new SourceText("converted.yaml", text.toString())).model());
+            new SourceReader().read(new SourceText("converted.yaml", onlyWorkflows())).model());
     return IntStream.range(0, Math.min(original.size(), converted.size()))
         .mapToObj(i -> new Bundle.StepPlace(converted.get(i).span(), original.get(i).span()))
         .toList();
+  }
+
+  /** The text with empty lines in place of other declarations, which can be very large. */
+  private String onlyWorkflows() {
+    return "{"
+        + "\n".repeat(workflowsLine)
+        + key("workflows")
+        + "[\n"
+        + String.join(",\n", workflows)
+        + "]}";
   }
 
   private static List<Step> allSteps(Model model) {
@@ -77,12 +98,19 @@ final class RuleLanguageToJson {
   private void model(Model model) {
     line("{", TOP);
     String comma = "";
-    for (Map.Entry<String, Value> section : ModelPrinter.model(model).fields().entrySet()) {
+    for (Map.Entry<String, Value> section :
+        ModelPrinter.model(model.withTables(List.of())).fields().entrySet()) {
       List<Span> spans = spans(model, section.getKey());
       String start = comma + key(section.getKey());
       switch (section.getValue()) {
-        case Value.Items items ->
-            block(start + "[", items.elements().stream().map(Json::text).toList(), spans, "]");
+        case Value.Items items -> {
+          List<String> declarations = items.elements().stream().map(Json::text).toList();
+          if (section.getKey().equals("workflows")) {
+            workflows = declarations;
+            workflowsLine = places.size();
+          }
+          block(start + "[", declarations, spans, "]");
+        }
         case Value.Fields fields -> {
           List<String> members = new ArrayList<>();
           fields.fields().forEach((name, value) -> members.add(key(name) + Json.text(value)));
@@ -91,6 +119,13 @@ final class RuleLanguageToJson {
         default -> line(start + Json.text(section.getValue()), TOP);
       }
       comma = ",";
+    }
+    if (!model.tables().isEmpty()) {
+      List<String> tables =
+          model.tables().stream()
+              .map(table -> TableJson.of(table.withComments(Comments.NONE)))
+              .toList();
+      block(comma + key("tables") + "[", tables, each(model.tables(), Table::span), "]");
     }
     line("}", TOP);
   }
@@ -118,7 +153,7 @@ final class RuleLanguageToJson {
       case "schemas" -> each(model.schemas(), Schema::span);
       case "constants" -> entries(model.constants());
       case "lists" -> entries(model.lists());
-      case "tables" -> each(model.tables(), Table::span);
+
       case "macros" -> each(model.macros(), Macro::span);
       case "rules" -> each(model.rules(), Rule::span);
       case "chains" -> each(model.chains(), Chain::span);

@@ -2,10 +2,13 @@ package io.distric.verticle.cli.catalog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.dsl.read.ReadResult;
+import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
 import io.distric.verticle.cli.session.CliException;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class BundleTest {
@@ -32,5 +35,39 @@ final class BundleTest {
     assertEquals("b.distric", placed.getString("file"));
     assertEquals(3, placed.getInteger("line"));
     assertEquals(3, placed.getInteger("column"));
+  }
+
+  @Test
+  void shouldKeepTheWarningsOfACsvFile() throws CliException {
+    // given
+    SourceText source =
+        new SourceText(
+            "a.distric", "table t from \"t.csv\" key k", Map.of("t.csv", "k;v\na;1.500\nb;2"));
+
+    // when
+    Bundle bundle = Bundle.of(List.of(source));
+
+    // then
+    assertEquals(
+        List.of("R324"), bundle.warnings().stream().map(w -> w.getString("code")).toList());
+    assertEquals(new SourceReader().read(source).model(), read(bundle).model());
+  }
+
+  @Test
+  void shouldSendJsonThatIsIndentedWithTabs() throws CliException {
+    // given
+    SourceText source =
+        new SourceText("a.json", "{\n\t\"lists\": {\n\t\t\"L\": [\n\t\t\t1\n\t\t]\n\t}\n}");
+
+    // when
+    ReadResult sent = read(Bundle.of(List.of(source)));
+
+    // then
+    assertEquals(List.of(), sent.diagnostics());
+    assertEquals(new SourceReader().read(source).model(), sent.model());
+  }
+
+  private static ReadResult read(Bundle bundle) {
+    return new SourceReader().read(new SourceText("body.yaml", bundle.text()));
   }
 }
