@@ -22,7 +22,7 @@ final class CrashReport {
   private static final Pattern DETAIL =
       Pattern.compile("# +(?:(SIG[A-Z]+) .*|C +(\\[.*))|Resident Set Size: (\\d{1,12})K.*");
 
-  /** What programs in C++ and Rust print before they abort for lack of memory. */
+  /** Programs in C++ and Rust print these lines before they abort for lack of memory. */
   private static final Pattern NO_MEMORY =
       Pattern.compile(".*std::bad_alloc.*|memory allocation of \\d+ bytes failed");
 

@@ -26,11 +26,10 @@ import java.util.zip.InflaterInputStream;
  */
 record HttpBody(String contentType, byte[] bytes, String fault) {
 
-  private static final Pattern CHARSET = Pattern.compile("charset\\s*=\\s*\"?([^\\s;\"]+)");
+  /** The only key of a body that is no text. Its value is the content in Base64. */
+  static final String BYTES = "response_bytes";
 
-  /** Content types of texts. */
-  private static final Pattern TEXT =
-      Pattern.compile("^text/|json|[/+](xml|yaml)\\b|javascript|urlencoded");
+  private static final Pattern CHARSET = Pattern.compile("charset\\s*=\\s*\"?([^\\s;\"]+)");
 
   private static final Pattern CODING = Pattern.compile("[^\\s,]+");
   private static final int CODINGS_MAX = 4;
@@ -85,32 +84,19 @@ record HttpBody(String contentType, byte[] bytes, String fault) {
     };
   }
 
-  /**
-   * Returns the result of a task: JSON and texts as {@code body}, and other content as {@code
-   * bytes}.
-   *
-   * @param bytesMax maximum size of the result as JSON
-   */
-  Map<String, Object> result(int status, int bytesMax) {
+  /** Returns the result of a task, with the body as JSON value, as text, or as bytes. */
+  Map<String, Object> result(int status) {
     Map<String, Object> result = new LinkedHashMap<>();
     result.put("status", status);
     if (bytes.length == 0 || (contentType.contains("json") && addJson(result))) {
       return result;
     }
-    boolean valid = isValidText();
-    boolean announced = TEXT.matcher(contentType).find();
-    if (!valid && !announced) {
-      result.put("bytes", bytes);
-      return result;
-    }
-    result.put("body", new String(bytes, charset()));
-    if (!valid) {
-      result.putIfAbsent("body_error", "the body contains bytes that are not " + charset());
-    }
-    if (!valid || !(announced || contentType.isEmpty())) {
-      result.put("bytes", bytes);
-      if (PlainJson.write(result).length > bytesMax) {
-        result.remove("bytes");
+    try {
+      result.put("body", charset().newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
+    } catch (CharacterCodingException e) {
+      result.put("body", Map.of(BYTES, bytes));
+      if (contentType.startsWith("text/")) {
+        result.putIfAbsent("body_error", "the body contains bytes that are not " + charset());
       }
     }
     return result;
@@ -126,15 +112,6 @@ record HttpBody(String contentType, byte[] bytes, String fault) {
       return true;
     } catch (IOException | NumberFormatException e) {
       result.put("body_error", String.valueOf(e.getMessage()));
-      return false;
-    }
-  }
-
-  private boolean isValidText() {
-    try {
-      charset().newDecoder().decode(ByteBuffer.wrap(bytes));
-      return true;
-    } catch (CharacterCodingException e) {
       return false;
     }
   }

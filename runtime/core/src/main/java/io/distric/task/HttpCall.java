@@ -181,7 +181,7 @@ final class HttpCall {
               .formatted(address, bytesMax));
     }
     return body.fault().isEmpty()
-        ? TaskOutcome.completed(body.result(status, bytesMax))
+        ? TaskOutcome.completed(body.result(status))
         : TaskOutcome.rejected("io_error", answered + ", but " + body.fault());
   }
 

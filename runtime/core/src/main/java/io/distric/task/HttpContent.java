@@ -3,9 +3,9 @@ package io.distric.task;
 import io.distric.task.api.TaskContext;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ record HttpContent(Map<String, List<String>> headers, byte @Nullable [] body) {
         headers,
         switch (kind) {
           case GET -> null;
-          case POST, REQUEST -> body(kind, context, headers);
+          case POST, REQUEST -> body(kind, context);
           case WEBHOOK -> {
             Map<String, Object> rest = new LinkedHashMap<>(input);
             rest.remove("url");
@@ -38,32 +38,17 @@ record HttpContent(Map<String, List<String>> headers, byte @Nullable [] body) {
         });
   }
 
-  private static byte @Nullable [] body(
-      HttpTask.Kind kind, TaskContext context, Map<String, List<String>> headers) {
-    Map<String, Object> input = context.input();
-    if (input.get("bytes") != null) {
+  private static byte @Nullable [] body(HttpTask.Kind kind, TaskContext context) {
+    if (context.input().get("bytes") != null) {
       return context.bytes("bytes");
     }
-    Object body = input.get("body");
-    if (body != null) {
-      return body instanceof String text
-          ? text.getBytes(StandardCharsets.UTF_8)
-          : PlainJson.write(body);
-    }
-    if ((input.containsKey("body") || input.containsKey("bytes")) && announcesFile(headers)) {
-      throw new IllegalArgumentException(
-          "neither body nor bytes has a value, but the header Content-Type announces content; to"
-              + " pass on a response that is no text, write bytes: NAME.result.bytes");
-    }
-    return kind == HttpTask.Kind.POST ? PlainJson.write(null) : null;
-  }
-
-  /** Whether the headers name a content type in which null has no meaning. */
-  private static boolean announcesFile(Map<String, List<String>> headers) {
-    return headers.entrySet().stream()
-        .filter(header -> header.getKey().equalsIgnoreCase("Content-Type"))
-        .flatMap(header -> header.getValue().stream())
-        .anyMatch(type -> !type.toLowerCase(Locale.ROOT).contains("json"));
+    return switch (context.input().get("body")) {
+      case null -> kind == HttpTask.Kind.POST ? PlainJson.write(null) : null;
+      case String text -> text.getBytes(StandardCharsets.UTF_8);
+      case Map<?, ?> map when map.size() == 1 && map.get(HttpBody.BYTES) instanceof String base64 ->
+          Base64.getDecoder().decode(base64);
+      case Object value -> PlainJson.write(value);
+    };
   }
 
   HttpContent withoutBody() {

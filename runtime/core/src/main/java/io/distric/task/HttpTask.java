@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * query, headers, body }}, {@code http.request { method, url, … }} for other methods, and {@code
  * notify.webhook { url, headers, … }}, which sends its other inputs as body.
  *
- * <p>The result is {@code { status, body, bytes }}. Error codes are {@code http_4xx} (retried only
- * for 408, 425 and 429), {@code http_5xx}, {@code http_3xx} (a redirect was not followed), {@code
+ * <p>The result is {@code { status, body }}. Error codes are {@code http_4xx} (retried only for
+ * 408, 425 and 429), {@code http_5xx}, {@code http_3xx} (a redirect was not followed), {@code
  * timeout}, {@code connect_failed} and {@code io_error}. {@link TaskError} has the detailed codes.
  * Error messages contain the beginning of the response body, but not the query or the user of a
  * URL.

@@ -75,7 +75,7 @@ public final class TaskRegistry {
         : Integer.MAX_VALUE;
   }
 
-  /** Returns whether a type is built in, and gives way to a user's type with the same name. */
+  /** Returns whether a type is built in, and a user's type with the same name replaces it. */
   public boolean isHideable(String type) {
     return plugins.get(type) instanceof HideableTask;
   }

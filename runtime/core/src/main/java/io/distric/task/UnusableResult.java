@@ -1,5 +1,7 @@
 package io.distric.task;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+
 /** Says why the outcome of a plugin that has run to its end cannot be used. */
 final class UnusableResult {
 
@@ -10,7 +12,10 @@ final class UnusableResult {
 
   /** Returns the text that follows the name of the task type in an error message. */
   static String of(Throwable reason) {
-    String message = reason.getMessage();
+    String message =
+        reason instanceof JsonProcessingException syntax
+            ? syntax.getOriginalMessage()
+            : reason.getMessage();
     return "has completed, but its result cannot be read: " + (message == null ? reason : message);
   }
 }

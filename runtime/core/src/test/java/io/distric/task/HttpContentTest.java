@@ -1,12 +1,9 @@
 package io.distric.task;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.protocol.Command.FailTask;
 import io.distric.task.ScriptedServer.Answer;
@@ -15,7 +12,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.DeflaterOutputStream;
@@ -23,6 +19,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that HTTP tasks send and return content without changing it. */
@@ -34,50 +31,21 @@ final class HttpContentTest {
 
   @AutoClose private final ScriptedServer server = new ScriptedServer();
 
-  @Test
-  void shouldPassOnAFileAsBytes() {
+  @ParameterizedTest
+  @CsvSource({"application/pdf, false", "text/csv, true", "application/json, true"})
+  void shouldPassOnBytesThatAreNoText(String type, boolean unexpected) {
     // given
-    server.answer(new Answer(200, PDF, FILE));
+    server.answer(new Answer(200, Map.of("Content-Type", type), FILE));
 
     // when
     Map<String, Object> file = server.complete("http.get", Map.of());
-    server.complete("http.post", Map.of("bytes", file.get("bytes"), "headers", PDF));
+    server.complete("http.post", Map.of("body", file.get("body"), "headers", PDF));
 
     // then
-    assertNull(file.get("body"));
+    assertEquals(
+        Map.of("response_bytes", Base64.getEncoder().encodeToString(FILE)), file.get("body"));
+    assertEquals(unexpected, file.containsKey("body_error"));
     assertArrayEquals(FILE, server.last().body());
-  }
-
-  @Test
-  void shouldNotSendAMissingBodyAsAFile() {
-    // given
-    Map<String, Object> input = new HashMap<>(Map.of("headers", PDF));
-    input.put("body", null);
-
-    // when
-    FailTask failed = server.fail("http.post", input);
-
-    // then
-    assertEquals("bad_input", failed.code());
-    assertTrue(failed.message().contains("result.bytes"), failed::message);
-    assertEquals(List.of(), server.requests());
-  }
-
-  @Test
-  void shouldReturnBothFormsOfContentThatMayBeText() {
-    // given
-    byte[] latin = "Zoë".getBytes(ISO_8859_1);
-    server.answer(new Answer(200, Map.of("Content-Type", "text/csv"), latin));
-    server.answer(new Answer(200, PDF, "%PDF".getBytes(UTF_8)));
-
-    // when
-    Map<String, Object> damaged = server.complete("http.get", Map.of());
-    Map<String, Object> readable = server.complete("http.get", Map.of());
-
-    // then
-    assertEquals(Base64.getEncoder().encodeToString(latin), damaged.get("bytes"));
-    assertEquals("the body contains bytes that are not UTF-8", damaged.get("body_error"));
-    assertEquals("%PDF JVBERg==", readable.get("body") + " " + readable.get("bytes"));
   }
 
   @ParameterizedTest

@@ -71,7 +71,7 @@ final class Transaction {
     }
   }
 
-  /** Rolls back what is not committed. Returns whether other tasks can use the connection. */
+  /** Rolls back uncommitted changes. Returns whether other tasks can use the connection. */
   boolean end() {
     try {
       connection.rollback();
