@@ -8,11 +8,14 @@ import java.util.Optional;
 /**
  * A position in the event journals. Clients get it as an opaque text and use it to resume a stream.
  *
+ * @param cluster identifies the cluster whose journals the cursor refers to, see {@link
+ *     ClusterCursors}; 0: unknown, as in the cursors of older releases
  * @param positions next event of each partition that the cursor contains
  */
-public record Cursor(List<Position> positions) {
+public record Cursor(long cluster, List<Position> positions) {
 
-  private static final int VERSION = 1;
+  private static final int WITHOUT_CLUSTER = 1;
+  private static final int WITH_CLUSTER = 2;
   private static final int PARTITIONS_MAX = 256;
 
   public Cursor {
@@ -31,16 +34,18 @@ public record Cursor(List<Position> positions) {
     return of(new Position(partition, index, ordinal + 1));
   }
 
-  /** Creates a cursor for several partitions. */
+  /** Creates a cursor for several partitions of an unknown cluster. */
   public static Cursor of(Position... positions) {
-    return new Cursor(List.of(positions));
+    return new Cursor(0, List.of(positions));
   }
 
   /** Parses the text of a cursor. Returns empty if it is invalid. */
   public static Optional<Cursor> parse(String text) {
     try {
       WireReader in = new WireReader(Base64.getUrlDecoder().decode(text));
-      boolean valid = in.u8() == VERSION;
+      int format = in.u8();
+      long cluster = format == WITH_CLUSTER ? in.i64() : 0;
+      boolean valid = format == WITHOUT_CLUSTER || cluster != 0;
       List<Position> positions = new ArrayList<>();
       for (int count = in.varintIn(1, PARTITIONS_MAX); count > 0; count--) {
         int partition = in.varintIn(0, PARTITIONS_MAX - 1);
@@ -49,7 +54,7 @@ public record Cursor(List<Position> positions) {
         positions.add(new Position(partition, index, in.varintIn(0, Integer.MAX_VALUE)));
       }
       in.expectEnd();
-      return valid ? Optional.of(new Cursor(positions)) : Optional.empty();
+      return valid ? Optional.of(new Cursor(cluster, positions)) : Optional.empty();
     } catch (IllegalArgumentException | DamagedBytesException _) {
       return Optional.empty();
     }
@@ -62,8 +67,11 @@ public record Cursor(List<Position> positions) {
 
   /** Returns the text for clients. */
   public String text() {
-    WireWriter out = new WireWriter(2 + positions.size() * 20);
-    out.u8(VERSION);
+    WireWriter out = new WireWriter(10 + positions.size() * 20);
+    out.u8(cluster == 0 ? WITHOUT_CLUSTER : WITH_CLUSTER);
+    if (cluster != 0) {
+      out.i64(cluster);
+    }
     out.varint(positions.size());
     for (Position position : positions) {
       out.varint(position.partition);

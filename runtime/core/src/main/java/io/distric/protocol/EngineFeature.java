@@ -125,7 +125,10 @@ public enum EngineFeature {
   LARGE_CATALOG_ITEMS(6),
 
   /** Compensation undoes tasks that fail with the code {@code effect_unknown}. */
-  EFFECT_UNKNOWN_CODE(6);
+  EFFECT_UNKNOWN_CODE(6),
+
+  /** Cursors and ids of events name their cluster, see {@link ClusterCursors}. */
+  CLUSTER_IN_CURSORS(6);
 
   /** The level of a new partition, before its first leader raises it. */
   public static final int LEVEL_MIN = 1;

@@ -7,11 +7,9 @@ import io.distric.protocol.Assignment;
 import io.distric.protocol.Command;
 import io.distric.protocol.Cursor;
 import io.distric.protocol.JsonText;
-import io.distric.storage.EventJournal;
 import io.distric.task.TaskRunner;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -21,6 +19,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +56,7 @@ final class WebhookDelivery implements Runnable, WebhookEvents.Receiver {
       Webhook webhook,
       WebhookStatus status,
       WebhookConfig config,
-      List<EventJournal> journals,
+      Function<Cursor, WebhookEvents> events,
       Requests requests,
       InstantSource clock) {
     this.webhook = webhook;
@@ -66,7 +65,7 @@ final class WebhookDelivery implements Runnable, WebhookEvents.Receiver {
     this.requests = requests;
     this.clock = clock;
     Cursor from = Cursor.parse(status.cursor()).orElseThrow();
-    this.events = new WebhookEvents(webhook.id(), journals, webhook.types(), from);
+    this.events = events.apply(from);
   }
 
   WebhookStatus status() {

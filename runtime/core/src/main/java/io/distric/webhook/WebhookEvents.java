@@ -1,6 +1,7 @@
 package io.distric.webhook;
 
 import io.distric.protocol.CloudEventJson;
+import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.Cursor;
 import io.distric.protocol.Cursor.Position;
 import io.distric.protocol.Event;
@@ -29,6 +30,7 @@ final class WebhookEvents {
 
   private final String webhook;
   private final List<EventJournal> journals;
+  private final ClusterCursors cursors;
   private final EventTypes types;
   private final Position[] next;
 
@@ -39,9 +41,10 @@ final class WebhookEvents {
    * @param journals the journal of each partition
    * @param from position of the first event
    */
-  WebhookEvents(String webhook, List<EventJournal> journals, EventTypes types, Cursor from) {
+  WebhookEvents(String webhook, List<EventJournal> journals, ClusterCursors cursors, EventTypes types, Cursor from) {
     this.webhook = webhook;
     this.journals = journals;
+    this.cursors = cursors;
     this.types = types;
     this.next = new Position[journals.size()];
     for (int p = 0; p < next.length; p++) {
@@ -66,7 +69,7 @@ final class WebhookEvents {
     void skipped(String next);
   }
 
-  /** Returns the cursor of the next event. */
+  /** Returns the cursor of the next event, as the cluster stores it. */
   private String cursor() {
     return Cursor.of(next).text();
   }
@@ -133,7 +136,7 @@ final class WebhookEvents {
     for (int i = first; i < batch.events().size(); i++) {
       Event event = batch.events().get(i);
       if (types.includes(EventJson.type(event))) {
-        String id = Cursor.after(partition, batch.index(), i).text();
+        String id = cursors.after(partition, batch.index(), i);
         next[partition] = new Position(partition, batch.index(), i + 1);
         if (!receiver.take(id, CloudEventJson.of(id, event), cursor())) {
           return false;
@@ -161,9 +164,9 @@ final class WebhookEvents {
 
   /** Tells the receiver that it misses the events up to an index. */
   private boolean skipTo(int partition, long index, Receiver receiver) throws InterruptedException {
-    String from = cursor();
+    String from = cursors.text(List.of(next));
     next[partition] = new Position(partition, index, 0);
-    String to = cursor();
-    return receiver.take("gap-" + to, CloudEventJson.gap("gap-" + to, from, to), to);
+    String to = cursors.text(List.of(next));
+    return receiver.take("gap-" + to, CloudEventJson.gap("gap-" + to, from, to), cursor());
   }
 }

@@ -1,6 +1,7 @@
 package io.distric.webhook;
 
 import io.distric.config.WebhookConfig;
+import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.Command.SetValue;
 import io.distric.storage.EventJournal;
 import io.distric.task.TaskRunner;
@@ -37,6 +38,7 @@ public final class Webhooks {
   private final WebhookConfig config;
   private final Table table;
   private final List<EventJournal> journals;
+  private final ClusterCursors cursors;
   private final WebhookDelivery.Requests requests;
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("distric-webhook-", 0).factory());
@@ -62,18 +64,21 @@ public final class Webhooks {
    * Creates an object that sends nothing yet.
    *
    * @param journals event journal of each partition
+   * @param cursors writes the ids of events
    * @param tasks runs HTTP tasks
    */
   public Webhooks(
       WebhookConfig config,
       Table table,
       List<EventJournal> journals,
+      ClusterCursors cursors,
       TaskRunner tasks,
       InstantSource clock,
       MeterRegistry registry) {
     this.config = config;
     this.table = table;
     this.journals = List.copyOf(journals);
+    this.cursors = cursors;
     this.clock = clock;
     this.requests =
         new WebhookDelivery.Requests(
@@ -120,7 +125,7 @@ public final class Webhooks {
 
   private Running start(Webhook webhook, WebhookStatus status) {
     WebhookDelivery delivery =
-        new WebhookDelivery(webhook, status, config, journals, requests, clock);
+        new WebhookDelivery(webhook, status, config, from -> new WebhookEvents(webhook.id(), journals, cursors, webhook.types(), from), requests, clock);
     return new Running(webhook, delivery, threads.submit(delivery));
   }
 

@@ -1,6 +1,7 @@
 package io.distric.protocol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.protocol.Cursor.Position;
@@ -27,6 +28,25 @@ final class CursorTest {
   }
 
   @Test
+  void shouldNameTheClusterOnceAllCoordinatorsCanReadThat() {
+    // given
+    ClusterCursors upgrading = new ClusterCursors("a", () -> 5);
+    ClusterCursors upgraded = new ClusterCursors("a", () -> 6);
+    ClusterCursors other = new ClusterCursors("b", () -> 6);
+
+    // when
+    Cursor named = Cursor.parse(upgraded.after(0, 8, 0)).orElseThrow();
+
+    // then
+    assertEquals("AQEACAE", upgrading.after(0, 8, 0));
+    assertEquals(named.text(), upgraded.stored("AQEACAE"));
+    assertEquals(Cursor.after(0, 8, 0).positions(), named.positions());
+    assertFalse(upgrading.isForeign(named));
+    assertTrue(other.isForeign(named));
+    assertFalse(other.isForeign(Cursor.parse("AQEACAE").orElseThrow()));
+  }
+
+  @Test
   void shouldPointToThePositionAfterAnEvent() {
     assertEquals(Optional.of(new Position(2, 9, 5)), Cursor.after(2, 9, 4).position(2));
   }
@@ -46,10 +66,10 @@ final class CursorTest {
     System.out.println("CursorTest seed " + seed);
     Random random = new Random(seed);
     for (int round = 0; round < 20_000; round++) {
-      byte[] noise = new byte[random.nextInt(12)];
+      byte[] noise = new byte[random.nextInt(20)];
       random.nextBytes(noise);
       if (noise.length > 0) {
-        noise[0] = 1;
+        noise[0] = (byte) (1 + round % 2);
       }
 
       // when

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
+import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.Command.SetValue;
 import io.distric.protocol.Cursor;
 import io.distric.protocol.Event;
@@ -85,7 +86,13 @@ final class WebhooksTest {
   private Webhooks create(Values values) {
     TaskRunner tasks = new TaskRunner(TaskRegistry.load(config.execute()), 1 << 20, Tracing.OFF);
     return new Webhooks(
-        config.webhook(), values, List.of(journal), tasks, InstantSource.system(), meters);
+        config.webhook(),
+        values,
+        List.of(journal),
+        new ClusterCursors("c1", () -> 5),
+        tasks,
+        InstantSource.system(),
+        meters);
   }
 
   @AfterEach
@@ -218,7 +225,9 @@ final class WebhooksTest {
     // given
     append(1, "node.joined");
     Cursor first = Cursor.parse(cursor(1)).orElseThrow();
-    WebhookEvents events = new WebhookEvents("hook", List.of(journal), NODES, first);
+    WebhookEvents events =
+        new WebhookEvents(
+            "hook", List.of(journal), new ClusterCursors("c1", () -> 5), NODES, first);
     WebhookEvents.Receiver receiver =
         new WebhookEvents.Receiver() {
           @Override

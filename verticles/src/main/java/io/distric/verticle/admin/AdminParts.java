@@ -2,6 +2,7 @@ package io.distric.verticle.admin;
 
 import io.distric.access.Client;
 import io.distric.config.NodeConfig;
+import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.ClusterStatus;
 import io.distric.protocol.Entry;
 import io.distric.protocol.Problem;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  *     an empty list if there is no such workflow
  * @param queries reads running and finished workflow instances
  * @param journals the event journal of each partition, in order
+ * @param cursors writes the cursors of events
  * @param logs state of the replicated log of a partition. Does not block
  * @param cluster state of the cluster as this node sees it. Does not block
  * @param health health checks
@@ -46,6 +48,7 @@ public record AdminParts(
     Function<String, List<Entry.Definition>> workflows,
     InstanceQueries queries,
     List<EventJournal> journals,
+    ClusterCursors cursors,
     IntFunction<ReplicaGroup.Status> logs,
     Supplier<ClusterStatus> cluster,
     Health health,

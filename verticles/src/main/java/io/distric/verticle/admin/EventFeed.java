@@ -102,7 +102,12 @@ final class EventFeed {
     Subscription subscription = hub.subscribe(this, request);
     subscriptions.put(id, subscription);
     String cursor = subscription.cursor();
-    send(request.format().subscribed(id, cursor), cursor);
+    // A client that is disconnected before the gap has to keep its cursor, to get the gap again.
+    String from = subscription.foreignCursor().orElse(cursor);
+    send(request.format().subscribed(id, from), from);
+    if (!from.equals(cursor)) {
+      send(request.format().gap(id, from, cursor), cursor);
+    }
     hub.begin(subscription);
   }
 

@@ -1,7 +1,7 @@
 package io.distric.verticle.admin;
 
 import io.distric.protocol.CloudEventJson;
-import io.distric.protocol.Cursor;
+import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.Event;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +28,9 @@ final class EventText {
   }
 
   /** The cursor after the event, if there is only one partition. */
-  String cursor(long index, int ordinal) {
+  String cursor(ClusterCursors cursors, long index, int ordinal) {
     if (cursor == null) {
-      cursor = Cursor.after(partition, index, ordinal).text();
+      cursor = cursors.after(partition, index, ordinal);
     }
     return cursor;
   }

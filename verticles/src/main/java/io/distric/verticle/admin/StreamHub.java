@@ -2,6 +2,7 @@ package io.distric.verticle.admin;
 
 import io.distric.config.StreamConfig;
 import io.distric.protocol.Addresses;
+import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.Cursor;
 import io.distric.protocol.Cursor.Position;
 import io.distric.protocol.Event;
@@ -25,7 +26,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
@@ -50,6 +50,7 @@ final class StreamHub {
   private final Vertx vertx;
   private final StreamConfig limits;
   private final List<EventJournal> journals;
+  private final ClusterCursors cursors;
   private final IntFunction<ReplicaGroup.Status> logs;
   private final AtomicInteger open;
   private final Counter sent;
@@ -73,6 +74,7 @@ final class StreamHub {
     this.open = open;
     limits = parts.config().stream();
     journals = parts.journals();
+    cursors = parts.cursors();
     logs = parts.logs();
     followerDelayMillis = 2 * parts.config().replica().electionTimeoutMax().toMillis();
     published = new long[journals.size()];
@@ -90,7 +92,7 @@ final class StreamHub {
     if (subscriptions.isEmpty()) {
       listen();
     }
-    Subscription subscription = new Subscription(client, request, start(request.from()));
+    Subscription subscription = new Subscription(client, request, cursors, start(request.from()));
     subscriptions.add(subscription);
     return subscription;
   }
@@ -232,10 +234,8 @@ final class StreamHub {
     return switch (from) {
       case From.Edge edge ->
           edge == From.Edge.NOW ? now : new Position(partition, journal.firstIndex(), 0);
-      case From.After(Cursor cursor) -> {
-        Optional<Position> known = cursor.position(partition);
-        yield known.orElse(now);
-      }
+      case From.After(Cursor cursor) ->
+          cursors.isForeign(cursor) ? now : cursor.position(partition).orElse(now);
     };
   }
 

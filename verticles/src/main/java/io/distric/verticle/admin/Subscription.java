@@ -1,8 +1,11 @@
 package io.distric.verticle.admin;
 
+import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.Cursor;
 import io.distric.protocol.Cursor.Position;
 import io.distric.protocol.Event;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A subscription of a client, and its position in each partition. Confined to the event loop of its
@@ -12,6 +15,7 @@ final class Subscription {
 
   private final EventFeed client;
   private final StreamRequest.Subscribe request;
+  private final ClusterCursors cursors;
   private final String head;
 
   /** Next event for each partition: index of the log entry, and position in this entry. */
@@ -29,9 +33,10 @@ final class Subscription {
    * @param request id, filter and format that the client has chosen
    * @param start first position in each partition
    */
-  Subscription(EventFeed client, StreamRequest.Subscribe request, Position[] start) {
+  Subscription(EventFeed client, StreamRequest.Subscribe request, ClusterCursors cursors, Position[] start) {
     this.client = client;
     this.request = request;
+    this.cursors = cursors;
     head = request.format().eventHead(request.id());
     index = new long[start.length];
     ordinal = new int[start.length];
@@ -106,13 +111,21 @@ final class Subscription {
     return at - 1 > end || (at - 1 == end && ordinal[partition] > 0);
   }
 
+  /** Returns the cursor at which the client wants to continue, if it is one of another cluster. */
+  Optional<String> foreignCursor() {
+    return request.from() instanceof StreamRequest.From.After(Cursor cursor)
+            && cursors.isForeign(cursor)
+        ? Optional.of(cursor.text())
+        : Optional.empty();
+  }
+
   /** Returns the cursor of its position. */
   String cursor() {
     Position[] positions = new Position[index.length];
     for (int p = 0; p < positions.length; p++) {
       positions[p] = new Position(p, index[p], ordinal[p]);
     }
-    return Cursor.of(positions).text();
+    return cursors.text(List.of(positions));
   }
 
   /**
@@ -128,7 +141,7 @@ final class Subscription {
     moveTo(partition, at, place + 1);
     if (request.filter().passes(event)) {
       // With one partition, the cursor is the same for all subscriptions, so it is created once.
-      String cursor = index.length == 1 ? text.cursor(at, place) : cursor();
+      String cursor = index.length == 1 ? text.cursor(cursors, at, place) : cursor();
       client.sendEvent(head + cursor + text.tail(event), cursor);
     }
   }

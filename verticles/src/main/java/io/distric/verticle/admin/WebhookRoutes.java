@@ -2,6 +2,7 @@ package io.distric.verticle.admin;
 
 import io.distric.config.WebhookConfig;
 import io.distric.dsl.value.Value;
+import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.Command.SetValue;
 import io.distric.protocol.Cursor;
 import io.distric.protocol.Cursor.Position;
@@ -44,6 +45,7 @@ public final class WebhookRoutes {
   private final WebhookConfig config;
   private final Supplier<SortedMap<String, byte[]>> values;
   private final List<EventJournal> journals;
+  private final ClusterCursors cursors;
   private final TaskPlugin http;
   private final BlockingReads threads = new BlockingReads(INFLIGHT_MAX);
   private final SecureRandom random = new SecureRandom();
@@ -54,16 +56,19 @@ public final class WebhookRoutes {
    *
    * @param values returns the values of the cluster, which include the webhooks
    * @param journals event journal of each partition
+   * @param cursors writes cursors for clients
    * @param http the task for HTTP requests, which checks URLs
    */
   public WebhookRoutes(
       WebhookConfig config,
       Supplier<SortedMap<String, byte[]>> values,
       List<EventJournal> journals,
+      ClusterCursors cursors,
       TaskPlugin http) {
     this.config = config;
     this.values = values;
     this.journals = List.copyOf(journals);
+    this.cursors = cursors;
     this.http = http;
   }
 
@@ -154,6 +159,12 @@ public final class WebhookRoutes {
       throw RefusedException.badParameter(
           "'from' must be now, start or the cursor of an event", "from");
     }
+    if (cursor.filter(cursors::isForeign).isPresent()) {
+      throw RefusedException.badParameter(
+          "'from' is a cursor of another cluster, for example of the one whose backup was restored"
+              + " here; use now or start",
+          "from");
+    }
     Position[] first =
         IntStream.range(0, journals.size())
             .mapToObj(
@@ -194,7 +205,7 @@ public final class WebhookRoutes {
   }
 
   /** Writes a webhook without the end of its object. */
-  private static JsonText write(JsonText out, Webhook webhook, WebhookStatus status) {
+  private JsonText write(JsonText out, Webhook webhook, WebhookStatus status) {
     out.object().name("webhook_id").text(webhook.id());
     out.name("url").text(webhook.shownUrl());
     out.name("types").texts(webhook.types().words());
@@ -205,6 +216,6 @@ public final class WebhookRoutes {
     out.name("failures").number(status.failures());
     out.name("failing_since").timeOrNothing(status.failingSince());
     out.name("error").text(status.error().isEmpty() ? null : status.error());
-    return out.name("cursor").text(status.cursor());
+    return out.name("cursor").text(cursors.stored(status.cursor()));
   }
 }

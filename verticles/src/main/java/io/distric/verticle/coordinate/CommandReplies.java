@@ -1,8 +1,8 @@
 package io.distric.verticle.coordinate;
 
 import io.distric.protocol.Addresses;
+import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.Command;
-import io.distric.protocol.Cursor;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
@@ -29,11 +29,13 @@ final class CommandReplies {
   private final EventBus bus;
   private final int partition;
   private final EntryBuilder builder;
+  private final ClusterCursors cursors;
 
-  CommandReplies(EventBus bus, int partition, EntryBuilder builder) {
+  CommandReplies(EventBus bus, int partition, EntryBuilder builder, ClusterCursors cursors) {
     this.bus = bus;
     this.partition = partition;
     this.builder = builder;
+    this.cursors = cursors;
   }
 
   /**
@@ -192,7 +194,7 @@ final class CommandReplies {
               accepted.matched(),
               accepted.instances(),
               partition,
-              Cursor.after(partition, accepted.index(), accepted.ordinal()).text(),
+              cursors.after(partition, accepted.index(), accepted.ordinal()),
               message.violations());
       case Outcome.Rejection rejection -> problem(rejection);
       case Outcome.Done _ ->

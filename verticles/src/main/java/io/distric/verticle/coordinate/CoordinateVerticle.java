@@ -8,6 +8,7 @@ import io.distric.partition.PartitionMachine;
 import io.distric.placement.WorkerContacts;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.ChildWorkflows;
+import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.Command;
 import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Entry;
@@ -61,6 +62,7 @@ public final class CoordinateVerticle extends VerticleBase {
   private final Admission admission;
   private final BooleanSupplier clockIsWrong;
   private final IntSupplier engineLevel;
+  private final ClusterCursors cursors;
   private final CoordinateMeters meters;
   private final ResultMemory resultMemory;
   private final Workers workers;
@@ -80,6 +82,7 @@ public final class CoordinateVerticle extends VerticleBase {
    * @param clockIsWrong whether the wall clock differs too much from those of other coordinators
    * @param engineLevel returns the engine level to which the leader has to raise the partition; 0
    *     if it must not raise it
+   * @param cursors writes the positions in receipts
    * @param strategy distributes tasks among workers
    * @param registry for metrics
    * @param tracing for the spans of log entries and workflow instances
@@ -94,6 +97,7 @@ public final class CoordinateVerticle extends VerticleBase {
       BooleanSupplier diskIsFull,
       BooleanSupplier clockIsWrong,
       IntSupplier engineLevel,
+      ClusterCursors cursors,
       PlacementStrategy strategy,
       MeterRegistry registry,
       Tracing tracing) {
@@ -104,6 +108,7 @@ public final class CoordinateVerticle extends VerticleBase {
     this.catalogs = catalogs;
     this.clockIsWrong = clockIsWrong;
     this.engineLevel = engineLevel;
+    this.cursors = cursors;
     this.schedules = new ScheduledRuns(partition);
     this.workers = new Workers(config.coordinate().leaseDuration().toNanos(), strategy);
     this.meters = new CoordinateMeters(registry, partition, tracing);
@@ -150,7 +155,7 @@ public final class CoordinateVerticle extends VerticleBase {
             builder,
             workers,
             clock,
-            new CommandReplies(bus, partition, builder),
+            new CommandReplies(bus, partition, builder, cursors),
             new Outbox(bus, partition, workers, clock),
             meters,
             engineLevel);

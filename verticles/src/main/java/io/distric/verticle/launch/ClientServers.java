@@ -93,7 +93,7 @@ record ClientServers(
                 access::record,
                 id -> catalog.reference().get().definitions(id),
                 partitions.queries(),
-                partitions.journals(),
+                partitions.journals(), partitions.cursors(identity.clusterId()),
                 partition -> replicas.group(Partitions.group(partition)).status(),
                 () -> cluster.addReports(status.get()),
                 health,
@@ -129,7 +129,7 @@ record ClientServers(
         new Webhooks(
             config.webhook(),
             table,
-            partitions.journals(),
+            partitions.journals(), partitions.cursors(identity.clusterId()),
             new TaskRunner(tasks, config.execute().resultBytesMax(), Tracing.OFF),
             InstantSource.system(),
             registry);
@@ -151,7 +151,7 @@ record ClientServers(
                     config.webhook(),
                     // The first partition stores the webhooks.
                     partitions.machine(0).engine()::values,
-                    partitions.journals(),
+                    partitions.journals(), partitions.cursors(identity.clusterId()),
                     Objects.requireNonNull(tasks.find("http.post")))
                 ::mount,
             sources.routes()::mount);

@@ -272,6 +272,7 @@ public final class Node implements RunningNode {
               disk,
               cluster::clockIsWrong,
               cluster.upgrade(replicas, partitions).automaticLevel(p),
+              partitions.cursors(identity.clusterId()),
               PlacementPlugins.load(config),
               registry,
               tracing);

@@ -4,6 +4,7 @@ import io.distric.catalog.CatalogMachine;
 import io.distric.config.NodeConfig;
 import io.distric.partition.PartitionMachine;
 import io.distric.partition.PartitionQueries;
+import io.distric.protocol.ClusterCursors;
 import io.distric.replica.GroupSpec;
 import io.distric.replica.LocalMember;
 import io.distric.replica.Relay;
@@ -178,6 +179,11 @@ final class Partitions implements AutoCloseable {
   /** The highest engine level that this node supports. */
   int engineLevelMax() {
     return engineLevelMax;
+  }
+
+  /** Returns the cursors of the cluster. */
+  ClusterCursors cursors(String clusterId) {
+    return new ClusterCursors(clusterId, () -> machine(0).gauges().level());
   }
 
   int size() {

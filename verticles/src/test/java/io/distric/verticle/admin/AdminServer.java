@@ -7,6 +7,7 @@ import io.distric.config.NodeConfig;
 import io.distric.config.ServerConfig;
 import io.distric.config.StreamConfig;
 import io.distric.protocol.Addresses;
+import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.ClusterStatus;
 import io.distric.protocol.EventBatch;
 import io.distric.protocol.LiveEvent;
@@ -75,6 +76,9 @@ final class AdminServer implements AutoCloseable {
 
   /** True if the node is the leader of its partitions. */
   volatile boolean leads = true;
+
+  /** Decides whether cursors name the cluster. */
+  volatile int engineLevel = 5;
 
   private AdminServer(StreamConfig limits, List<FakeJournal> journals) {
     this(limits, journals, NodeConfig.defaults().http(), router -> {});
@@ -243,6 +247,7 @@ final class AdminServer implements AutoCloseable {
         id -> List.of(),
         queries,
         List.<EventJournal>copyOf(journals),
+        new ClusterCursors("c1", () -> engineLevel),
         partition -> log(journals.get(partition).lastIndex()),
         () -> new ClusterStatus("c1", 7, List.of(), List.of(), ENGINE_LEVEL, Map.of()),
         health,

@@ -11,6 +11,7 @@ import io.distric.access.Tickets;
 import io.distric.catalog.UnmatchedMessages;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
+import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.ClusterStatus;
 import io.distric.protocol.EventTypes;
 import io.distric.storage.FileHistory;
@@ -193,7 +194,7 @@ final class OpenApiTest {
     new WebhookRoutes(
             config.webhook(),
             TreeMap::new,
-            List.of(),
+            List.of(), new ClusterCursors("c1", () -> 0),
             Objects.requireNonNull(TaskRegistry.load(config.execute()).find("http.post")))
         .mount(router);
     new SourceRoutes(Map.of(), List::of).mount(router);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.Cursor;
 import io.distric.protocol.Cursor.Position;
 import io.distric.protocol.Status;
@@ -40,6 +41,36 @@ final class StreamCursorTest {
       JsonObject event = reader.next();
       assertEquals("m4", event.getJsonObject("data").getString("message_id"));
       assertNotEquals(cursor, event.getString("cursor"));
+    }
+  }
+
+  @Test
+  void shouldSendAGapOnlyForACursorOfAnotherCluster() throws Exception {
+    try (AdminServer server = AdminServer.start(2);
+        StreamReader foreign = server.stream();
+        StreamReader released = server.stream();
+        StreamReader own = server.stream()) {
+      // given
+      server.engineLevel = 6;
+      server.publish(Samples.batch(0, 3, Samples.changed(3, Status.COMPLETED)));
+      server.publish(Samples.batch(0, 4, Samples.changed(4, Status.COMPLETED)));
+      String cursor = new ClusterCursors("other", () -> 6).after(0, 3, 0);
+
+      // when
+      subscribe(foreign, cursor);
+      subscribe(released, Cursor.after(0, 3, 0).text());
+
+      // then
+      assertEquals(cursor, foreign.next().getString("cursor"));
+      JsonObject gap = foreign.next();
+      assertEquals("gap", gap.getString("op"), gap::encode);
+      assertEquals(cursor, gap.getString("from"));
+      subscribe(own, released.next().getString("cursor"));
+      assertEquals("subscribed", own.next().getString("op"));
+      assertEquals("m4", own.next().getJsonObject("data").getString("message_id"));
+      assertEquals("m4", released.next().getJsonObject("data").getString("message_id"));
+      server.publish(Samples.batch(0, 5, Samples.changed(5, Status.COMPLETED)));
+      assertEquals("m5", foreign.next().getJsonObject("data").getString("message_id"));
     }
   }
 

@@ -7,6 +7,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.partition.PartitionMachine;
 import io.distric.placement.StandardStrategies;
 import io.distric.protocol.Addresses;
+import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.Command;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.EventBatch;
@@ -56,7 +57,7 @@ final class EndedInstancesTest {
             () -> false,
             () -> false,
             () -> PartitionEngine.LEVEL_MAX,
-            StandardStrategies.LEAST_LOADED,
+            new ClusterCursors("c1", () -> 0), StandardStrategies.LEAST_LOADED,
             registry,
             Tracing.OFF);
     vertx.deployVerticle(verticle).await();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.distric.config.ConfigLoader;
 import io.distric.partition.PartitionMachine;
 import io.distric.placement.StandardStrategies;
+import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.Command;
 import io.distric.protocol.Entry;
 import io.distric.protocol.EntryCodec;
@@ -79,7 +80,7 @@ final class EngineLevelTest {
             () -> false,
             () -> false,
             () -> levelMax,
-            StandardStrategies.LEAST_LOADED,
+            new ClusterCursors("c1", () -> 0), StandardStrategies.LEAST_LOADED,
             registry,
             Tracing.OFF);
     vertx.deployVerticle(verticle).await();

@@ -13,6 +13,7 @@ import io.distric.dsl.match.DecoderLimits;
 import io.distric.partition.PartitionMachine;
 import io.distric.placement.StandardStrategies;
 import io.distric.protocol.Addresses;
+import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.Command;
 import io.distric.protocol.Entry;
 import io.distric.protocol.EvaluatedBatch;
@@ -73,7 +74,7 @@ final class EntriesTest {
             () -> false,
             () -> false,
             () -> PartitionEngine.LEVEL_MAX,
-            StandardStrategies.LEAST_LOADED,
+            new ClusterCursors("c1", () -> 0), StandardStrategies.LEAST_LOADED,
             registry,
             Tracing.OFF);
     vertx.deployVerticle(verticle).await();

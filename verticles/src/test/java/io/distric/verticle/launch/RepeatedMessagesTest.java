@@ -13,6 +13,7 @@ import io.distric.message.Xxh64;
 import io.distric.partition.PartitionMachine;
 import io.distric.placement.StandardStrategies;
 import io.distric.protocol.Addresses;
+import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.Problem;
 import io.distric.protocol.Receipt;
 import io.distric.protocol.Reply;
@@ -96,7 +97,7 @@ final class RepeatedMessagesTest {
               () -> false,
               () -> false,
               () -> PartitionEngine.LEVEL_MAX,
-              StandardStrategies.LEAST_LOADED,
+              new ClusterCursors("c1", () -> 0), StandardStrategies.LEAST_LOADED,
               meters,
               Tracing.OFF);
       vertx.deployVerticle(verticle).await();
