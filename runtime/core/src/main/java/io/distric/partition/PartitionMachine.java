@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,6 +162,11 @@ public final class PartitionMachine implements LogMachine {
    */
   public synchronized Optional<InstanceRecord> find(UUID instance) {
     return viewBeforeReplay == null ? engine.find(instance) : viewBeforeReplay.find(instance);
+  }
+
+  /** Returns the instance that {@link PartitionEngine#withKey} selects. Any thread. */
+  synchronized Optional<InstanceRecord> withKey(String workflow, String businessKey) {
+    return Optional.ofNullable(engine.withKey(workflow, businessKey)).flatMap(engine::find);
   }
 
   private void dropOldView(long index) {

@@ -5,6 +5,7 @@ import io.distric.protocol.InstanceRecord;
 import io.distric.protocol.Status;
 import io.distric.protocol.TaskLimit;
 import io.distric.storage.HistoryStore;
+import io.distric.storage.HistoryStore.Page;
 import io.distric.workflow.DeadLetter;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.StateView;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -21,7 +23,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Finds workflow instances: open ones in the state of each partition, and finished ones in the
@@ -37,6 +38,10 @@ public final class PartitionQueries implements InstanceQueries {
 
   /** The greatest id, because {@link UUID#compareTo} compares signed halves. */
   private static final UUID LAST = new UUID(Long.MAX_VALUE, Long.MAX_VALUE);
+
+  private static final Comparator<InstanceRecord> STARTED_AND_OLDEST_FIRST =
+      Comparator.comparing((InstanceRecord instance) -> instance.status() == Status.PENDING)
+          .thenComparingLong(InstanceRecord::createdAt);
 
   private final List<PartitionMachine> machines;
   private final HistoryStore history;
@@ -73,8 +78,9 @@ public final class PartitionQueries implements InstanceQueries {
   @Override
   public Optional<UUID> withKey(String workflow, String businessKey) {
     return machines.stream()
-        .flatMap(machine -> Stream.ofNullable(machine.engine().withKey(workflow, businessKey)))
-        .findFirst();
+        .flatMap(machine -> machine.withKey(workflow, businessKey).stream())
+        .min(STARTED_AND_OLDEST_FIRST)
+        .map(InstanceRecord::id);
   }
 
   @Override

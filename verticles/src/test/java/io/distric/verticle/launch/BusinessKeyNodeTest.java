@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +69,36 @@ final class BusinessKeyNodeTest {
       assertEquals(id, signalled.getString("workflow_instance_id"));
       assertTrue(unknown.contains("no open instance with the business key '8'"), unknown);
       assertTrue(incomplete.contains("--workflow"), incomplete);
+    }
+  }
+
+  @Test
+  void shouldSendASignalToTheOldestStartedInstanceOfAllPartitions() throws Exception {
+    // given
+    String catalog =
+        """
+        rules:
+          - {id: pay, actions: [{workflow: pay, key: {ref: order}, delay: {ref: delay}}]}
+        workflows:
+          - {id: pay, tasks: [{id: paid, wait: {signal: go}}]}
+        """;
+    try (LocalNode node = LocalNode.start(dir, catalog, "coordinate.partitions", "3")) {
+      List<String> ids = new ArrayList<>();
+      for (int i = 0; i < 9; i++) {
+        String json =
+            "{\"message_id\": \"m%d\", \"order\": 7, \"delay\": \"%s\"}"
+                .formatted(i, i == 0 ? "1h" : "0s");
+        ids.add(start(node, json).getString("workflow_instance_id"));
+      }
+
+      for (String oldest : ids.subList(1, ids.size())) {
+        // when
+        String answer = run(node, 0, "signal go --workflow pay --business-key 7 -o json");
+
+        // then
+        assertEquals(oldest, new JsonObject(answer).getString("workflow_instance_id"));
+        EntriesTest.await(() -> node.instance(oldest).getString("status").equals("completed"));
+      }
     }
   }
 
