@@ -1,6 +1,7 @@
 package io.distric.backup;
 
 import io.distric.replica.LocalMember;
+import io.distric.replica.LogMachine;
 import io.distric.replica.RestoredLogs;
 import io.distric.storage.DurableFile;
 import io.distric.storage.JournalCopy;
@@ -38,10 +39,12 @@ public final class RestoredFolder {
 
   private final Path folder;
   private final LocalMember member;
+  private final boolean hold;
 
-  private RestoredFolder(Path folder, LocalMember member) {
+  private RestoredFolder(Path folder, LocalMember member, boolean hold) {
     this.folder = folder;
     this.member = member;
+    this.hold = hold;
   }
 
   /**
@@ -58,9 +61,10 @@ public final class RestoredFolder {
    *
    * @param node id of the coordinator; empty: a random one
    * @param replace whether a folder with data can be replaced; it is renamed, not deleted
+   * @param hold whether the new cluster starts no work until it is released, see {@link Hold}
    * @throws IOException if this is not possible; the message is for the operator
    */
-  public static Result create(Path backup, Path target, String node, boolean replace)
+  public static Result create(Path backup, Path target, String node, boolean replace, boolean hold)
       throws IOException {
     Path data = target.toAbsolutePath().normalize();
     boolean filled = hasFiles(data);
@@ -79,7 +83,7 @@ public final class RestoredFolder {
       String cluster = UUID.randomUUID().toString();
       LocalMember member =
           new LocalMember(part.resolve("raft"), cluster, id, LocalMember.Start.FOUNDER, null);
-      BackupInfo info = new RestoredFolder(part, member).fill(backup);
+      BackupInfo info = new RestoredFolder(part, member, hold).fill(backup);
       Files.setPosixFilePermissions(part, PosixFilePermissions.fromString("rwx------"));
       copyOwner(model, part);
       Optional<Path> replaced = Optional.empty();
@@ -115,8 +119,7 @@ public final class RestoredFolder {
     for (Map.Entry<String, BackupInfo.Position> log : info.logs().entrySet()) {
       if (log.getKey().startsWith(PARTITION)) {
         Path journal = folder.resolve("journal").resolve(log.getKey());
-        int partition = Integer.parseInt(log.getKey().substring(PARTITION.length()));
-        JournalCopy.complete(journal, partition, log.getValue().index());
+        JournalCopy.complete(journal, partition(log.getKey()), log.getValue().index());
       }
     }
     // The third line says that this node is the first member of the cluster.
@@ -132,7 +135,11 @@ public final class RestoredFolder {
       String log = name.substring(BackupFile.LOGS.length());
       BackupInfo.Position at = info.logs().get(log);
       if (at != null) {
-        RestoredLogs.write(member, log, at.term(), at.index(), content);
+        LogMachine.Snapshot state =
+            hold && log.startsWith(PARTITION)
+                ? HeldState.of(partition(log), content)
+                : content::transferTo;
+        RestoredLogs.write(member, log, at.term(), at.index(), state);
       }
       return;
     }
@@ -144,6 +151,10 @@ public final class RestoredFolder {
     Files.createDirectories(file.resolveSibling(""));
     Files.copy(content, file);
     Files.setLastModifiedTime(file, FileTime.from(changed));
+  }
+
+  private static int partition(String log) {
+    return Integer.parseInt(log.substring(PARTITION.length()));
   }
 
   private static boolean hasFiles(Path folder) throws IOException {

@@ -42,6 +42,7 @@ public final class ClusterJson {
     out.name("older").texts(level.older());
     out.name("unreachable").texts(level.unreachable());
     out.endObject();
+    out.name("held").bool(status.held());
     out.name("missing_workers").object();
     for (ClusterStatus.Coordinator coordinator : status.coordinators()) {
       if (!coordinator.missingWorkers().isEmpty()) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param pausedWorkers workers that get no new tasks, because their tasks fail much more often than
  *     those of other workers, with the reason
  * @param coordinators this coordinator and those that are connected to it, by their own reports
+ * @param held whether a partition has a {@link Hold}
  */
 public record ClusterStatus(
     String clusterId,
@@ -26,7 +27,8 @@ public record ClusterStatus(
     List<Node> nodes,
     EngineLevel engineLevel,
     Map<String, String> pausedWorkers,
-    List<Coordinator> coordinators) {
+    List<Coordinator> coordinators,
+    boolean held) {
 
   /** Creates a state without reports of coordinators. */
   public ClusterStatus(
@@ -36,13 +38,19 @@ public record ClusterStatus(
       List<Node> nodes,
       EngineLevel engineLevel,
       Map<String, String> pausedWorkers) {
-    this(clusterId, catalogVersion, groups, nodes, engineLevel, pausedWorkers, List.of());
+    this(clusterId, catalogVersion, groups, nodes, engineLevel, pausedWorkers, List.of(), false);
   }
 
   /** Returns the same state with the data that the coordinators report to each other. */
   public ClusterStatus withReports(Map<String, String> paused, List<Coordinator> connected) {
     return new ClusterStatus(
-        clusterId, catalogVersion, groups, nodes, engineLevel, paused, connected);
+        clusterId, catalogVersion, groups, nodes, engineLevel, paused, connected, held);
+  }
+
+  /** Returns the same state with or without a hold. */
+  public ClusterStatus withHold(boolean hold) {
+    return new ClusterStatus(
+        clusterId, catalogVersion, groups, nodes, engineLevel, pausedWorkers, coordinators, hold);
   }
 
   /**

@@ -1,7 +1,6 @@
 package io.distric.replica;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,13 +17,14 @@ public final class RestoredLogs {
    * @param log name of the log
    * @param term term of the last entry that is in the state
    */
-  public static void write(LocalMember member, String log, long term, long index, InputStream state)
+  public static void write(
+      LocalMember member, String log, long term, long index, LogMachine.Snapshot state)
       throws IOException {
     Path folder = member.dir().resolve(new GroupFolders(member).id(log).toString());
     Files.createDirectories(folder.resolve("current"));
     SnapshotFiles snapshots = new SnapshotFiles();
     snapshots.open(folder.resolve("sm"));
-    snapshots.write(new StateCopy(term, index, state::transferTo));
+    snapshots.write(new StateCopy(term, index, state));
     TermFile.write(folder, term, member.nodeId());
   }
 

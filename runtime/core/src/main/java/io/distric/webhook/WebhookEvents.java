@@ -41,7 +41,12 @@ final class WebhookEvents {
    * @param journals the journal of each partition
    * @param from position of the first event
    */
-  WebhookEvents(String webhook, List<EventJournal> journals, ClusterCursors cursors, EventTypes types, Cursor from) {
+  WebhookEvents(
+      String webhook,
+      List<EventJournal> journals,
+      ClusterCursors cursors,
+      EventTypes types,
+      Cursor from) {
     this.webhook = webhook;
     this.journals = journals;
     this.cursors = cursors;

@@ -3,6 +3,7 @@ package io.distric.webhook;
 import io.distric.config.WebhookConfig;
 import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.Command.SetValue;
+import io.distric.protocol.Hold;
 import io.distric.storage.EventJournal;
 import io.distric.task.TaskRunner;
 import io.distric.telemetry.Metrics;
@@ -107,7 +108,7 @@ public final class Webhooks {
 
   /** Starts and stops deliveries, and stores their status. Call this several times a second. */
   public void check() throws InterruptedException {
-    if (!table.leads() || config.countMax() == 0) {
+    if (!table.leads() || config.countMax() == 0 || Hold.isIn(table.values())) {
       stopAllExcept(Map.of());
       return;
     }
@@ -125,7 +126,13 @@ public final class Webhooks {
 
   private Running start(Webhook webhook, WebhookStatus status) {
     WebhookDelivery delivery =
-        new WebhookDelivery(webhook, status, config, from -> new WebhookEvents(webhook.id(), journals, cursors, webhook.types(), from), requests, clock);
+        new WebhookDelivery(
+            webhook,
+            status,
+            config,
+            from -> new WebhookEvents(webhook.id(), journals, cursors, webhook.types(), from),
+            requests,
+            clock);
     return new Running(webhook, delivery, threads.submit(delivery));
   }
 

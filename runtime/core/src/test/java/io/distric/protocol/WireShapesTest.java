@@ -227,7 +227,7 @@ final class WireShapesTest {
             + "\"running\":false,\"detail\":\"disk\"}],"
             + "\"nodes\":{\"active\":1,\"suspected\":0,\"failed\":0},"
             + "\"engine_level\":{\"used\":3,\"newest\":4,\"older\":[\"n2\"],"
-            + "\"unreachable\":[\"n3\"]},\"missing_workers\":{}}\n"
+            + "\"unreachable\":[\"n3\"]},\"held\":false,\"missing_workers\":{}}\n"
             + "{\"nodes\":[{\"node_id\":\"n1\",\"node_type\":\"coordinator\",\"address\":\"h:1\","
             + "\"status\":\"active\",\"last_seen\":\"1970-01-01T00:00:00.000Z\",\"capacity\":4,"
             + "\"current_load\":1,\"zone\":\"\",\"version\":\"2\",\"incarnation\":0,"

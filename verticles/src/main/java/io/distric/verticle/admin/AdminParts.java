@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *     an empty list if there is no such workflow
  * @param queries reads running and finished workflow instances
  * @param journals the event journal of each partition, in order
- * @param cursors writes the cursors of events
+ * @param cursors writes the cursors that clients get
  * @param logs state of the replicated log of a partition. Does not block
  * @param cluster state of the cluster as this node sees it. Does not block
  * @param health health checks

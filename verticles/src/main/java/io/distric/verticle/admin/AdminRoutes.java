@@ -51,6 +51,8 @@ public final class AdminRoutes {
             new OperatorRoutes(queries, instances, parts.workflows(), reads)::mount,
             new DeadLetterRoutes(queries, reads)::mount,
             new TaskLimitRoutes(queries, parts.config().coordinate().partitions(), reads)::mount,
+            new ReleaseRoute(parts.cluster(), parts.config().coordinate().partitions(), reads)
+                ::mount,
             new WorkerRoutes(workers)::mount,
             parts.catalog());
     Operations operations = new Operations(new JsonObject(NodeRoutes.resource("openapi.json")));

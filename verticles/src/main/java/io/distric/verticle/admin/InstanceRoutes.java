@@ -7,6 +7,7 @@ import io.distric.protocol.InstanceRecord;
 import io.distric.protocol.InstanceRecord.TaskRecord;
 import io.distric.protocol.JsonText;
 import io.distric.protocol.ProblemCode;
+import io.distric.protocol.Status;
 import io.distric.workflow.InstanceIds;
 import io.distric.workflow.InstanceQueries;
 import io.vertx.ext.web.Router;
@@ -75,6 +76,11 @@ final class InstanceRoutes {
   /** Returns a function that says what a task of an instance waits for. */
   private Function<TaskRecord, Optional<String>> waitingFor(UUID instance) {
     ClusterStatus status = cluster.get();
+    if (status.held()) {
+      return task ->
+          Optional.of("the command 'distric cluster release', because the cluster is held")
+              .filter(reason -> task.status() == Status.PENDING || task.status() == Status.RUNNING);
+    }
     boolean workersMissing =
         status.coordinators().stream().anyMatch(it -> !it.missingWorkers().isEmpty());
     OptionalInt partition = workersMissing ? queries.partition(instance) : OptionalInt.empty();

@@ -33,7 +33,8 @@ final class Subscription {
    * @param request id, filter and format that the client has chosen
    * @param start first position in each partition
    */
-  Subscription(EventFeed client, StreamRequest.Subscribe request, ClusterCursors cursors, Position[] start) {
+  Subscription(
+      EventFeed client, StreamRequest.Subscribe request, ClusterCursors cursors, Position[] start) {
     this.client = client;
     this.request = request;
     this.cursors = cursors;

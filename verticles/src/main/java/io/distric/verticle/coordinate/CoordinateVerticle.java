@@ -13,6 +13,7 @@ import io.distric.protocol.Command;
 import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Entry;
 import io.distric.protocol.EvaluatedBatch;
+import io.distric.protocol.Hold;
 import io.distric.protocol.OperatorCommands;
 import io.distric.protocol.Problem;
 import io.distric.protocol.ProblemCode;
@@ -49,6 +50,7 @@ public final class CoordinateVerticle extends VerticleBase {
 
   private static final long TIMEOUT_CHECK_MILLIS = 250;
   private static final int RETRY_SECONDS = 1;
+  private static final int HOLD_RETRY_SECONDS = 5;
   private static final int RELAY_FAILED = 503;
 
   /** Applied entries that may wait for the event loop while another node leads. */
@@ -162,8 +164,7 @@ public final class CoordinateVerticle extends VerticleBase {
     meters.registerGauges(leader);
     meters.registerGauges(machine, InstantSource.system());
     bus.localConsumer(Addresses.coordinate(partition), this::onWork).completion();
-    bus.<WorkerHello>localConsumer(
-        Addresses.WORKERS, message -> leader.onHeartbeat(message.body()));
+    bus.<WorkerHello>localConsumer(Addresses.WORKERS, message -> onHeartbeat(message.body()));
     bus.<String>localConsumer(
         Addresses.LOST_WORKERS, message -> leader.onDisconnected(message.body()));
     bus.<WorkerContacts>localConsumer(
@@ -178,6 +179,7 @@ public final class CoordinateVerticle extends VerticleBase {
     vertx.setPeriodic(
         TIMEOUT_CHECK_MILLIS,
         timer -> {
+          workers.setHeld(isHeld(), System.nanoTime());
           workers.checkPauses(System.nanoTime());
           leader.checkTimeouts();
           startScheduled(clock);
@@ -194,9 +196,22 @@ public final class CoordinateVerticle extends VerticleBase {
         .onComplete(drained -> machine.listen(null));
   }
 
+  private boolean isHeld() {
+    return Hold.isIn(machine.engine().values());
+  }
+
+  private void onHeartbeat(WorkerHello heartbeat) {
+    if (!isHeld()) {
+      leader.onHeartbeat(heartbeat);
+    }
+  }
+
   /** Starts the workflows of schedules. The first partition runs those of the whole cluster. */
   private void startScheduled(EngineClock clock) {
-    if (partition > 0 || !leader.leads() || !EngineFeature.SCHEDULES.isIn(leader.state().level())) {
+    if (partition > 0
+        || isHeld()
+        || !leader.leads()
+        || !EngineFeature.SCHEDULES.isIn(leader.state().level())) {
       return;
     }
     EvaluatedBatch due =
@@ -273,6 +288,8 @@ public final class CoordinateVerticle extends VerticleBase {
     Problem refusal = null;
     if (draining) {
       refusal = ProblemCode.NOT_READY.retry("the node is shutting down", RETRY_SECONDS);
+    } else if (isHeld()) {
+      refusal = ProblemCode.NOT_READY.retry(Hold.REASON, HOLD_RETRY_SECONDS);
     } else if (leader.leads()) {
       refusal = admission.check(work.size(), leader);
     }
@@ -338,7 +355,11 @@ public final class CoordinateVerticle extends VerticleBase {
     @Override
     public void leading(boolean leads, long term, EngineGauges gauges) {
       leading = leads;
-      context.runOnContext(event -> leader.onLeadershipChange(leads, term, gauges));
+      context.runOnContext(
+          event -> {
+            workers.setHeld(isHeld(), System.nanoTime());
+            leader.onLeadershipChange(leads, term, gauges);
+          });
     }
   }
 }

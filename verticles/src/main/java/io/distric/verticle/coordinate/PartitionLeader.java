@@ -295,7 +295,7 @@ final class PartitionLeader {
   private void repeatOwnCommands() {
     timer.schedule(state.nextTimer());
     endSessions(workers.unknownSessions(state.runningSessions()));
-    if (clock.now() - state.now() > IDLE_MILLIS_MAX) {
+    if (clock.now() - state.now() > IDLE_MILLIS_MAX && !awaitsWorkers()) {
       addOwn(ADVANCE);
     }
   }

@@ -36,6 +36,7 @@ final class Workers {
   private final WorkerLoads loads;
   private volatile Map<String, String> paused = Map.of();
   private WorkerContacts contacts = WorkerContacts.UNKNOWN;
+  private boolean held;
   private boolean gainedFreeSlots;
   private long leadsSince;
 
@@ -63,6 +64,19 @@ final class Workers {
       this.worker = worker;
       this.name = name;
     }
+  }
+
+  /**
+   * Begins or ends the {@link Hold} of the partition. During it, no worker has slots and no lease
+   * ends.
+   */
+  void setHeld(boolean nowHeld, long nanos) {
+    if (nowHeld && !held) {
+      var _ = removeIf(session -> session.heartbeat != null);
+    } else if (held && !nowHeld) {
+      leadsSince = nanos;
+    }
+    held = nowHeld;
   }
 
   /** Takes over what this node knows about the workers of all coordinators. */
@@ -110,11 +124,12 @@ final class Workers {
 
   /**
    * Whether this node has led for less than {@code nanosMax}, and a session that runs tasks has not
-   * sent a heartbeat yet.
+   * sent a heartbeat yet. Always true during a hold.
    */
   boolean awaitsHeartbeats(long nanos, long nanosMax) {
-    return nanos - leadsSince < nanosMax
-        && sessions.values().stream().anyMatch(session -> session.heartbeat == null);
+    return held
+        || (nanos - leadsSince < nanosMax
+            && sessions.values().stream().anyMatch(session -> session.heartbeat == null));
   }
 
   /**
@@ -186,7 +201,7 @@ final class Workers {
 
   /** Removes and returns the sessions whose lease has ended. */
   List<String> removeExpired(long nanos) {
-    return removeIf(session -> session.leaseUntil - nanos < 0);
+    return removeIf(session -> !held && session.leaseUntil - nanos < 0);
   }
 
   /** Returns the given sessions that are not known here, because they have ended. */

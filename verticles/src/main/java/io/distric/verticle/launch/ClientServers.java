@@ -8,6 +8,7 @@ import io.distric.catalog.UnmatchedMessages;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.protocol.Addresses;
+import io.distric.protocol.ClusterStatus;
 import io.distric.protocol.Evaluator;
 import io.distric.protocol.WorkerHello;
 import io.distric.replica.Replicas;
@@ -36,6 +37,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,7 +84,9 @@ record ClientServers(
             access::isCurrent,
             InstantSource.system());
     KeyGate gate = new KeyGate(key, access::client, tickets, cluster.tls(), config.ingest());
-    MemberRoutes members = new MemberRoutes(cluster.commands(replicas), upgrade, status);
+    Supplier<ClusterStatus> reported =
+        () -> cluster.addReports(status.get()).withHold(partitions.isHeld());
+    MemberRoutes members = new MemberRoutes(cluster.commands(replicas), upgrade, reported);
     AdminRoutes admin =
         new AdminRoutes(
             new AdminParts(
@@ -93,9 +97,10 @@ record ClientServers(
                 access::record,
                 id -> catalog.reference().get().definitions(id),
                 partitions.queries(),
-                partitions.journals(), partitions.cursors(identity.clusterId()),
+                partitions.journals(),
+                partitions.cursors(identity.clusterId()),
                 partition -> replicas.group(Partitions.group(partition)).status(),
-                () -> cluster.addReports(status.get()),
+                reported,
                 health,
                 registry,
                 routes(gate, tickets, members)));
@@ -129,11 +134,26 @@ record ClientServers(
         new Webhooks(
             config.webhook(),
             table,
-            partitions.journals(), partitions.cursors(identity.clusterId()),
+            partitions.journals(),
+            partitions.cursors(identity.clusterId()),
             new TaskRunner(tasks, config.execute().resultBytesMax(), Tracing.OFF),
             InstantSource.system(),
             registry);
     resources.add("work of the leader", new LeaderWork(news, webhooks)::close);
+  }
+
+  /**
+   * Begins to read from the sources, unless the cluster is held.
+   *
+   * @param giveUp ends the node, if a source cannot start after the hold
+   */
+  void startSources(Consumer<String> giveUp) throws IOException, InterruptedException {
+    AfterRelease.start(
+        partitions,
+        resources,
+        giveUp,
+        opened ->
+            sources.start(config, loops, replicas, catalog.reference(), opened, health, registry));
   }
 
   /** Returns the routes that {@link AdminRoutes} does not create itself. */
@@ -151,7 +171,8 @@ record ClientServers(
                     config.webhook(),
                     // The first partition stores the webhooks.
                     partitions.machine(0).engine()::values,
-                    partitions.journals(), partitions.cursors(identity.clusterId()),
+                    partitions.journals(),
+                    partitions.cursors(identity.clusterId()),
                     Objects.requireNonNull(tasks.find("http.post")))
                 ::mount,
             sources.routes()::mount);

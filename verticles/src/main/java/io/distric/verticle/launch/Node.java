@@ -216,7 +216,7 @@ public final class Node implements RunningNode {
     servers.startLeaderWork(table, nodeNews, status);
     Readiness readiness = new Readiness(health, disk, replicas.groups(), folder);
     readiness.awaitReachable(FAULT_TIMEOUT, folderRead);
-    sources.start(config, loops, replicas, catalog.reference(), resources, health, registry);
+    servers.startSources(this::giveUp);
     writeNodeFile(startedAt, replicas, cluster.port(), gossip);
     awaitReady(readiness);
   }

@@ -2,9 +2,11 @@ package io.distric.verticle.launch;
 
 import io.distric.catalog.CatalogMachine;
 import io.distric.config.NodeConfig;
+import io.distric.partition.DefinitionReader;
 import io.distric.partition.PartitionMachine;
 import io.distric.partition.PartitionQueries;
 import io.distric.protocol.ClusterCursors;
+import io.distric.protocol.Hold;
 import io.distric.replica.GroupSpec;
 import io.distric.replica.LocalMember;
 import io.distric.replica.Relay;
@@ -33,6 +35,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,6 +182,16 @@ final class Partitions implements AutoCloseable {
   /** The highest engine level that this node supports. */
   int engineLevelMax() {
     return engineLevelMax;
+  }
+
+  /** Whether a partition has a {@link Hold}. */
+  boolean isHeld() {
+    return IntStream.range(0, size()).anyMatch(p -> Hold.isIn(machine(p).engine().values()));
+  }
+
+  /** Whether each partition has applied an entry or a snapshot. */
+  boolean haveState() {
+    return IntStream.range(0, size()).allMatch(p -> machine(p).gauges().index() > 0);
   }
 
   /** Returns the cursors of the cluster. */

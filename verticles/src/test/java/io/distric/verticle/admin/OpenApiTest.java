@@ -194,7 +194,8 @@ final class OpenApiTest {
     new WebhookRoutes(
             config.webhook(),
             TreeMap::new,
-            List.of(), new ClusterCursors("c1", () -> 0),
+            List.of(),
+            new ClusterCursors("c1", () -> 0),
             Objects.requireNonNull(TaskRegistry.load(config.execute()).find("http.post")))
         .mount(router);
     new SourceRoutes(Map.of(), List::of).mount(router);

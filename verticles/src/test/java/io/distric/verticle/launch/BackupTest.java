@@ -91,10 +91,15 @@ final class BackupTest {
     String data = dir.resolve("new/n0/data").toString();
 
     // when
-    assertEquals(0, cli("backup", "restore", backup.toString(), "--data", data, "--node-id", "n0"));
+    assertEquals(
+        0,
+        cli("backup", "restore", backup.toString(), "--data", data, "--node-id", "n0", "--hold"));
 
     // then
     try (LocalCluster cluster = LocalCluster.start(dir.resolve("new"), CATALOG)) {
+      String url = cluster.node(2).node().url();
+      assertTrue(cluster.node(2).json("/api/v1/cluster/status").getBoolean("held"));
+      assertEquals(0, cli("cluster", "release", "--url", url));
       for (LocalNode node : cluster.nodes()) {
         assertEquals("completed", node.result(message(2, "1ms")).getString("status"));
         awaitCompleted(node, 2);

@@ -16,10 +16,12 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.match.DecoderLimits;
+import io.distric.partition.DefinitionReader;
 import io.distric.partition.PartitionMachine;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AssignmentBatch;
+import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.Command;
 import io.distric.protocol.Entry;
 import io.distric.protocol.Event;
@@ -73,9 +75,21 @@ final class CoordinationTest {
     SimpleMeterRegistry meters = new SimpleMeterRegistry();
     BooleanSupplier no = () -> false;
     IntSupplier level = () -> PartitionEngine.LEVEL_MAX;
+    ClusterCursors cursors = new ClusterCursors("c1", level);
     verticle =
         new CoordinateVerticle(
-            CONFIG, 0, machine, group, catalog(), no, no, level, LEAST_LOADED, meters, OFF);
+            CONFIG,
+            0,
+            machine,
+            group,
+            catalog(),
+            no,
+            no,
+            level,
+            cursors,
+            LEAST_LOADED,
+            meters,
+            OFF);
     deployment = vertx.deployVerticle(verticle).await();
     vertx.eventBus().localConsumer("ingest", message -> toIngest.add(message.body()));
     vertx.eventBus().localConsumer(Addresses.EVALUATE, message -> evaluate.add(message.body()));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.config.ConfigLoader;
 import io.distric.dsl.ast.Options;
+import io.distric.partition.DefinitionReader;
 import io.distric.partition.PartitionMachine;
 import io.distric.placement.StandardStrategies;
 import io.distric.protocol.Addresses;
@@ -57,7 +58,8 @@ final class EndedInstancesTest {
             () -> false,
             () -> false,
             () -> PartitionEngine.LEVEL_MAX,
-            new ClusterCursors("c1", () -> 0), StandardStrategies.LEAST_LOADED,
+            new ClusterCursors("c1", () -> 0),
+            StandardStrategies.LEAST_LOADED,
             registry,
             Tracing.OFF);
     vertx.deployVerticle(verticle).await();

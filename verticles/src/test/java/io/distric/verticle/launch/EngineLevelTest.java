@@ -3,6 +3,7 @@ package io.distric.verticle.launch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.config.ConfigLoader;
+import io.distric.partition.DefinitionReader;
 import io.distric.partition.PartitionMachine;
 import io.distric.placement.StandardStrategies;
 import io.distric.protocol.ClusterCursors;
@@ -80,7 +81,8 @@ final class EngineLevelTest {
             () -> false,
             () -> false,
             () -> levelMax,
-            new ClusterCursors("c1", () -> 0), StandardStrategies.LEAST_LOADED,
+            new ClusterCursors("c1", () -> 0),
+            StandardStrategies.LEAST_LOADED,
             registry,
             Tracing.OFF);
     vertx.deployVerticle(verticle).await();

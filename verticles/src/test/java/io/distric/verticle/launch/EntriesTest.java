@@ -10,6 +10,7 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.match.DecoderLimits;
+import io.distric.partition.DefinitionReader;
 import io.distric.partition.PartitionMachine;
 import io.distric.placement.StandardStrategies;
 import io.distric.protocol.Addresses;
@@ -74,7 +75,8 @@ final class EntriesTest {
             () -> false,
             () -> false,
             () -> PartitionEngine.LEVEL_MAX,
-            new ClusterCursors("c1", () -> 0), StandardStrategies.LEAST_LOADED,
+            new ClusterCursors("c1", () -> 0),
+            StandardStrategies.LEAST_LOADED,
             registry,
             Tracing.OFF);
     vertx.deployVerticle(verticle).await();

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.config.NodeConfig;
 import io.distric.message.JsonHash;
 import io.distric.message.Xxh64;
+import io.distric.partition.DefinitionReader;
 import io.distric.partition.PartitionMachine;
 import io.distric.placement.StandardStrategies;
 import io.distric.protocol.Addresses;
@@ -97,7 +98,8 @@ final class RepeatedMessagesTest {
               () -> false,
               () -> false,
               () -> PartitionEngine.LEVEL_MAX,
-              new ClusterCursors("c1", () -> 0), StandardStrategies.LEAST_LOADED,
+              new ClusterCursors("c1", () -> 0),
+              StandardStrategies.LEAST_LOADED,
               meters,
               Tracing.OFF);
       vertx.deployVerticle(verticle).await();

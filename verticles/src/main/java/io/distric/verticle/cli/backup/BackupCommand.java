@@ -63,9 +63,18 @@ public final class BackupCommand implements CliCommand {
       description = "Replace an existing file, or rename an existing data folder.")
   private boolean replace;
 
+  @Option(
+      names = "--hold",
+      description = "For restore: the new cluster starts nothing until 'distric cluster release'.")
+  private boolean hold;
+
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
+    if (hold && verb != Verb.restore) {
+      throw CliException.usage(
+          "--hold is an option of 'backup restore', not of 'backup " + verb + "'");
+    }
     switch (verb) {
       case create -> create(terminal, node.client());
       case verify -> print(terminal, "is complete", BackupFile.verify(file));
@@ -109,12 +118,16 @@ public final class BackupCommand implements CliCommand {
   }
 
   private void restore(Terminal terminal) throws IOException {
-    RestoredFolder.Result restored = RestoredFolder.create(file, node.data(), nodeId, replace);
+    RestoredFolder.Result restored =
+        RestoredFolder.create(file, node.data(), nodeId, replace, hold);
     print(terminal, "was restored to '" + node.data() + "'", restored.info());
     restored.replaced().ifPresent(old -> terminal.print("the previous data is in '" + old + "'"));
     terminal.print(
-        "Stop all coordinators of the old cluster before you start a node with this folder:"
-            + " otherwise both clusters run the open workflows, and each task runs twice.");
+        "Stop all coordinators of the old cluster before you %s: otherwise both clusters run the open workflows, and each task runs twice."
+            .formatted(
+                hold
+                    ? "run 'distric cluster release' for the new one"
+                    : "start a node with this folder"));
   }
 
   private void print(Terminal terminal, String done, BackupInfo info) throws IOException {

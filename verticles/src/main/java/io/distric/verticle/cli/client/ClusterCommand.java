@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.protocol.Hold;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -17,7 +18,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code distric cluster status|nodes|add|remove|transfer-leader|drain|finish-upgrade|recover}. */
+/**
+ * {@code distric cluster
+ * status|nodes|add|remove|transfer-leader|drain|finish-upgrade|recover|release}.
+ */
 @Command(
     description = {
       "Shows the cluster, or changes its coordinators.",
@@ -28,6 +32,7 @@ import picocli.CommandLine.Parameters;
           + " features of the release that all coordinators run; older releases cannot open the"
           + " data after that. recover: if a majority of the coordinators is lost for good, makes"
           + " the stopped one with the data folder --data the only member of a new cluster."
+          + " release: lets a cluster start its work after 'backup restore --hold'."
     })
 public final class ClusterCommand implements CliCommand {
 
@@ -39,7 +44,8 @@ public final class ClusterCommand implements CliCommand {
     transferLeader,
     drain,
     finishUpgrade,
-    recover;
+    recover,
+    release;
 
     /** Returns the word of the user: {@code transfer-leader}. */
     @Override
@@ -103,7 +109,7 @@ public final class ClusterCommand implements CliCommand {
     if (verb == Verb.status || verb == Verb.nodes) {
       return node.client().get("/api/v1/cluster/" + verb);
     }
-    if (verb == Verb.finishUpgrade) {
+    if (verb == Verb.finishUpgrade || verb == Verb.release) {
       return node.client().post("/api/v1/cluster/" + verb);
     }
     String coordinator =
@@ -151,6 +157,9 @@ public final class ClusterCommand implements CliCommand {
     }
     new ItemList("id", "leader", "term", "commit", "applied", "members")
         .print(terminal, output, groups);
+    if (answer.getBoolean("held", false)) {
+      terminal.print("Held: " + Hold.REASON + ".");
+    }
     upgrade(terminal, answer.getJsonObject("engine_level", new JsonObject()));
   }
 

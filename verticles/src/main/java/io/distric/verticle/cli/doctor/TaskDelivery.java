@@ -17,6 +17,14 @@ final class TaskDelivery {
    */
   static List<Finding> findings(JsonObject cluster) {
     List<Finding> findings = new ArrayList<>();
+    if (cluster.getBoolean("held", false)) {
+      findings.add(
+          new Finding(
+              true,
+              "the cluster was restored with --hold, so that it starts nothing and takes no"
+                  + " messages",
+              "stop the old cluster for good, then run 'distric cluster release'"));
+    }
     JsonObject missing = cluster.getJsonObject("missing_workers", new JsonObject());
     for (String coordinator : missing.fieldNames()) {
       boolean leads = leadsPartition(cluster, coordinator);

@@ -1,4 +1,4 @@
-package io.distric.verticle.launch;
+package io.distric.partition;
 
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.read.ReadResult;
@@ -11,13 +11,14 @@ import io.distric.workflow.BadDefinitionException;
 import java.nio.charset.StandardCharsets;
 
 /** Parses the JSON definitions of workflows that log entries contain. */
-final class DefinitionReader {
+public final class DefinitionReader {
 
   private static final SourceReader READER = new SourceReader();
 
   private DefinitionReader() {}
 
-  static Workflow read(Entry.Definition definition) {
+  /** Parses a definition, see {@link io.distric.workflow.WorkflowLanguage#read}. */
+  public static Workflow read(Entry.Definition definition) {
     String name = definition.workflow() + ".json";
     String text = new String(definition.source(), StandardCharsets.UTF_8);
     ReadResult result = READER.readWorkflow(new SourceText(name, text));

@@ -1,0 +1,40 @@
+package io.distric.backup;
+
+import io.distric.partition.DefinitionReader;
+import io.distric.protocol.Command;
+import io.distric.protocol.DamagedBytesException;
+import io.distric.protocol.EngineFeature;
+import io.distric.protocol.Entry;
+import io.distric.protocol.Hold;
+import io.distric.replica.LogMachine;
+import io.distric.workflow.PartitionEngine;
+import io.distric.workflow.UnknownLevelException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.SecureRandom;
+import java.util.List;
+
+/** Adds the {@link Hold} to the state of a partition in a backup. */
+final class HeldState {
+
+  private HeldState() {}
+
+  /** Reads a state, and returns the changed one. */
+  static LogMachine.Snapshot of(int partition, InputStream state) throws IOException {
+    PartitionEngine engine = new PartitionEngine(partition, DefinitionReader::read);
+    try {
+      engine.restore(state);
+    } catch (DamagedBytesException | UnknownLevelException unreadable) {
+      throw new IOException(
+          "the state of partition %d in the backup cannot be read: %s"
+              .formatted(partition, unreadable.getMessage()),
+          unreadable);
+    }
+    int level = Math.max(engine.gauges().level(), EngineFeature.CLUSTER_VALUES.level());
+    List<Command> commands = List.of(new Command.RaiseLevel(level), Hold.begin());
+    // The entry is not part of the log, so it changes neither the index nor the time.
+    Entry entry = new Entry(0, new SecureRandom().nextLong(), List.of(), List.of(), commands);
+    engine.apply(engine.gauges().index(), entry);
+    return engine.view()::writeTo;
+  }
+}
