@@ -7,6 +7,7 @@ import io.distric.protocol.ProblemJson;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.Objects;
@@ -47,12 +48,17 @@ public final class HttpResponses {
     if (response.ended() || response.closed()) {
       return Future.succeededFuture();
     }
+    // Clients send a resource with an ETag back after they have changed it, so it gets no field.
+    boolean resource =
+        HttpMethod.GET.equals(request.method()) && response.headers().contains(HttpHeaders.ETAG);
+    boolean json = mediaType.toString().equals(JSON.toString());
+    Buffer complete = json && !resource ? Warnings.addTo(body, response) : body;
     return response
         .setStatusCode(status)
         .putHeader(HttpHeaders.CONTENT_TYPE, mediaType)
         // Vert.x does not set it in responses to HEAD.
-        .putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()))
-        .end(body);
+        .putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(complete.length()))
+        .end(complete);
   }
 
   /** Returns the path of a request, or an empty text if the request line was unreadable. */

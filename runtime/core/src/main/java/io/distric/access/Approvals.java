@@ -75,6 +75,22 @@ public record Approvals(boolean required, long last, List<Proposal> proposals) {
     return refusal(proposal, status, who);
   }
 
+  /**
+   * Returns why a client cannot approve a proposal, or null if it can. Also refuses the name of the
+   * author in another case. Replicas do not check this when they apply the approval, because older
+   * releases would decide differently.
+   */
+  public @Nullable Problem refusalOfApproval(long id, String who, long now) {
+    Problem refusal = refusal(id, Status.APPROVED, who, now);
+    String author = find(id).map(Proposal::who).orElse("");
+    if (refusal != null || !author.equalsIgnoreCase(who)) {
+      return refusal;
+    }
+    return ProblemCode.SECOND_PERSON.problem(
+        "proposal %d is by '%s', and '%s' differs from this name only in case; another person must approve it"
+            .formatted(id, author, who));
+  }
+
   private static @Nullable Problem refusal(Proposal proposal, Status status, String who) {
     boolean own = proposal.who().equals(who);
     if (status == Status.WITHDRAWN) {

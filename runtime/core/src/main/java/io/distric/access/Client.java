@@ -38,6 +38,11 @@ public record Client(String name, Set<Role> roles, Map<String, String> events) {
     this(name, roles, Map.of());
   }
 
+  /** Returns whether the client has one of some roles. */
+  public boolean has(Set<Role> any) {
+    return !Collections.disjoint(roles, any);
+  }
+
   /** Returns an error if the client has none of the needed roles, or null. */
   public @Nullable Problem refusal(Set<Role> needed) {
     if (equals(UNCHECKED)) {
@@ -46,7 +51,7 @@ public record Client(String name, Set<Role> roles, Map<String, String> events) {
               + " leader of the catalog; try again, or use another node",
           1);
     }
-    if (!Collections.disjoint(roles, needed)) {
+    if (has(needed)) {
       return null;
     }
     return ProblemCode.ROLE_MISSING.problem(

@@ -10,9 +10,11 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -32,6 +34,9 @@ public final class Tickets {
 
   private static final String PREFIX = "dt_";
   private static final int PARTS = 3;
+
+  /** Part of a filter that selects the events of one client. */
+  public static final String CLIENT = "client";
 
   private final String sharedKey;
   private final Token sharedToken;
@@ -110,9 +115,19 @@ public final class Tickets {
     LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
     fields.put("path", new Value.Text(stream.path));
     fields.put("expires_at", Value.Num.of(expiresAt));
+    // Coordinators of older releases refuse a filter with this part, but ignore an unknown field.
+    fields.put(CLIENT, Objects.requireNonNullElse(selected.remove(CLIENT), Value.Null.NULL));
     fields.put("events", new Value.Fields(selected));
     String content = token.id() + "." + encode(Json.write(new Value.Fields(fields)));
     return Optional.of(PREFIX + content + "." + encode(sign(content, token)));
+  }
+
+  /** Returns whether a client can send messages, with this key or with another one of its keys. */
+  public boolean sends(Client client) {
+    return client.has(Role.SENDERS)
+        || access.get().tokens().values().stream()
+            .filter(token -> token.client().equals(client.name()))
+            .anyMatch(token -> !Collections.disjoint(token.roles(), Role.SENDERS));
   }
 
   /**
@@ -146,15 +161,19 @@ public final class Tickets {
             && fields.get("expires_at") instanceof Value.Num(BigDecimal end)
             && (opened || end.longValueExact() > now);
     return valid && fields.get("events") instanceof Value.Fields events
-        ? client(token, stream, events)
+        ? client(token, stream, events, fields.get(CLIENT))
         : null;
   }
 
-  private static Client client(Token token, Stream stream, Value.Fields selected) {
+  private static Client client(
+      Token token, Stream stream, Value.Fields selected, @Nullable Value sender) {
     Set<Role> roles = EnumSet.noneOf(Role.class);
     token.roles().stream().filter(stream.roles()::contains).forEach(roles::add);
     Map<String, String> events = new LinkedHashMap<>();
     selected.fields().forEach((name, value) -> events.put(name, ((Value.Text) value).value()));
+    if (sender instanceof Value.Text(String name)) {
+      events.put(CLIENT, name);
+    }
     return new Client(token.client(), roles, events);
   }
 

@@ -3,6 +3,7 @@ package io.distric.catalog;
 import io.distric.config.IngestConfig;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.ast.Step;
 import io.distric.dsl.match.Matcher;
 import io.distric.message.ProtobufTypes;
 import io.distric.protocol.ChildWorkflows;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,6 +92,16 @@ public record ActiveCatalog(
           .forEach(child -> all.add(workflows.get(child)));
     }
     return all;
+  }
+
+  /** Returns the names of the signals for which a workflow or one of its child workflows waits. */
+  public Set<String> signals(String workflow) {
+    Set<String> called = children.getOrDefault(workflow, ChildWorkflows.NONE).versions().keySet();
+    return model().workflows().stream()
+        .filter(each -> each.id().equals(workflow) || called.contains(each.id()))
+        .flatMap(each -> each.allSteps().stream())
+        .flatMap(step -> step instanceof Step.Wait wait ? wait.signal().stream() : Stream.empty())
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /** Creates a decoder for messages. Only one thread may use it. */

@@ -1,5 +1,6 @@
 package io.distric.catalog;
 
+import io.distric.access.VisibleText;
 import io.distric.catalog.CatalogOutcome.ItemChange;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.source.Diagnostic;
@@ -51,6 +52,6 @@ record ChangePlan(
           case UPDATED -> "update ";
           case DELETED -> "delete ";
         };
-    return verb + change.key();
+    return VisibleText.of(verb + change.key());
   }
 }

@@ -51,8 +51,7 @@ final class ProposalWriter {
    */
   void check(CatalogChange change, Author author) throws RefusedException {
     if (change instanceof CatalogChange.Approve approve) {
-      refuse(
-          approvals().refusal(approve.proposal(), Status.APPROVED, author.who(), clock.millis()));
+      refuse(approvals().refusalOfApproval(approve.proposal(), author.who(), clock.millis()));
     }
     if (change instanceof CatalogChange.Emergency
         && approvals().required()

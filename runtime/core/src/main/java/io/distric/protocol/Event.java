@@ -57,6 +57,7 @@ public sealed interface Event {
    * @param status the new status
    * @param output output of a completed instance as JSON, else null
    * @param error failure of the instance, or null
+   * @param fields fields of the instance, such as its client. The journal does not store them
    */
   record InstanceChanged(
       long time,
@@ -67,8 +68,34 @@ public sealed interface Event {
       String ruleId,
       Status status,
       byte @Nullable [] output,
-      @Nullable Failure error)
-      implements Event {}
+      @Nullable Failure error,
+      TaggedFields fields)
+      implements Event {
+
+    /** Creates the event as the journal stores it. */
+    public InstanceChanged(
+        long time,
+        UUID instance,
+        String workflow,
+        long version,
+        String messageId,
+        String ruleId,
+        Status status,
+        byte @Nullable [] output,
+        @Nullable Failure error) {
+      this(
+          time,
+          instance,
+          workflow,
+          version,
+          messageId,
+          ruleId,
+          status,
+          output,
+          error,
+          TaggedFields.NONE);
+    }
+  }
 
   /**
    * The events {@code task.started|completed|failed|retrying}.
@@ -80,6 +107,7 @@ public sealed interface Event {
    * @param worker id of the worker's node, or null
    * @param result result of a completed task as JSON, else null
    * @param error failure of the attempt, or null
+   * @param fields fields of the instance, such as its client. The journal does not store them
    */
   record TaskChanged(
       long time,
@@ -92,8 +120,38 @@ public sealed interface Event {
       int attempt,
       @Nullable String worker,
       byte @Nullable [] result,
-      @Nullable Failure error)
-      implements Event {}
+      @Nullable Failure error,
+      TaggedFields fields)
+      implements Event {
+
+    /** Creates the event as the journal stores it. */
+    public TaskChanged(
+        long time,
+        UUID instance,
+        String workflow,
+        String messageId,
+        UUID task,
+        String step,
+        Status status,
+        int attempt,
+        @Nullable String worker,
+        byte @Nullable [] result,
+        @Nullable Failure error) {
+      this(
+          time,
+          instance,
+          workflow,
+          messageId,
+          task,
+          step,
+          status,
+          attempt,
+          worker,
+          result,
+          error,
+          TaggedFields.NONE);
+    }
+  }
 
   /**
    * A change of the cluster, such as {@code catalog.changed} or {@code node.failed}.

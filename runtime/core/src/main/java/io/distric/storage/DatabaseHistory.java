@@ -111,8 +111,9 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
   }
 
   @Override
-  public Optional<Event.MessageAccepted> message(String messageId) throws IOException {
-    return files.message(messageId);
+  public Optional<Event.MessageAccepted> message(String messageId, @Nullable String client)
+      throws IOException {
+    return files.message(messageId, client);
   }
 
   @Override

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -339,8 +340,9 @@ public final class FileJournal implements EventJournal {
   }
 
   /** The last accepted message with an id. */
-  Optional<Event.MessageAccepted> message(String messageId) throws IOException {
-    return SegmentReads.message(segments, messageId);
+  Optional<Event.MessageAccepted> message(String messageId, @Nullable String client)
+      throws IOException {
+    return SegmentReads.message(segments, messageId, client);
   }
 
   /** The segments, oldest first. */

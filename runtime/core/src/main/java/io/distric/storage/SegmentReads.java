@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads events, messages and instances from a list of segments. If a segment was deleted in the
@@ -179,15 +180,15 @@ final class SegmentReads {
     return Optional.empty();
   }
 
-  /** The last accepted message with an id. */
-  static Optional<Event.MessageAccepted> message(List<Segment> segments, String id)
-      throws IOException {
+  /** The last accepted message with an id, of one client or of any. */
+  static Optional<Event.MessageAccepted> message(
+      List<Segment> segments, String id, @Nullable String client) throws IOException {
     for (Segment segment : segments.reversed()) {
       try {
         Optional<Event.MessageAccepted> found = Optional.empty();
         for (long location : segment.locations(id)) {
           if (IdTable.ordinal(location) == IdTable.MESSAGE) {
-            found = later(found, messageAt(segment, location, id));
+            found = later(found, messageAt(segment, location, id, client));
           }
         }
         if (found.isPresent()) {
@@ -201,9 +202,10 @@ final class SegmentReads {
   }
 
   private static Optional<Event.MessageAccepted> messageAt(
-      Segment segment, long location, String id) throws IOException {
+      Segment segment, long location, String id, @Nullable String client) throws IOException {
     return payloadAt(segment, location).map(SegmentReads::messages).orElse(List.of()).stream()
         .filter(message -> message.messageId().equals(id))
+        .filter(message -> client == null || client.equals(message.client()))
         .reduce((_, last) -> last);
   }
 

@@ -196,7 +196,8 @@ final class InstanceDraft {
             task.attempt(),
             worker == null ? null : worker.worker(),
             result,
-            cause));
+            cause,
+            header.fields));
   }
 
   /**
@@ -217,7 +218,8 @@ final class InstanceDraft {
             header.ruleId,
             status,
             output,
-            cause));
+            cause,
+            header.fields));
   }
 
   /** Ends the instance and adds it to the history. It stays in the state only if it is held. */

@@ -64,15 +64,17 @@ final class ApprovalTest {
     long before = harness.version();
     Problem own = refused(approve(1), ANNA);
     Problem shared = refused(approve(1), new Author("dev", ""));
+    Problem otherCase = refused(approve(1), new Author("Anna", ""));
     Done done = assertInstanceOf(Done.class, apply(approve(1), BOB));
     Problem again = refused(approve(1), new Author("eve", ""));
 
     // then
     assertEquals(1, waiting.proposal().id());
     assertEquals(2, waiting.change().changes().size());
-    assertEquals(3, harness.registry.counter(Metrics.CATALOG_REFUSED).count(), "without proposals");
+    assertEquals(4, harness.registry.counter(Metrics.CATALOG_REFUSED).count(), "without proposals");
     assertEquals(1, before);
     assertEquals(ProblemCode.SECOND_PERSON.code(), own.code());
+    assertTrue(otherCase.detail().contains("only in case"), otherCase.detail());
     assertTrue(shared.detail().contains("token create NAME --role approver"), shared.detail());
     assertEquals(2, done.catalogVersion());
     assertEquals("rule a 2", harness.find(rule("a")).content());

@@ -14,6 +14,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param audit writes the audit log
  * @param workflows returns the current definition of a workflow, and those of its child workflows;
  *     an empty list if there is no such workflow
+ * @param signals returns the names of the signals for which the current version of a workflow waits
  * @param queries reads running and finished workflow instances
  * @param journals the event journal of each partition, in order
  * @param cursors writes the cursors that clients get
@@ -46,6 +48,7 @@ public record AdminParts(
     Supplier<Problem> unauthorized,
     AuditLog audit,
     Function<String, List<Entry.Definition>> workflows,
+    Function<String, Set<String>> signals,
     InstanceQueries queries,
     List<EventJournal> journals,
     ClusterCursors cursors,

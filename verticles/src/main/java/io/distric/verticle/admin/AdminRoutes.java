@@ -48,7 +48,8 @@ public final class AdminRoutes {
             new NodeRoutes(parts, reads, workers)::mount,
             instances::mount,
             new CancelRoute(queries, instances, reads)::mount,
-            new OperatorRoutes(queries, instances, parts.workflows(), reads)::mount,
+            new OperatorRoutes(queries, instances, parts.workflows(), parts.signals(), reads)
+                ::mount,
             new DeadLetterRoutes(queries, reads)::mount,
             new TaskLimitRoutes(queries, parts.config().coordinate().partitions(), reads)::mount,
             new ReleaseRoute(parts.cluster(), parts.config().coordinate().partitions(), reads)

@@ -9,10 +9,10 @@ import java.util.Optional;
 public interface AuditLog {
 
   /**
-   * Records an action before it is carried out. Blocks until the record is stored.
+   * Records the request for an action, or its outcome. Blocks until the record is stored.
    *
    * @param what description of the action in one line
-   * @return why the action must not be carried out; empty if it can be
+   * @return why the record was not stored; empty if it was
    */
   Optional<Problem> record(Author author, String what) throws InterruptedException;
 }

@@ -4,6 +4,7 @@ import io.distric.config.StreamConfig;
 import io.distric.protocol.Event;
 import io.distric.protocol.EventBatch;
 import io.distric.storage.EventJournal;
+import io.distric.workflow.InstanceQueries;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -25,6 +26,7 @@ final class CatchUp {
 
   private final StreamConfig limits;
   private final List<EventJournal> journals;
+  private final InstanceQueries queries;
   private final long[] published;
   private final ArrayDeque<Subscription> waiting = new ArrayDeque<>();
   private final ExecutorService threads =
@@ -36,10 +38,13 @@ final class CatchUp {
    *
    * @param limits limits of streams
    * @param journals journals of each partition
+   * @param queries finds the clients of instances
    * @param published index of the last batch that the event loop received, for each partition.
    *     {@link StreamHub} updates it
    */
-  CatchUp(StreamConfig limits, List<EventJournal> journals, long[] published) {
+  CatchUp(
+      StreamConfig limits, List<EventJournal> journals, InstanceQueries queries, long[] published) {
+    this.queries = queries;
     this.limits = limits;
     this.journals = journals;
     this.published = published;
@@ -105,7 +110,7 @@ final class CatchUp {
     inflight++;
     threads.execute(
         () -> {
-          Page page = page(journal, partition, from, known);
+          Page page = page(journal, subscription.filter(), partition, from, known);
           loop.runOnContext(done -> onPage(subscription, partition, page, known));
         });
   }
@@ -130,15 +135,18 @@ final class CatchUp {
    * Events from the journal.
    *
    * @param batches empty if there are none up to the last published event
+   * @param clients finds the clients of the events
    * @param next if events are missing, the index after them; else 0
    */
-  private record Page(List<EventBatch> batches, long next) {}
+  private record Page(List<EventBatch> batches, EventClients clients, long next) {}
 
-  private Page page(EventJournal journal, int partition, long from, long known) {
+  private Page page(
+      EventJournal journal, StreamFilter filter, int partition, long from, long known) {
     try {
-      return new Page(journal.read(from, limits.pageEvents()), 0);
+      List<EventBatch> batches = journal.read(from, limits.pageEvents());
+      return new Page(batches, EventClients.read(batches, filter, queries), 0);
     } catch (EventJournal.GapException gap) {
-      return new Page(List.of(), gap.to());
+      return new Page(List.of(), EventClients.LIVE, gap.to());
     } catch (IOException | RuntimeException e) {
       LOG.error(
           "An event stream skips the events of partition {} from index {} to {}, because the"
@@ -147,7 +155,7 @@ final class CatchUp {
           from,
           known,
           e);
-      return new Page(List.of(), known + 1);
+      return new Page(List.of(), EventClients.LIVE, known + 1);
     }
   }
 
@@ -164,7 +172,7 @@ final class CatchUp {
   private void handlePage(Subscription subscription, int partition, Page page, long known) {
     if (page.next() > 0) {
       skipTo(subscription, partition, page.next());
-    } else if (!deliver(subscription, partition, page.batches(), known)) {
+    } else if (!deliver(subscription, partition, page, known)) {
       return;
     }
     advance(subscription);
@@ -179,16 +187,15 @@ final class CatchUp {
     }
   }
 
-  private boolean deliver(
-      Subscription subscription, int partition, List<EventBatch> page, long known) {
-    if (page.isEmpty()) {
+  private boolean deliver(Subscription subscription, int partition, Page page, long known) {
+    if (page.batches().isEmpty()) {
       // The journal contains all published events, so that there are none in this range.
       subscription.moveTo(partition, known + 1, 0);
       return true;
     }
     skipLost(subscription, partition, journals.get(partition).firstIndex());
-    for (EventBatch batch : page) {
-      if (!deliver(subscription, batch)) {
+    for (EventBatch batch : page.batches()) {
+      if (!deliver(subscription, batch, page.clients())) {
         return false;
       }
     }
@@ -199,7 +206,8 @@ final class CatchUp {
    * Sends a batch. Returns false if the connection is full; it continues when the connection has
    * drained.
    */
-  private static boolean deliver(Subscription subscription, EventBatch batch) {
+  private static boolean deliver(
+      Subscription subscription, EventBatch batch, EventClients clients) {
     int partition = batch.partition();
     List<Event> events = batch.events();
     for (int i = 0; i < events.size(); i++) {
@@ -209,7 +217,7 @@ final class CatchUp {
       if (subscription.client().full()) {
         return false;
       }
-      subscription.take(partition, batch.index(), i, events.get(i), new EventText(partition));
+      subscription.take(batch, i, new EventText(partition), clients);
     }
     subscription.moveTo(partition, batch.index() + 1, 0);
     return true;

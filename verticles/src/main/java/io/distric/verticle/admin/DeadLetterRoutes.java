@@ -12,6 +12,7 @@ import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,10 @@ final class DeadLetterRoutes {
 
   private static final String PATH = "/api/v1/dead-letters";
   private static final int BODY_BYTES_MAX = 64 << 10;
+
+  /** Maximum number of instances in one record of the audit log. */
+  private static final int RECORD_IDS_MAX = 50;
+
   private static final Comparator<DeadLetter> NEWEST_FIRST =
       Comparator.comparingLong(DeadLetter::failedAt).thenComparing(DeadLetter::instance).reversed();
 
@@ -48,10 +54,10 @@ final class DeadLetterRoutes {
     router.get(PATH + "/instances").handler(this::instances);
     router
         .post(PATH + "/retry")
-        .handler(context -> each(context, id -> new Command.RetryInstance(id, null)));
+        .handler(context -> each(context, "retry", id -> new Command.RetryInstance(id, null)));
     router
         .post(PATH + "/discard")
-        .handler(context -> each(context, Command.DiscardDeadLetter::new));
+        .handler(context -> each(context, "discard", Command.DiscardDeadLetter::new));
   }
 
   /** Dead letters of one cause are shown as one row. */
@@ -153,18 +159,49 @@ final class DeadLetterRoutes {
     out.endObject();
   }
 
-  private void each(RoutingContext context, Function<UUID, Command> command) {
+  private void each(RoutingContext context, String action, Function<UUID, Command> command) {
     EventBus bus = context.vertx().eventBus();
     JsonBody.read(
         context,
         BODY_BYTES_MAX,
         Set.of("instances"),
         threads,
-        body -> each(bus, body.instances(), command));
+        body -> {
+          Map<UUID, @Nullable Problem> outcomes = each(bus, body.instances(), command);
+          AuditedActions.describe(context, records(action, outcomes));
+          JsonText out = new JsonText(1024).object().name("results").list();
+          outcomes.forEach((id, problem) -> write(out, id, problem));
+          return out.endList().endObject();
+        });
+  }
+
+  /**
+   * Returns the records for the audit log, in which instances with the same outcome are together.
+   */
+  private static List<String> records(String action, Map<UUID, @Nullable Problem> outcomes) {
+    Map<String, List<String>> ids = new LinkedHashMap<>();
+    outcomes.forEach(
+        (id, problem) ->
+            ids.computeIfAbsent(
+                    problem == null ? "done" : AuditedActions.outcome(problem),
+                    _ -> new ArrayList<>())
+                .add(id.toString()));
+    List<String> records = new ArrayList<>();
+    ids.forEach(
+        (outcome, all) ->
+            all.stream()
+                .gather(Gatherers.windowFixed(RECORD_IDS_MAX))
+                .forEach(
+                    some ->
+                        records.add(
+                            "%s: %s dead letters %s"
+                                .formatted(outcome, action, String.join(", ", some)))));
+    return records;
   }
 
   /** Sends one command for each instance at the same time, and collects the results. */
-  private JsonText each(EventBus bus, Set<UUID> ids, Function<UUID, Command> command) {
+  private Map<UUID, @Nullable Problem> each(
+      EventBus bus, Set<UUID> ids, Function<UUID, Command> command) {
     // Finds all partitions first, because each command changes the state that this reads.
     Map<UUID, OptionalInt> partitions = new LinkedHashMap<>();
     ids.forEach(id -> partitions.put(id, queries.deadLetterPartition(id)));
@@ -176,10 +213,9 @@ final class DeadLetterRoutes {
                 partition.isEmpty()
                     ? null
                     : OperatorRequests.send(bus, partition.getAsInt(), command.apply(id))));
-    JsonText out = new JsonText(1024).object();
-    out.name("results").list();
-    sent.forEach((id, future) -> write(out, id, outcome(id, future)));
-    return out.endList().endObject();
+    Map<UUID, @Nullable Problem> outcomes = new LinkedHashMap<>();
+    sent.forEach((id, future) -> outcomes.put(id, outcome(id, future)));
+    return outcomes;
   }
 
   private static @Nullable Problem outcome(UUID id, @Nullable Future<?> sent) {

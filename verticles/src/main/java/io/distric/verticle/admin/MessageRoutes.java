@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * HTTP route that explains why rules match a stored message or not. Each event loop adds it to its
@@ -63,15 +64,30 @@ public final class MessageRoutes {
     String id = Objects.requireNonNull(context.pathParam("id"));
     Optional<String> rule = Optional.ofNullable(context.request().getParam("rule"));
     boolean all = CatalogRequest.flag(context.request(), "all");
-    reads.json(context, () -> explain(id, rule, all));
+    String client = context.request().getParam("client");
+    String own = RequestGate.client(context).name();
+    reads.json(context, () -> explain(find(id, client, own), rule, all));
   }
 
-  private JsonText explain(String id, Optional<String> rule, boolean all) throws IOException {
-    // If several messages had this id, the newest one is explained.
-    Event.MessageAccepted accepted =
-        Stream.concat(history.message(id).stream(), unmatched.find(id).stream())
-            .max(Comparator.comparingLong(Event.MessageAccepted::time))
-            .orElseThrow(() -> new RefusedException(notKept(id)));
+  /** Without a client, prefers the message of the client that asks to those of others. */
+  private Event.MessageAccepted find(String id, @Nullable String client, String own)
+      throws IOException {
+    Optional<Event.MessageAccepted> found = newest(id, client == null ? own : client);
+    if (found.isEmpty() && client == null) {
+      found = newest(id, null);
+    }
+    return found.orElseThrow(() -> new RefusedException(notKept(id)));
+  }
+
+  private Optional<Event.MessageAccepted> newest(String id, @Nullable String client)
+      throws IOException {
+    return Stream.concat(history.message(id, client).stream(), unmatched.find(id).stream())
+        .filter(message -> client == null || client.equals(message.client()))
+        .max(Comparator.comparingLong(Event.MessageAccepted::time));
+  }
+
+  private JsonText explain(Event.MessageAccepted accepted, Optional<String> rule, boolean all)
+      throws IOException {
     Event.KeptMessage kept = Objects.requireNonNull(accepted.message(), "history keeps messages");
     try {
       Explained explained = explainer.explain(accepted, kept, rule);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -52,11 +53,16 @@ final class Operations {
           text = text.replace(names[i], values[i]);
         }
       }
+      StringJoiner others = new StringJoiner(", ", " (", ")").setEmptyValue("");
       for (String name : parameters) {
         String value = query.apply(name);
-        text = text.replace("{" + name + "}", value == null ? "none" : value);
+        if (text.contains("{" + name + "}")) {
+          text = text.replace("{" + name + "}", value == null ? "none" : value);
+        } else if (value != null) {
+          others.add(name + " '" + value + "'");
+        }
       }
-      return text;
+      return text + others;
     }
   }
 

@@ -2,6 +2,7 @@ package io.distric.verticle.admin;
 
 import io.distric.access.Client;
 import io.distric.access.Role;
+import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.protocol.Command;
@@ -12,6 +13,7 @@ import io.distric.protocol.ProblemCode;
 import io.distric.protocol.Status;
 import io.distric.protocol.TaggedFields;
 import io.distric.protocol.TaggedFields.Field;
+import io.distric.verticle.Warnings;
 import io.distric.workflow.InstanceQueries;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.ext.web.Router;
@@ -43,6 +45,7 @@ final class OperatorRoutes {
   private final InstanceQueries queries;
   private final InstanceRoutes instances;
   private final Function<String, List<Entry.Definition>> workflows;
+  private final Function<String, Set<String>> signals;
   private final BlockingReads threads;
   private final InstantSource clock = InstantSource.system();
 
@@ -50,12 +53,15 @@ final class OperatorRoutes {
    * Creates the routes.
    *
    * @param workflows returns the current definitions of a workflow and its child workflows
+   * @param signals returns the names of the signals for which they wait
    */
   OperatorRoutes(
       InstanceQueries queries,
       InstanceRoutes instances,
       Function<String, List<Entry.Definition>> workflows,
+      Function<String, Set<String>> signals,
       BlockingReads threads) {
+    this.signals = signals;
     this.queries = queries;
     this.instances = instances;
     this.workflows = workflows;
@@ -114,8 +120,20 @@ final class OperatorRoutes {
           InstanceRecord changed =
               signal(bus, new Command.SendSignal(instance.get(), name, payload, sender.name()));
           boolean mayRead = sender.refusal(Role.READERS) == null;
+          warnIfUnknown(RequestGate.warnings(context), changed.workflow(), name, mayRead);
           return instances.json(mayRead ? changed : withoutData(changed));
         });
+  }
+
+  /** Warns of a signal that is probably misspelt. Only readers get the list of names. */
+  private void warnIfUnknown(Warnings warnings, String workflow, String name, boolean mayRead) {
+    Set<String> known = signals.apply(workflow);
+    if (!known.contains(name)) {
+      boolean hinted = !known.isEmpty() && (mayRead || Suggestion.nearest(name, known).isPresent());
+      warnings.add(
+          "the current version of workflow '%s' never waits for the signal '%s'%s"
+              .formatted(workflow, name, hinted ? "; " + Suggestion.hint(name, known) : ""));
+    }
   }
 
   /** Returns an instance without its input, results and tasks. */

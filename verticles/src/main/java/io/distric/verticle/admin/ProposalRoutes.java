@@ -5,6 +5,7 @@ import io.distric.access.Proposal;
 import io.distric.access.Proposal.Kind;
 import io.distric.access.Proposal.Status;
 import io.distric.access.ReviewStep;
+import io.distric.access.VisibleText;
 import io.distric.catalog.AccessService;
 import io.distric.catalog.Author;
 import io.distric.catalog.CatalogChange;
@@ -160,6 +161,6 @@ final class ProposalRoutes {
       throw CatalogRequest.bad(
           "'%s' can have at most %d characters".formatted(name, COMMENT_CHARS_MAX));
     }
-    return text.strip().replaceAll("[\\s\\p{Cntrl}]+", " ");
+    return VisibleText.of(text.strip().replaceAll("[\\s\\p{Cntrl}]+", " "));
   }
 }

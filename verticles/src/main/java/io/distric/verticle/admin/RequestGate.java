@@ -2,9 +2,10 @@ package io.distric.verticle.admin;
 
 import io.distric.access.Client;
 import io.distric.catalog.Author;
-import io.distric.dsl.source.Suggestion;
 import io.distric.protocol.Problem;
 import io.distric.verticle.ClientAddress;
+import io.distric.verticle.QueryNames;
+import io.distric.verticle.Warnings;
 import io.distric.verticle.admin.Operations.Operation;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
@@ -22,21 +23,20 @@ import org.jspecify.annotations.Nullable;
 final class RequestGate {
 
   private static final String CLIENT = "client";
-  private static final int RECORDS_INFLIGHT_MAX = 64;
+  private static final String AUDIT_PATH = "/api/v1/audit";
   private static final int NOT_FOUND = 404;
   private static final int METHOD_NOT_ALLOWED = 405;
 
   private final Function<HttpServerRequest, @Nullable Client> clients;
   private final Supplier<Problem> unauthorized;
   private final Operations operations;
-  private final AuditLog audit;
-  private final BlockingReads threads = new BlockingReads(RECORDS_INFLIGHT_MAX);
+  private final AuditedActions audit;
 
   RequestGate(AdminParts parts, Operations operations) {
     this.clients = parts.clients();
     this.unauthorized = parts.unauthorized();
     this.operations = operations;
-    this.audit = parts.audit();
+    this.audit = new AuditedActions(parts.audit());
   }
 
   /** Continues with the request, or refuses it. */
@@ -55,14 +55,18 @@ final class RequestGate {
     }
     Operation operation = found.get();
     RefusedException.ifPresent(client.refusal(operation.roles()));
+    Set<String> parameters = context.queryParams().names();
     if (!operation.reads()) {
-      checkParameters(context.queryParams().names(), operation.parameters());
+      RefusedException.ifPresent(QueryNames.refusal(parameters, operation.parameters()));
     }
+    QueryNames.warn(parameters, operation.parameters(), warnings(context));
     accept(context, client);
-    if (operation.audit() == null) {
-      context.next();
+    if (operation.audit() != null) {
+      audit.begin(context, author(context), operation.audit(path, request::getParam));
+    } else if (path.equals(AUDIT_PATH)) {
+      audit.awaitOutcomes(context);
     } else {
-      record(context, author(context), operation.audit(path, request::getParam));
+      context.next();
     }
   }
 
@@ -87,31 +91,8 @@ final class RequestGate {
     return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
   }
 
-  /** Refuses unknown parameters: {@code dry-run} instead of {@code dry_run} would change data. */
-  private static void checkParameters(Set<String> given, Set<String> known) {
-    for (String name : given) {
-      if (!known.contains(name)) {
-        String hint =
-            known.isEmpty() ? "this request has no parameters" : Suggestion.hint(name, known);
-        throw RefusedException.badParameter(
-            "unknown parameter '%s', so nothing was changed; %s".formatted(name, hint), name);
-      }
-    }
-  }
-
-  private void record(RoutingContext context, Author author, String what) {
-    // Without a pause, the body could arrive before the route has set its handler.
-    context.request().pause();
-    threads.run(
-        context,
-        () -> audit.record(author, what),
-        problem -> {
-          if (problem.isPresent()) {
-            context.fail(new RefusedException(problem.get()));
-          } else {
-            context.next();
-          }
-          context.request().resume();
-        });
+  /** Returns the warnings for the response to a request. */
+  static Warnings warnings(RoutingContext context) {
+    return new Warnings(context.response());
   }
 }

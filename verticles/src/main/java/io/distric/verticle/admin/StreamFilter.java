@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The events that a subscription selects. A component that is null selects all.
  *
  * @param messageId id of the message concerned
+ * @param client client that sent the message; {@link EventClients} checks it
  * @param workflow workflow of the instance concerned
  * @param instance id of the instance concerned
  * @param topic topic of an event that a rule emits
@@ -23,14 +24,16 @@ import org.jspecify.annotations.Nullable;
  */
 record StreamFilter(
     @Nullable String messageId,
+    @Nullable String client,
     @Nullable String workflow,
     @Nullable UUID instance,
     @Nullable String topic,
     @Nullable EventTypes types) {
 
   /** Selects all events. */
-  static final StreamFilter ALL = new StreamFilter(null, null, null, null, null);
+  static final StreamFilter ALL = new StreamFilter(null, null, null, null, null, null);
 
+  /** Returns whether an event passes all parts except the client. */
   boolean passes(Event event) {
     return (messageId == null || messageId.equals(event.messageId()))
         && (workflow == null || workflow.equals(workflowOf(event)))
@@ -39,9 +42,9 @@ record StreamFilter(
         && (instance == null || instance.equals(event.instance()));
   }
 
-  /** Returns whether events of a type can pass. */
+  /** Returns whether events of a type can pass that describe the cluster, and are not stored. */
   boolean includes(String type) {
-    return types == null || types.includes(type);
+    return client == null && (types == null || types.includes(type));
   }
 
   /**
@@ -52,6 +55,7 @@ record StreamFilter(
   StreamFilter within(StreamFilter scope) {
     return new StreamFilter(
         both("message_id", messageId, scope.messageId),
+        both("client", client, scope.client),
         both("workflow_id", workflow, scope.workflow),
         both("workflow_instance_id", instance, scope.instance),
         both("topic", topic, scope.topic),

@@ -80,7 +80,7 @@ final class StreamHub {
     published = new long[journals.size()];
     sent = parts.registry().counter(Metrics.STREAM_EVENTS);
     cut = parts.registry().counter(Metrics.STREAMS_CUT);
-    catchUp = new CatchUp(limits, journals, published);
+    catchUp = new CatchUp(limits, journals, parts.queries(), published);
   }
 
   StreamConfig limits() {
@@ -267,7 +267,7 @@ final class StreamHub {
             } else {
               subscription
                   .client()
-                  .isolated(() -> subscription.take(partition, index, ordinal, event, text));
+                  .isolated(() -> subscription.take(batch, ordinal, text, EventClients.LIVE));
             }
           });
     }

@@ -22,7 +22,7 @@ sealed interface StreamRequest {
 
   /** Keys of a filter. */
   Set<String> FILTERS =
-      Set.of("message_id", "workflow_id", "workflow_instance_id", "topic", "type");
+      Set.of("message_id", "client", "workflow_id", "workflow_instance_id", "topic", "type");
 
   /** First event of a subscription. */
   sealed interface From {
@@ -148,6 +148,7 @@ sealed interface StreamRequest {
     String instance = filter.getString("workflow_instance_id");
     return new StreamFilter(
         filter.getString("message_id"),
+        filter.getString("client"),
         filter.getString("workflow_id"),
         instance == null ? null : PathIds.parse(instance),
         filter.getString("topic"),
@@ -170,7 +171,8 @@ sealed interface StreamRequest {
       if (!KEYS.contains(key) && meant.isPresent()) {
         throw unknown("a subscription", key, "did you mean " + meant.get() + "?", "/");
       }
-      if (FILTERS.contains(key)) {
+      // Frames of existing programs can have a key 'client' of their own.
+      if (FILTERS.contains(key) && !key.equals("client")) {
         throw unknown("a subscription", key, "put it into 'filter'", "/");
       }
     }

@@ -4,6 +4,7 @@ import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.Cursor;
 import io.distric.protocol.Cursor.Position;
 import io.distric.protocol.Event;
+import io.distric.protocol.EventBatch;
 import java.util.List;
 import java.util.Optional;
 
@@ -132,15 +133,17 @@ final class Subscription {
   /**
    * Sends an event if it matches the filter, and moves the position after it.
    *
-   * @param partition partition of the event
-   * @param at index of its log entry
-   * @param place position in the entry
-   * @param event the event
+   * @param batch the events of a log entry
+   * @param place position of the event in the batch
    * @param text its JSON text
    */
-  void take(int partition, long at, int place, Event event, EventText text) {
-    moveTo(partition, at, place + 1);
-    if (request.filter().passes(event)) {
+  void take(EventBatch batch, int place, EventText text, EventClients clients) {
+    long at = batch.index();
+    Event event = batch.events().get(place);
+    moveTo(batch.partition(), at, place + 1);
+    String owner = request.filter().client();
+    if (request.filter().passes(event)
+        && (owner == null || clients.belongsTo(owner, batch.events(), place))) {
       // With one partition, the cursor is the same for all subscriptions, so it is created once.
       String cursor = index.length == 1 ? text.cursor(cursors, at, place) : cursor();
       client.sendEvent(head + cursor + text.tail(event), cursor);

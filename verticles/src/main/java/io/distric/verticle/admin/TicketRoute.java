@@ -6,6 +6,7 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.protocol.JsonText;
 import io.distric.protocol.ProblemCode;
+import io.distric.verticle.Warnings;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -48,11 +49,13 @@ public final class TicketRoute {
 
   private void create(RoutingContext context) {
     Client client = RequestGate.client(context);
+    Warnings warnings = RequestGate.warnings(context);
     Optional<String> key = keys.apply(context.request());
-    JsonBody.read(context, BODY_BYTES_MAX, BODY_KEYS, threads, body -> create(client, key, body));
+    JsonBody.read(
+        context, BODY_BYTES_MAX, BODY_KEYS, threads, body -> create(client, key, body, warnings));
   }
 
-  private JsonText create(Client client, Optional<String> key, JsonBody body) {
+  private JsonText create(Client client, Optional<String> key, JsonBody body, Warnings warnings) {
     Tickets.Stream stream =
         Tickets.Stream.find(body.text("path"))
             .orElseThrow(
@@ -65,6 +68,10 @@ public final class TicketRoute {
       throw RefusedException.badParameter(
           "only tickets for /api/v1/stream can have a filter", "filter");
     }
+    boolean ambiguous = events.containsKey("message_id") && !events.containsKey(Tickets.CLIENT);
+    if (ambiguous && tickets.sends(client)) {
+      events.put(Tickets.CLIENT, client.name());
+    }
     long expiresAt = clock.millis() + Tickets.LIFETIME.toMillis();
     String ticket =
         key.flatMap(known -> tickets.create(known, stream, events, expiresAt))
@@ -75,7 +82,13 @@ public final class TicketRoute {
                             "only clients with an API key can get tickets; send the key with the"
                                 + " request")));
     JsonText out = new JsonText(512).object().name("ticket").text(ticket);
-    return out.name("path").text(stream.path()).name("expires_at").time(expiresAt).endObject();
+    out.name("path").text(stream.path()).name("expires_at").time(expiresAt);
+    if (ambiguous && !events.containsKey(Tickets.CLIENT)) {
+      warnings.add(
+          "the ticket shows the messages of all clients that use this message_id; add 'client' to"
+              + " the filter");
+    }
+    return out.endObject();
   }
 
   /** Returns the filter for the events that the ticket shows; empty: all. */

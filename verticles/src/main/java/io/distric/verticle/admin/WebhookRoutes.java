@@ -90,10 +90,12 @@ public final class WebhookRoutes {
   private void create(RoutingContext context) {
     String author = RequestGate.client(context).name();
     EventBus bus = context.vertx().eventBus();
-    JsonBody.read(context, BODY_BYTES_MAX, BODY_KEYS, threads, body -> create(bus, author, body));
+    JsonBody.read(
+        context, BODY_BYTES_MAX, BODY_KEYS, threads, body -> create(context, bus, author, body));
   }
 
-  private JsonText create(EventBus bus, String author, JsonBody body) throws Exception {
+  private JsonText create(RoutingContext context, EventBus bus, String author, JsonBody body)
+      throws Exception {
     if (Webhook.all(values.get()).size() >= config.countMax()) {
       throw new RefusedException(
           ProblemCode.NOT_POSSIBLE.problem(
@@ -113,6 +115,7 @@ public final class WebhookRoutes {
             author);
     String key = Webhook.key(webhook.id());
     OperatorRequests.submit(bus, VALUES_PARTITION, new SetValue(key, webhook.toBytes(), null));
+    describe(context, "create", webhook);
     OperatorRequests.awaitApplied(() -> values.get().containsKey(key));
     JsonText out = new JsonText(512);
     write(out, webhook, WebhookStatus.of(webhook, values.get()));
@@ -199,9 +202,17 @@ public final class WebhookRoutes {
           write(out, webhook, WebhookStatus.of(webhook, before)).endObject();
           String key = Webhook.key(id);
           OperatorRequests.submit(bus, VALUES_PARTITION, new SetValue(key, null, null));
+          describe(context, "delete", webhook);
           OperatorRequests.awaitApplied(() -> !values.get().containsKey(key));
           return out;
         });
+  }
+
+  private static void describe(RoutingContext context, String action, Webhook webhook) {
+    String record =
+        "done: %s webhook %s to %s for %s"
+            .formatted(action, webhook.id(), webhook.shownUrl(), webhook.types());
+    AuditedActions.describe(context, List.of(record));
   }
 
   /** Writes a webhook without the end of its object. */

@@ -26,7 +26,7 @@ final class CloudEvent {
   /** Each event in binary mode has this HTTP header. */
   static final String VERSION_HEADER = "ce-specversion";
 
-  private static final String VERSION = "1.0";
+  static final String VERSION = "1.0";
   private static final String PREFIX = "ce-";
   private static final List<String> REQUIRED = List.of("specversion", "id", "source", "type");
 

@@ -21,7 +21,8 @@ final class CrossOrigin {
 
   /** Headers of responses that pages can read, in addition to the usual ones. */
   private static final String EXPOSED =
-      "Retry-After, RateLimit, RateLimit-Policy, ETag, Location, Allow, WWW-Authenticate";
+      "Retry-After, RateLimit, RateLimit-Policy, ETag, Location, Allow, WWW-Authenticate,"
+          + " Distric-Warning";
 
   private final Set<String> origins;
 

@@ -129,13 +129,21 @@ final class Envelope {
 
   /** Refuses a text that is not a time with an offset. */
   static void checkTime(String text, String pointer) throws Refused {
-    try {
-      OffsetDateTime.parse(text);
-    } catch (DateTimeException e) {
+    if (!isTime(text)) {
       throw new Refused(
           "%s must be a time with an offset such as 2026-01-31T08:00:00Z, not '%s'"
               .formatted(pointer.substring(1), text),
           pointer);
+    }
+  }
+
+  /** Returns whether a text is a time with an offset. */
+  static boolean isTime(String text) {
+    try {
+      OffsetDateTime.parse(text);
+      return true;
+    } catch (DateTimeException e) {
+      return false;
     }
   }
 }

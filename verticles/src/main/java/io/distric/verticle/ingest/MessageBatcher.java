@@ -143,7 +143,7 @@ final class MessageBatcher {
             offset,
             length,
             headers.workflow(),
-            fields(span),
+            headers.fields().with(fields(span)),
             headers.format(),
             headers.context(),
             headers.fixedId()));

@@ -230,7 +230,7 @@ record MessageBody(
               ? Envelope.read(bytes, length)
               : CloudEvent.read(bytes, 0, length);
       MessageHeaders headers =
-          envelope.headers().starting(outer.workflow()).withDefaultTrace(outer.trace());
+          envelope.headers().starting(outer.start()).withDefaultTrace(outer.trace());
       Refused.ifPresent(headers.problem());
       return new MessageBody(
           headers, envelope.bytes(), envelope.offset(), envelope.length(), null, type);

@@ -7,6 +7,7 @@ import io.distric.protocol.Problem;
 import io.distric.protocol.ProblemCode;
 import io.distric.protocol.TaggedFields;
 import io.distric.tracing.Tracing;
+import io.distric.verticle.Warnings;
 import io.netty.util.AsciiString;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param type declared type
  * @param key partition key
  * @param source name of the sender, to check its length
- * @param workflow workflow that the request starts without a rule, or null
+ * @param start workflow that the request starts without a rule, or null
  * @param format format of the messages
  * @param context source, time and headers that rules can read, or null
  * @param trace refers to the span of the client, in the form of the header {@code traceparent}; or
@@ -35,7 +36,7 @@ record MessageHeaders(
     @Nullable String type,
     @Nullable String key,
     @Nullable String source,
-    @Nullable String workflow,
+    @Nullable Start start,
     Format format,
     @Nullable MessageContext context,
     @Nullable String trace) {
@@ -54,6 +55,13 @@ record MessageHeaders(
   private static final CharSequence MESSAGE_KEY = HttpHeaders.createOptimized("message-key");
   private static final CharSequence MESSAGE_SOURCE = HttpHeaders.createOptimized("message-source");
 
+  /**
+   * A workflow that starts without a rule.
+   *
+   * @param businessKey business key of the instance, or null
+   */
+  record Start(String workflow, @Nullable String businessKey) {}
+
   /** Where the id of a message comes from. */
   enum IdSource {
     /** The field {@code message_id}, if the payload has it. */
@@ -65,7 +73,32 @@ record MessageHeaders(
   }
 
   /**
-   * Reads the headers of an HTTP request, or of a frame over TCP.
+   * Reads the headers of a POST request. Leaves out a time in another format and the attributes of
+   * other versions of CloudEvents, because clients can have headers of their own with these names.
+   *
+   * @throws Refused if they contain an invalid CloudEvent
+   */
+  static MessageHeaders of(MultiMap headers, Warnings warnings) throws Refused {
+    MultiMap valid = headers;
+    String version = headers.get(CloudEvent.VERSION_HEADER);
+    if (version != null && !PercentText.decode(version).equals(CloudEvent.VERSION)) {
+      warnings.add(
+          "the headers that begin with ce- were ignored, because ce-specversion is '%s', not %s"
+              .formatted(version, CloudEvent.VERSION));
+      valid = HttpHeaders.headers().addAll(valid).remove(CloudEvent.VERSION_HEADER);
+    }
+    String time = headers.get(MESSAGE_TIME);
+    if (time != null && !Envelope.isTime(time)) {
+      warnings.add(
+          "Message-Time was ignored, because '%s' is not a time with an offset such as 2026-01-31T08:00:00Z"
+              .formatted(time));
+      valid = HttpHeaders.headers().addAll(valid).remove(MESSAGE_TIME);
+    }
+    return of(valid);
+  }
+
+  /**
+   * Reads the headers of a WebSocket, or of a frame over TCP.
    *
    * @throws Refused if they contain an invalid time or CloudEvent
    */
@@ -124,24 +157,36 @@ record MessageHeaders(
             null);
   }
 
-  /** Returns a copy that starts a workflow without a rule, unless its id is null. */
-  MessageHeaders starting(@Nullable String id) {
-    return id == null
+  /** Returns a copy that starts a workflow without a rule, unless it is null. */
+  MessageHeaders starting(@Nullable Start other) {
+    return other == null
         ? this
         : new MessageHeaders(
-            idempotencyKey, idSource, type, key, source, id, format, context, trace);
+            idempotencyKey, idSource, type, key, source, other, format, context, trace);
+  }
+
+  /** Returns the id of the workflow that starts without a rule, or null. */
+  @Nullable String workflow() {
+    return start == null ? null : start.workflow();
+  }
+
+  /** Returns the fields of the instance that starts without a rule. */
+  TaggedFields fields() {
+    return start == null
+        ? TaggedFields.NONE
+        : TaggedFields.NONE.with(TaggedFields.Field.BUSINESS_KEY, start.businessKey());
   }
 
   /** Returns a copy for several messages, which cannot have the same id. */
   MessageHeaders withoutId() {
     return new MessageHeaders(
-        null, IdSource.PAYLOAD, type, key, source, workflow, format, context, trace);
+        null, IdSource.PAYLOAD, type, key, source, start, format, context, trace);
   }
 
   /** Returns a copy whose id comes from another place. */
   MessageHeaders identifiedBy(IdSource other) {
     return new MessageHeaders(
-        idempotencyKey, other, type, key, source, workflow, format, context, trace);
+        idempotencyKey, other, type, key, source, start, format, context, trace);
   }
 
   /** Returns whether a field {@code message_id} of the payload is ordinary data, not the id. */
@@ -152,7 +197,7 @@ record MessageHeaders(
   /** Returns a copy with another context. */
   MessageHeaders with(@Nullable MessageContext other) {
     return new MessageHeaders(
-        idempotencyKey, idSource, type, key, source, workflow, format, other, trace);
+        idempotencyKey, idSource, type, key, source, start, format, other, trace);
   }
 
   /** Returns a copy with a reference to the span of the client, unless it is null. */
@@ -160,7 +205,7 @@ record MessageHeaders(
     return traceparent == null
         ? this
         : new MessageHeaders(
-            idempotencyKey, idSource, type, key, source, workflow, format, context, traceparent);
+            idempotencyKey, idSource, type, key, source, start, format, context, traceparent);
   }
 
   /** Returns a copy with the span that the request refers to, unless the message has its own. */
@@ -182,7 +227,7 @@ record MessageHeaders(
                   context.source(), context.time(), context.headers(), contentType);
     }
     return new MessageHeaders(
-        idempotencyKey, idSource, type, key, source, workflow, other, complete, trace);
+        idempotencyKey, idSource, type, key, source, start, other, complete, trace);
   }
 
   /** Returns a message with these headers that has no client. */
@@ -197,8 +242,8 @@ record MessageHeaders(
         bytes,
         0,
         bytes.length,
-        workflow,
-        TaggedFields.NONE,
+        workflow(),
+        fields(),
         format,
         context,
         fixedId());

@@ -8,6 +8,7 @@ import io.distric.protocol.Reply;
 import io.distric.telemetry.MessageLimit;
 import io.distric.verticle.ClientAddress;
 import io.distric.verticle.HttpResponses;
+import io.distric.verticle.Warnings;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.http.HttpRequest;
@@ -158,17 +159,20 @@ final class MessageResource {
           MessageBody.read(
               request.getHeader(HttpHeaders.CONTENT_TYPE),
               request.getHeader(HttpHeaders.CONTENT_ENCODING),
-              MessageHeaders.of(request.headers()).starting(RunPath.workflow(request)),
+              RunPath.starting(
+                  MessageHeaders.of(request.headers(), new Warnings(request.response())), request),
               bytes,
               length,
               parts.config().ingest());
       WaitOption wait = WaitOption.of(request, parts.config().ingest());
       check(wait, body);
-      String client = admit(request, body.size());
+      Client client = admit(request, body.size());
       parts.meters().received(body.size(), body.length());
       PendingTable.Answer answer =
-          body.items() == null ? single(request, wait, body) : several(request, wait, body);
-      body.send(parts.batcher(), answer, client, ClientAddress.of(request));
+          body.items() == null
+              ? single(request, client, wait, body)
+              : several(request, client, wait, body);
+      body.send(parts.batcher(), answer, client.name(), ClientAddress.of(request));
     } catch (Refused e) {
       HttpResponses.problem(request, e.problem());
     }
@@ -183,22 +187,23 @@ final class MessageResource {
   }
 
   private PendingTable.Answer several(
-      HttpServerRequest request, WaitOption wait, MessageBody body) {
+      HttpServerRequest request, Client client, WaitOption wait, MessageBody body) {
     int size = body.size();
     ResultsAnswer.Form form = severalForm(request, body.lines());
     return wait.forResult()
-        ? results(request, wait, size, form)
+        ? results(request, client, wait, size, form)
         : new CollectedReplies(size, replies -> form.write(replies, new ResultWait[size], false));
   }
 
-  private PendingTable.Answer single(HttpServerRequest request, WaitOption wait, MessageBody body) {
+  private PendingTable.Answer single(
+      HttpServerRequest request, Client client, WaitOption wait, MessageBody body) {
     if (wait.explain()) {
       byte[] message =
           Arrays.copyOfRange(body.bytes(), body.offset(), body.offset() + body.length());
       return explanations.answer(request, body.headers(), message, responses);
     }
     return wait.forResult()
-        ? results(request, wait, 1, singleForm(request))
+        ? results(request, client, wait, 1, singleForm(request))
         : (item, reply) -> answer(request, reply);
   }
 
@@ -210,8 +215,13 @@ final class MessageResource {
   }
 
   private PendingTable.Answer results(
-      HttpServerRequest request, WaitOption wait, int size, ResultsAnswer.Form form) {
-    ResultsAnswer answer = new ResultsAnswer(vertx, parts, wait.timeoutMillis(), size, form);
+      HttpServerRequest request,
+      Client client,
+      WaitOption wait,
+      int size,
+      ResultsAnswer.Form form) {
+    ResultsAnswer answer =
+        new ResultsAnswer(vertx, parts, client, wait.timeoutMillis(), size, form);
     request.response().closeHandler(closed -> answer.abandon());
     return answer;
   }
@@ -238,12 +248,13 @@ final class MessageResource {
   }
 
   /** Returns the client, and adds its limits to the response. */
-  private String admit(HttpServerRequest request, int messages) throws Refused {
+  private Client admit(HttpServerRequest request, int messages) throws Refused {
     // A key can expire or be revoked while the body arrives.
-    String client = parts.gate().requireSender(parts.gate().identify(request));
+    Client sender = parts.gate().identify(request);
+    String client = parts.gate().requireSender(sender);
     Problem refusal = parts.limits().refusal(client, messages);
     parts.limits().headers(client).forEach(request.response()::putHeader);
     Refused.ifPresent(refusal);
-    return client;
+    return Objects.requireNonNull(sender);
   }
 }

@@ -1,5 +1,6 @@
 package io.distric.verticle.ingest;
 
+import io.distric.access.Client;
 import io.distric.protocol.JsonText;
 import io.distric.protocol.Problem;
 import io.distric.protocol.ProblemJson;
@@ -33,7 +34,7 @@ final class MessageSocket {
 
   private final Vertx vertx;
   private final ServerWebSocket socket;
-  private final Client client;
+  private final Sender client;
   private final IngestParts parts;
   private final int bytesMax;
   private final FrameMemory memory;
@@ -55,7 +56,7 @@ final class MessageSocket {
   /**
    * The client of a WebSocket.
    *
-   * @param name name of the client
+   * @param identity its name and roles
    * @param address its IP address, or null if it is unknown
    * @param headers describe all its messages
    * @param contentType content type of its frames; null: JSON or MessagePack
@@ -63,8 +64,8 @@ final class MessageSocket {
    * @param refusal returns why the client must not send messages; null: it may. Called for each
    *     message, because a key can expire
    */
-  record Client(
-      String name,
+  record Sender(
+      Client identity,
       @Nullable String address,
       MessageHeaders headers,
       @Nullable String contentType,
@@ -72,7 +73,7 @@ final class MessageSocket {
       Supplier<@Nullable Problem> refusal) {}
 
   MessageSocket(
-      Vertx vertx, ServerWebSocket socket, Client client, IngestParts parts, int bytesMax) {
+      Vertx vertx, ServerWebSocket socket, Sender client, IngestParts parts, int bytesMax) {
     this.vertx = vertx;
     this.socket = socket;
     this.client = client;
@@ -128,12 +129,12 @@ final class MessageSocket {
       MessageBody body =
           MessageBody.read(
               type, null, client.headers, bytes, bytes.length, parts.config().ingest());
-      Refused.ifPresent(parts.limits().refusal(client.name, body.size()));
+      Refused.ifPresent(parts.limits().refusal(client.identity.name(), body.size()));
       parts.meters().received(body.size(), bytes.length);
       body.send(
           parts.batcher(),
           collect(answer, body.size(), body.items() != null),
-          client.name,
+          client.identity.name(),
           client.address);
     } catch (Refused e) {
       JsonText text = new JsonText(256);
@@ -167,7 +168,7 @@ final class MessageSocket {
           size, replies -> form.write(replies, new ResultWait[size], false));
     }
     ResultsAnswer waiting =
-        new ResultsAnswer(vertx, parts, client.option.timeoutMillis(), size, form);
+        new ResultsAnswer(vertx, parts, client.identity, client.option.timeoutMillis(), size, form);
     results.add(waiting);
     waiting.onEnd(() -> results.remove(waiting));
     return waiting;

@@ -1,5 +1,6 @@
 package io.distric.verticle.ingest;
 
+import io.distric.access.Client;
 import io.distric.protocol.ProblemCode;
 import io.distric.verticle.ClientAddress;
 import io.distric.verticle.HttpResponses;
@@ -8,6 +9,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.impl.ConnectionBase;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Opens WebSockets for messages. Confined to the context of its HTTP server. */
@@ -37,7 +39,7 @@ final class MessageSockets {
 
   void open(HttpServerRequest request) {
     try {
-      MessageSocket.Client client = client(request);
+      MessageSocket.Sender client = client(request);
       ChannelPipeline pipeline =
           ((ConnectionBase) request.connection()).channelHandlerContext().pipeline();
       var _ =
@@ -52,16 +54,17 @@ final class MessageSockets {
     }
   }
 
-  private MessageSocket.Client client(HttpServerRequest request) throws Refused {
-    String name = gate.requireSender(gate.identify(request));
+  private MessageSocket.Sender client(HttpServerRequest request) throws Refused {
+    Client client = gate.identify(request);
+    gate.requireSender(client);
     MessageHeaders headers = MessageHeaders.of(request.headers()).withoutId();
     WaitOption wait = WaitOption.of(request, parts.config().ingest());
     if (wait.explain()) {
       throw new Refused(ProblemCode.BAD_PARAMETER.problem("explain=true needs a POST request"));
     }
     Refused.ifPresent(headers.problem());
-    return new MessageSocket.Client(
-        name,
+    return new MessageSocket.Sender(
+        Objects.requireNonNull(client),
         ClientAddress.of(request),
         headers,
         contentType(request),

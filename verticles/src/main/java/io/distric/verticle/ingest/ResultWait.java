@@ -1,10 +1,13 @@
 package io.distric.verticle.ingest;
 
+import io.distric.access.Client;
+import io.distric.access.Role;
 import io.distric.protocol.Event;
 import io.distric.protocol.InstanceRecord;
 import io.distric.protocol.JsonText;
 import io.distric.protocol.Receipt;
 import io.distric.protocol.Status;
+import io.distric.protocol.TaggedFields;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -15,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class ResultWait {
 
   private final Receipt receipt;
+  private final Client client;
   private final LongPredicate memory;
   private final Runnable complete;
 
@@ -27,10 +31,12 @@ final class ResultWait {
   /**
    * Waits for the instances of a receipt.
    *
+   * @param client sender of the message
    * @param memory reserves bytes for a result; if it returns false, the result is dropped
    * @param complete runs once, when all instances have ended
    */
-  ResultWait(Receipt receipt, LongPredicate memory, Runnable complete) {
+  ResultWait(Receipt receipt, Client client, LongPredicate memory, Runnable complete) {
+    this.client = client;
     this.receipt = receipt;
     this.memory = memory;
     this.complete = complete;
@@ -57,15 +63,32 @@ final class ResultWait {
   void add(Event.InstanceChanged event) {
     add(
         event.instance(),
-        new Result(event.workflow(), event.status(), event.output(), event.error()));
+        visible(
+            new Result(event.workflow(), event.status(), event.output(), event.error()),
+            event.fields()));
   }
 
   void add(InstanceRecord instance) {
     if (instance.status().terminal()) {
       add(
           instance.id(),
-          new Result(instance.workflow(), instance.status(), instance.output(), instance.error()));
+          visible(
+              new Result(
+                  instance.workflow(), instance.status(), instance.output(), instance.error()),
+              instance.fields()));
     }
+  }
+
+  /**
+   * Removes the data of another client's instance, unless this client may read all instances. A
+   * receipt names such an instance if its business key has made the message skip its own.
+   */
+  private Result visible(Result result, TaggedFields fields) {
+    String owner = fields.text(TaggedFields.Field.CLIENT);
+    // Instances without a client are older than business keys.
+    return owner == null || owner.equals(client.name()) || client.has(Role.READERS)
+        ? result
+        : new Result(result.workflow, result.status, null, null);
   }
 
   void writeTo(JsonText text) {

@@ -1,5 +1,6 @@
 package io.distric.verticle.ingest;
 
+import io.distric.access.Client;
 import io.distric.protocol.Cursor;
 import io.distric.protocol.Event;
 import io.distric.protocol.EventBatch;
@@ -62,12 +63,14 @@ final class ResultWaits {
   /**
    * Waits for the instances of a receipt.
    *
+   * @param client sender of the message
    * @param memory reserves bytes for a result; if it returns false, the result is dropped
    * @param complete runs when the last instance ends, unless all have already ended
    * @return null if the limit of awaited instances is reached
    */
-  @Nullable ResultWait begin(Receipt receipt, LongPredicate memory, Runnable complete) {
-    ResultWait wait = new ResultWait(receipt, memory, complete);
+  @Nullable ResultWait begin(
+      Receipt receipt, Client client, LongPredicate memory, Runnable complete) {
+    ResultWait wait = new ResultWait(receipt, client, memory, complete);
     if (wait.isComplete()) {
       return wait;
     }

@@ -1,5 +1,6 @@
 package io.distric.verticle.ingest;
 
+import io.distric.access.Client;
 import io.distric.protocol.Receipt;
 import io.distric.protocol.Reply;
 import io.vertx.core.Future;
@@ -21,6 +22,7 @@ final class ResultsAnswer implements PendingTable.Answer {
   private final Vertx vertx;
   private final ResultWaits waits;
   private final MemoryBudget memory;
+  private final Client client;
   private final long timeoutMillis;
   private final Form form;
   private final @Nullable Reply[] replies;
@@ -36,10 +38,13 @@ final class ResultsAnswer implements PendingTable.Answer {
   /**
    * Waits for replies.
    *
+   * @param client sender of the messages
    * @param size number of messages
    * @param form writes the response
    */
-  ResultsAnswer(Vertx vertx, IngestParts parts, long timeoutMillis, int size, Form form) {
+  ResultsAnswer(
+      Vertx vertx, IngestParts parts, Client client, long timeoutMillis, int size, Form form) {
+    this.client = client;
     this.vertx = vertx;
     this.waits = parts.waits();
     this.memory = parts.pending().memory();
@@ -78,7 +83,7 @@ final class ResultsAnswer implements PendingTable.Answer {
     }
     if (reply instanceof Receipt receipt) {
       // Its instances can end before the other messages have their receipts.
-      ResultWait wait = waits.begin(receipt, this::hold, this::complete);
+      ResultWait wait = waits.begin(receipt, client, this::hold, this::complete);
       waiting[item] = wait;
       overLimit |= wait == null;
       resultsMissing += wait == null || wait.isComplete() ? 0 : 1;

@@ -1,5 +1,6 @@
 package io.distric.verticle.ingest;
 
+import io.distric.verticle.Warnings;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.URLDecoder;
@@ -8,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The path {@code /api/v1/workflows/ID/run}, which starts a workflow without a rule. */
 final class RunPath {
+
+  /** Parameter with the business key of the instance. */
+  static final String BUSINESS_KEY = "business_key";
 
   private static final String START = "/api/v1/workflows/";
   private static final String END = "/run";
@@ -27,6 +31,21 @@ final class RunPath {
     String id =
         path.substring(START.length(), Math.max(START.length(), path.length() - END.length()));
     return id.isEmpty() || id.indexOf('/') >= 0 ? null : decoded(id);
+  }
+
+  /** Returns the headers of a request with the workflow that it starts, if it starts one. */
+  static MessageHeaders starting(MessageHeaders headers, HttpServerRequest request) {
+    String workflow = workflow(request);
+    if (workflow == null) {
+      return headers;
+    }
+    String key = request.getParam(BUSINESS_KEY);
+    if (key != null && key.isEmpty()) {
+      Warnings warnings = new Warnings(request.response());
+      warnings.add("business_key is empty, so the instance has no business key");
+    }
+    return headers.starting(
+        new MessageHeaders.Start(workflow, key == null || key.isEmpty() ? null : key));
   }
 
   /** Returns null if the path is invalid. The REST routes then refuse the request. */

@@ -4,6 +4,8 @@ import io.distric.config.IngestConfig;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Times;
 import io.distric.protocol.ProblemCode;
+import io.distric.verticle.QueryNames;
+import io.distric.verticle.Warnings;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,6 +21,8 @@ record WaitOption(long timeoutMillis, boolean explain) {
 
   private static final Set<String> PARAMETERS =
       Set.of("wait", "timeout", "explain", "ticket", "content_type");
+  private static final Set<String> RUN_PARAMETERS =
+      Set.of("wait", "timeout", "explain", RunPath.BUSINESS_KEY);
   private static final WaitOption NONE = new WaitOption(0, false);
 
   static WaitOption of(HttpServerRequest request, IngestConfig config) throws Refused {
@@ -26,6 +30,8 @@ record WaitOption(long timeoutMillis, boolean explain) {
       return NONE;
     }
     checkNames(request.params().names());
+    Set<String> known = RunPath.workflow(request) == null ? PARAMETERS : RUN_PARAMETERS;
+    QueryNames.warn(request.params().names(), known, new Warnings(request.response()));
     String wait = request.getParam("wait");
     String explain = request.getParam("explain");
     boolean explained = "true".equals(explain);
@@ -59,7 +65,7 @@ record WaitOption(long timeoutMillis, boolean explain) {
     return timeoutMillis > 0;
   }
 
-  /** Refuses misspelt parameters. Other unknown parameters are allowed. */
+  /** Refuses misspelt parameters. Other unknown parameters only cause a warning. */
   private static void checkNames(Set<String> names) throws Refused {
     for (String name : names) {
       if (Suggestion.nearest(name, Set.of("dry_run")).isPresent()) {

@@ -96,6 +96,7 @@ record ClientServers(
                 gate::unauthorized,
                 access::record,
                 id -> catalog.reference().get().definitions(id),
+                id -> catalog.reference().get().signals(id),
                 partitions.queries(),
                 partitions.journals(),
                 partitions.cursors(identity.clusterId()),

@@ -20,13 +20,16 @@ final class ShortEvent extends LoggingEvent {
   /** Control characters and those that change the direction of text, except for tabs. */
   private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\t]]");
 
+  /** The characters of {@link #CONTROLS} that JSON does not escape. */
+  private static final Pattern FORMATS = Pattern.compile("[\\p{Cf}\\p{Zl}\\p{Zp}\\x7f-\\x9f]");
+
   private final @Nullable IThrowableProxy throwable;
 
   /**
    * Copies an event.
    *
-   * @param escaped whether to escape control characters, so that text from clients cannot fake log
-   *     lines or control a terminal
+   * @param escaped whether to escape all control characters, so that text from clients cannot fake
+   *     log lines or control a terminal; otherwise only those that JSON does not escape
    */
   ShortEvent(ILoggingEvent whole, boolean escaped) {
     Budget budget = new Budget(escaped);
@@ -61,7 +64,7 @@ final class ShortEvent extends LoggingEvent {
       int length = Math.min(text.length(), chars);
       chars -= length;
       String cut = text.substring(0, length);
-      String shown = escaped ? escape(cut) : cut;
+      String shown = escape(escaped ? CONTROLS : FORMATS, cut);
       int more = text.length() - length;
       return more == 0 ? shown : shown + "... (" + more + " more characters)";
     }
@@ -88,8 +91,8 @@ final class ShortEvent extends LoggingEvent {
           Arrays.stream(whole.getSuppressed()).map(this::take).filter(Objects::nonNull).toList());
     }
 
-    private static String escape(String text) {
-      return CONTROLS
+    private static String escape(Pattern characters, String text) {
+      return characters
           .matcher(text)
           .replaceAll(control -> "\\\\u%04x".formatted(control.group().codePointAt(0)));
     }

@@ -245,6 +245,7 @@ final class AdminServer implements AutoCloseable {
         () -> ProblemCode.UNAUTHORIZED.problem("the key is invalid"),
         (author, what) -> Optional.empty(),
         id -> List.of(),
+        id -> Set.of(),
         queries,
         List.<EventJournal>copyOf(journals),
         new ClusterCursors("c1", () -> engineLevel),

@@ -21,11 +21,12 @@ final class TableTest {
     Table table = new Table("ID", "WHAT");
 
     // when
-    table.row("1", "a\nb\u001b[2J");
+    table.row("1", "a\nb\u001b[2J" + (char) 0x202e);
     table.print(new Terminal(InputStream.nullInputStream(), stream, stream, false));
 
     // then
     assertEquals(
-        List.of("ID  WHAT", "1   a b [2J"), out.toString(StandardCharsets.UTF_8).lines().toList());
+        List.of("ID  WHAT", "1   a b [2J\\u202e"),
+        out.toString(StandardCharsets.UTF_8).lines().toList());
   }
 }

@@ -1,5 +1,7 @@
 package io.distric.verticle.ingest;
 
+import io.distric.access.Client;
+import io.distric.access.Role;
 import io.distric.protocol.Cursor;
 import io.distric.protocol.Event;
 import io.distric.protocol.EventBatch;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class ResultWaitsTest {
 
   private static final UUID INSTANCE = new UUID(1, 1);
+  private static final Client CLIENT = new Client("shop", Role.SENDERS);
   private static final long ACCEPTED_AT = 7;
 
   private final Ended ended = new Ended();
@@ -48,7 +51,7 @@ final class ResultWaitsTest {
           waits.onEvents(new EventBatch(0, ACCEPTED_AT + 2, List.of(completed())));
 
           // when, then
-          waits.begin(receipt(), bytes -> true, test::completeNow);
+          waits.begin(receipt(), CLIENT, bytes -> true, test::completeNow);
         });
   }
 
@@ -57,7 +60,7 @@ final class ResultWaitsTest {
     context.runOnContext(
         turn -> {
           // given
-          waits.begin(receipt(), bytes -> true, test::completeNow);
+          waits.begin(receipt(), CLIENT, bytes -> true, test::completeNow);
           ended.add(INSTANCE);
 
           // when, then

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.verticle.admin.RawStream;
+import io.distric.verticle.cli.Console;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
@@ -31,7 +32,9 @@ final class HttpRequestsTest {
   private static final String CATALOG =
       """
       rules: [{id: greet, actions: [{workflow: greet}]}]
-      workflows: [{id: greet, tasks: [{id: look, task: core.noop}]}]
+      workflows:
+        - {id: greet, tasks: [{id: look, task: core.noop}]}
+        - {id: order, tasks: [{id: paid, wait: {signal: paid}}, {id: sent, wait: {signal: shipped}}]}
       """;
   private static final String FORM = "application/x-www-form-urlencoded";
 
@@ -192,5 +195,61 @@ final class HttpRequestsTest {
     assertEquals(400, answer.statusCode(), answer.body());
     assertTrue(answer.body().contains("did you mean " + meant + "?"), answer.body());
     assertEquals(200, node.get("/api/v1/rules/greet").statusCode());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PUT, /api/v1/rules/other?_=123, 201, _",
+    "POST, /api/v1/messages?business_key=o1, 202, business_key",
+    "POST, /api/v1/workflows/greet/run?caf%C3%A9%25%2B=1, 202, café%+",
+    "GET, /api/v1/instances?bussiness_key=o1, 200, bussiness_key"
+  })
+  void shouldWarnOfUnknownParameters(String method, String path, int status, String name)
+      throws Exception {
+    // when
+    HttpResponse<String> answer =
+        send(method, path, "{\"id\": \"other\", \"enabled\": false, \"actions\": []}");
+
+    // then
+    assertEquals(status, answer.statusCode(), answer.body());
+    assertTrue(
+        warning(answer).startsWith("unknown parameter '" + name + "' was ignored"), answer.body());
+    assertTrue(answer.headers().firstValue("Distric-Warning").isPresent());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Message-Time, 1768478400", "ce-specversion, 0.3"})
+  void shouldAcceptMessagesWithHeadersInOtherFormats(String name, String value) throws Exception {
+    // when
+    HttpResponse<String> answer =
+        node.post(
+            "/api/v1/messages", FORM, "{}".getBytes(UTF_8), name, value, "Idempotency-Key", name);
+
+    // then
+    assertEquals(name, LocalNode.object(answer).getString("message_id"), answer.body());
+    assertTrue(warning(answer).contains("'" + value + "'"), answer.body());
+  }
+
+  @Test
+  void shouldSignalAnInstanceByTheBusinessKeyOfItsStart() throws Exception {
+    // given
+    String signals = "/api/v1/workflows/order/signals?business_key=o%2F3";
+    String start = "workflow run order --business-key o/3 --url " + node.node().url();
+    assertEquals(0, new Console().run(start));
+
+    // when
+    HttpResponse<String> known = send("POST", signals, "{\"name\": \"paid\"}");
+    HttpResponse<String> misspelt = send("POST", signals, "{\"name\": \"shiped\"}");
+
+    // then
+    assertEquals("o/3", LocalNode.object(known).getString("business_key"), known.body());
+    assertFalse(known.body().contains("warnings"), known.body());
+    assertEquals(200, misspelt.statusCode(), misspelt.body());
+    assertTrue(
+        warning(misspelt).endsWith("signal 'shiped'; did you mean shipped?"), misspelt.body());
+  }
+
+  private static String warning(HttpResponse<String> answer) {
+    return LocalNode.object(answer).getJsonArray("warnings").getString(0);
   }
 }

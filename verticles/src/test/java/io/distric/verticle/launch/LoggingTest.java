@@ -76,6 +76,17 @@ final class LoggingTest {
     assertEquals(message, new JsonObject(line).getString("formattedMessage"));
   }
 
+  @Test
+  void shouldEscapeTheDirectionOfTextInJson() throws IOException {
+    // when
+    List<String> lines =
+        log("json", "no task 'a" + (char) 0x202e + "b'", new IllegalStateException());
+
+    // then
+    assertEquals(
+        "no task 'a\\u202eb'", new JsonObject(lines.getFirst()).getString("formattedMessage"));
+  }
+
   private List<String> log(String format, String message, Throwable thrown) throws IOException {
     // Threads of other tests may log warnings.
     Path file = dir.resolve("node.log");

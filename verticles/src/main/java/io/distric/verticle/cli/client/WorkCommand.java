@@ -165,7 +165,7 @@ public final class WorkCommand implements CliCommand {
           .err()
           .println(
               ("the instance continues with version %d of workflow '%s', but there is version %d;"
-                   + " to use that, run 'distric instance move %s' before a retry")
+                      + " to use that, run 'distric instance move %s' before a retry")
                   .formatted(used, workflow, newest, id));
     }
     return instance;
@@ -187,8 +187,13 @@ public final class WorkCommand implements CliCommand {
     String path = byKey == null ? byId : byKey;
     // The payload is not parsed here, so that its numbers stay exact.
     String body = "{\"name\":%s,\"payload\":%s}".formatted(Json.encode(name), data.read(terminal));
-    return NodeClient.json(
-        client.post(path, "application/json", body.getBytes(StandardCharsets.UTF_8)));
+    JsonObject instance =
+        NodeClient.json(
+            client.post(path, "application/json", body.getBytes(StandardCharsets.UTF_8)));
+    instance
+        .getJsonArray("warnings", new JsonArray())
+        .forEach(warning -> terminal.printError("warning: " + warning));
+    return instance;
   }
 
   private String instance() throws CliException {

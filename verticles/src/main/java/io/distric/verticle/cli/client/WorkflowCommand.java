@@ -51,6 +51,12 @@ public final class WorkflowCommand implements CliCommand {
   @Option(names = "--wait", description = "For run: wait for the result.")
   private boolean wait;
 
+  @Option(
+      names = "--business-key",
+      paramLabel = "KEY",
+      description = "For run: business key of the instance, by which signals can find it.")
+  private @Nullable String businessKey;
+
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
@@ -75,7 +81,10 @@ public final class WorkflowCommand implements CliCommand {
   /** Starts a workflow. The exit code is 1 if it was awaited and did not complete. */
   private int start(Terminal terminal, NodeClient client)
       throws CliException, InterruptedException, IOException {
-    String path = "/api/v1/workflows/" + id() + "/run" + (wait ? "?wait=result" : "");
+    String path = "/api/v1/workflows/" + id() + "/run?wait=" + (wait ? "result" : "accepted");
+    if (businessKey != null) {
+      path += "&business_key=" + NodeClient.encoded(businessKey);
+    }
     byte[] input = data.read(terminal).getBytes(StandardCharsets.UTF_8);
     JsonObject receipt = NodeClient.json(client.post(path, "application/json", input));
     JsonArray results = receipt.getJsonArray("results");

@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.session;
 
+import io.distric.access.VisibleText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,11 +17,14 @@ public final class Table {
     rows.add(headings);
   }
 
-  /** Adds a row. Control characters become spaces, because clients choose some of the texts. */
+  /**
+   * Adds a row. Control characters become spaces, and those that change the direction of text are
+   * escaped, because clients choose some of the texts.
+   */
   public void row(String... cells) {
     rows.add(
         Arrays.stream(cells)
-            .map(cell -> CONTROL.matcher(cell).replaceAll(" "))
+            .map(cell -> VisibleText.of(CONTROL.matcher(cell).replaceAll(" ")))
             .toArray(String[]::new));
   }
 
