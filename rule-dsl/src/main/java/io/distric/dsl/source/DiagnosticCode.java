@@ -6,8 +6,8 @@ import java.util.Optional;
 /**
  * All kinds of errors and warnings in rule files. The first digit is the area: 1 for the structure
  * of the file, 2 for expressions, 3 for rules, 4 for workflows, 5 for the catalog of a node, 6 for
- * valid features that this release does not support, 7 for probable mistakes. Codes are stable and
- * never reused. Each one has an explanation in the resource {@code help.properties}.
+ * valid features that an older release does not support, 7 for probable mistakes. Codes are stable
+ * and never reused. Each one has an explanation in the resource {@code help.properties}.
  */
 public enum DiagnosticCode {
   MALFORMED_FILE("R101", "the file has a syntax error"),
@@ -102,6 +102,13 @@ public enum DiagnosticCode {
   ROLLED_BACK("R507", "the content of this file is ignored after a rollback"),
   EMPTY_FILE("R508", "a file of the watched folder is empty"),
   LIMIT_PER_PARTITION("R509", "each partition has its own limit"),
+
+  // Only the first release reports these. Programs that were written for it can name them.
+  FOREACH_NOT_RUN("R601", "the first release does not run foreach"),
+  REPEAT_NOT_RUN("R602", "the first release does not run repeat"),
+  WAIT_NOT_RUN("R603", "the first release does not run wait"),
+  CHILD_NOT_RUN("R604", "the first release does not run child workflows"),
+  SCHEDULE_NOT_RUN("R605", "the first release does not run schedules"),
 
   NEVER_HOLDS("R701", "the condition is never true"),
   ALWAYS_HOLDS("R702", "the condition is always true"),

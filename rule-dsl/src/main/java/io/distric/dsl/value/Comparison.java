@@ -31,6 +31,11 @@ public final class Comparison {
     return Truth.of(same(left, right));
   }
 
+  /** The opposite of {@link #equal}. */
+  public static int notEqual(Value left, Value right) {
+    return Truth.not(equal(left, right));
+  }
+
   /** Whether a value is less than another one. Unknown for different types. */
   public static int less(Value left, Value right) {
     int order = order(left, right);

@@ -21,6 +21,11 @@ public final class Functions {
 
   private Functions() {}
 
+  /** Returns whether {@code value ?? other} gives the other value. */
+  public static boolean isAbsent(Value value) {
+    return Comparison.isAbsent(value);
+  }
+
   /** Creates a list. Missing elements become null. */
   public static Value list(Value[] elements) {
     Value[] present = elements.clone();

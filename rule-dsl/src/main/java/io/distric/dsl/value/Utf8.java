@@ -12,6 +12,11 @@ public final class Utf8 {
     return to - from == text.length && Arrays.equals(bytes, from, to, text, 0, text.length);
   }
 
+  /** Compares a range with a text by code points, like {@link java.util.Comparator#compare}. */
+  public static int compare(byte[] bytes, int from, int to, byte[] text) {
+    return Arrays.compareUnsigned(bytes, from, to, text, 0, text.length);
+  }
+
   /** Whether a range starts with a text. */
   public static boolean startsWith(byte[] bytes, int from, int to, byte[] head) {
     return to - from >= head.length

@@ -1,0 +1,161 @@
+package io.distric.architecture;
+
+import java.io.IOException;
+import java.lang.classfile.AccessFlags;
+import java.lang.classfile.AttributedElement;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.FieldModel;
+import java.lang.classfile.MethodModel;
+import java.lang.reflect.AccessFlag;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Lists the signatures that applications and plugins can compile against, one for each line. A line
+ * begins with its type, and leaves out the prefixes {@code io/distric/} and {@code java/lang/}.
+ */
+final class PublicSignatures {
+
+  /** Marks a method that the classes of users must implement. */
+  static final String REQUIRES = " requires ";
+
+  private static final Pattern STABLE_CLASS =
+      Pattern.compile(
+          "io/distric/(task/api/|dsl/(read|source|ast|check|compile|match|explain|value)/)?"
+              + "[^/]+\\.class");
+
+  private PublicSignatures() {}
+
+  /** Prints the signatures in the jar of a release. */
+  public static void main(String[] jars) throws IOException {
+    in(Stream.of(jars).map(Path::of).toList()).forEach(System.out::println);
+  }
+
+  /** Returns the signatures in jars and folders with classes. */
+  static SortedSet<String> in(List<Path> places) throws IOException {
+    Map<String, ClassModel> types = new HashMap<>();
+    for (Path place : places) {
+      if (Files.isDirectory(place)) {
+        read(place, types);
+      } else {
+        try (FileSystem jar = FileSystems.newFileSystem(place)) {
+          read(jar.getPath("/"), types);
+        }
+      }
+    }
+    SortedSet<String> lines = new TreeSet<>();
+    types.forEach(
+        (name, type) -> {
+          if (isPublic(name, types)) {
+            signatures(type).forEach(line -> lines.add(shortened(name + line)));
+          }
+        });
+    return lines;
+  }
+
+  /**
+   * Returns what breaks programs that were compiled against a release: signatures that are missing,
+   * and further methods that these programs would have to implement.
+   */
+  static List<String> breaks(List<String> released, SortedSet<String> current) {
+    List<String> breaks = new ArrayList<>();
+    for (String line : released) {
+      if (!line.contains(REQUIRES) && !current.contains(line)) {
+        breaks.add("missing: " + line);
+      }
+    }
+    for (String line : current) {
+      if (line.contains(REQUIRES)
+          && released.contains(typeOf(line) + " is open")
+          && !released.contains(line)) {
+        breaks.add("new: " + line);
+      }
+    }
+    return breaks;
+  }
+
+  static String typeOf(String line) {
+    return line.substring(0, line.indexOf(' '));
+  }
+
+  private static void read(Path root, Map<String, ClassModel> types) throws IOException {
+    try (Stream<Path> files = Files.walk(root.resolve("io/distric"))) {
+      for (Path file : files.toList()) {
+        if (STABLE_CLASS.matcher(root.relativize(file).toString()).matches()) {
+          ClassModel type = ClassFile.of().parse(file);
+          types.put(type.thisClass().asInternalName(), type);
+        }
+      }
+    }
+  }
+
+  private static boolean isPublic(String name, Map<String, ClassModel> types) {
+    int nested = name.lastIndexOf('$');
+    return types.get(name).flags().has(AccessFlag.PUBLIC)
+        && (nested < 0 || isPublic(name.substring(0, nested), types));
+  }
+
+  private static List<String> signatures(ClassModel type) {
+    List<String> lines = new ArrayList<>();
+    lines.add(type.flags().has(AccessFlag.INTERFACE) ? " is an interface" : " is a class");
+    boolean open =
+        !type.flags().has(AccessFlag.FINAL)
+            && type.findAttribute(Attributes.permittedSubclasses()).isEmpty();
+    if (open) {
+      lines.add(" is open");
+    }
+    Stream.concat(type.superclass().stream(), type.interfaces().stream())
+        .map(parent -> " extends " + parent.asInternalName())
+        .filter(line -> !line.endsWith("java/lang/Object"))
+        .forEach(lines::add);
+    for (FieldModel field : type.fields()) {
+      if (isVisible(field.flags())) {
+        String fieldType = generic(field, field.fieldType().stringValue());
+        lines.add(kind(field.flags()) + field.fieldName().stringValue() + " " + fieldType);
+      }
+    }
+    for (MethodModel method : type.methods()) {
+      if (isVisible(method.flags())) {
+        String signature =
+            method.methodName().stringValue() + generic(method, method.methodType().stringValue());
+        lines.add(kind(method.flags()) + signature);
+        if (open && method.flags().has(AccessFlag.ABSTRACT)) {
+          lines.add(REQUIRES + signature);
+        }
+      }
+    }
+    return lines;
+  }
+
+  private static boolean isVisible(AccessFlags flags) {
+    return (flags.has(AccessFlag.PUBLIC) || flags.has(AccessFlag.PROTECTED))
+        && !flags.has(AccessFlag.SYNTHETIC);
+  }
+
+  private static String kind(AccessFlags flags) {
+    return flags.has(AccessFlag.STATIC) ? " static " : " has ";
+  }
+
+  private static String generic(AttributedElement member, String erased) {
+    return member
+        .findAttribute(Attributes.signature())
+        .map(attribute -> attribute.signature().stringValue())
+        .orElse(erased);
+  }
+
+  private static String shortened(String line) {
+    return line.replace("io/distric/", "").replace("java/lang/", "");
+  }
+}
