@@ -461,6 +461,7 @@
               <distric.jar>${distric.jar}</distric.jar>
             </systemPropertyVariables>
             <forkedProcessTimeoutInSeconds>${test.fork.timeout}</forkedProcessTimeoutInSeconds>
+            <excludedGroups>${test.excluded}</excludedGroups>
             <properties>
               <configurationParameters>
                 junit.jupiter.execution.timeout.default = ${test.timeout}
