@@ -8,6 +8,7 @@ import io.distric.storage.HistoryStore;
 import io.distric.storage.HistoryStore.Page;
 import io.distric.workflow.DeadLetter;
 import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.SentSignal;
 import io.distric.workflow.StateView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -81,6 +82,13 @@ public final class PartitionQueries implements InstanceQueries {
         .flatMap(machine -> machine.withKey(workflow, businessKey).stream())
         .min(STARTED_AND_OLDEST_FIRST)
         .map(InstanceRecord::id);
+  }
+
+  @Override
+  public Optional<SentSignal> sentSignal(SentSignal.Key key) {
+    return machines.stream()
+        .flatMap(machine -> machine.engine().sentSignal(key).stream())
+        .findFirst();
   }
 
   @Override

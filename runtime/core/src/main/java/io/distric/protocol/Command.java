@@ -182,8 +182,23 @@ public sealed interface Command {
    *
    * @param payload JSON, which becomes the result of the step
    * @param sender name of the client that sends it
+   * @param key idempotency key, or null; see {@link EngineFeature#SIGNAL_KEYS}
+   * @param businessKey the business key by which the client has selected the instance, or null
    */
-  record SendSignal(UUID instance, String name, byte[] payload, String sender) implements Command {}
+  record SendSignal(
+      UUID instance,
+      String name,
+      byte[] payload,
+      String sender,
+      @Nullable String key,
+      @Nullable String businessKey)
+      implements Command {
+
+    /** Creates the command for a signal without an idempotency key. */
+    public SendSignal(UUID instance, String name, byte[] payload, String sender) {
+      this(instance, name, payload, sender, null, null);
+    }
+  }
 
   /**
    * Continues a workflow instance that has failed. Its completed steps keep their results. Needs

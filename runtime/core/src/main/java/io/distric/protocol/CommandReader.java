@@ -3,6 +3,7 @@ package io.distric.protocol;
 import io.distric.dsl.ast.Options;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * Reads the parts of a log entry that {@link CommandWriter} has written: commands, workflow
@@ -30,6 +31,7 @@ final class CommandReader {
       case CommandWriter.ACCEPT -> accept(false);
       case CommandWriter.ACCEPT_CHANGED -> accept(true);
       case CommandWriter.LOSE -> new Command.LoseWorkers(words(), leaseMillis(fields()));
+      case CommandWriter.SIGNAL -> signal(in.uuid(), word(), in.bytes(), word(), fields());
       default -> {
         Command command = withoutFields(tag);
         // This release uses no fields of these commands, but a later one can write some.
@@ -53,7 +55,6 @@ final class CommandReader {
       case CommandWriter.ADVANCE -> new Command.Advance();
       case CommandWriter.CANCEL -> new Command.CancelInstance(in.uuid(), in.text());
       case CommandWriter.CANCEL_NOW -> new Command.CancelInstance(in.uuid(), in.text(), true);
-      case CommandWriter.SIGNAL -> new Command.SendSignal(in.uuid(), word(), in.bytes(), word());
       case CommandWriter.RETRY -> new Command.RetryInstance(in.uuid(), in.textOrNull());
       case CommandWriter.MOVE -> new Command.MoveInstance(in.uuid(), in.varint(), definitions());
       case CommandWriter.DISCARD ->
@@ -74,6 +75,13 @@ final class CommandReader {
       case CommandWriter.RAISE_LEVEL -> new Command.RaiseLevel(in.varintIn(1, Integer.MAX_VALUE));
       default -> throw in.unknown("command " + tag);
     };
+  }
+
+  private static Command signal(
+      UUID instance, String name, byte[] payload, String sender, TaggedFields fields) {
+    String key = fields.text(TaggedFields.Field.SIGNAL_KEY);
+    String businessKey = fields.text(TaggedFields.Field.BUSINESS_KEY);
+    return new Command.SendSignal(instance, name, payload, sender, key, businessKey);
   }
 
   private long leaseMillis(TaggedFields fields) {

@@ -83,6 +83,11 @@ final class CommandWriter {
     if (command instanceof Command.LoseWorkers lose) {
       return TaggedFields.NONE.with(TaggedFields.Field.LEASE, Long.toString(lose.leaseMillis()));
     }
+    if (command instanceof Command.SendSignal signal) {
+      return TaggedFields.NONE
+          .with(TaggedFields.Field.SIGNAL_KEY, signal.key())
+          .with(TaggedFields.Field.BUSINESS_KEY, signal.businessKey());
+    }
     return command instanceof Command.AcceptMessage accept ? accept.fields() : TaggedFields.NONE;
   }
 

@@ -128,7 +128,55 @@ public enum EngineFeature {
   EFFECT_UNKNOWN_CODE(6),
 
   /** Cursors and ids of events name their cluster, see {@link ClusterCursors}. */
-  CLUSTER_IN_CURSORS(6);
+  CLUSTER_IN_CURSORS(6),
+
+  /**
+   * An instance is {@code compensated} if tasks of its loops or child workflows were undone and it
+   * leaves no other effect. Otherwise the undone tasks get new idempotency keys for a retry.
+   */
+  NESTED_UNDOS(6),
+
+  /**
+   * A retry continues elements, rounds and child workflows where they stopped, and repeats their
+   * failed undo tasks.
+   */
+  NESTED_RETRIES(6),
+
+  /** After a retry from a step, tasks and elements with other data get other idempotency keys. */
+  KEYS_FOLLOW_DATA(6),
+
+  /** Tasks keep their idempotency keys when their instance moves to another version. */
+  KEYS_SURVIVE_MOVES(6),
+
+  /** Tasks of a schedule get their idempotency keys from the schedule and the planned time. */
+  KEYS_OF_SCHEDULES(6),
+
+  /** The deadline of an instance ends it before a running task reports a time-out. */
+  DEADLINE_BEFORE_TIMEOUT(6),
+
+  /** The steps of {@code on_failure} also run if the deadline passes before the start. */
+  ON_FAILURE_BEFORE_START(6),
+
+  /**
+   * A {@code foreach} whose results pass the size limit keeps only the parts that expressions read.
+   * If these are too large, it fails at once.
+   */
+  REDUCED_LOOP_RESULTS(6),
+
+  /** A child workflow stores how its input violates the declared types. */
+  CHILD_INPUT_VIOLATIONS(6),
+
+  /** A signal with an idempotency key has its effect once. */
+  SIGNAL_KEYS(6),
+
+  /** {@code wait} accepts timestamps and durations as text, which is their form in inputs. */
+  WAIT_FOR_TEXT(6),
+
+  /** Error messages write durations as the rule language does: {@code 12s}, not {@code PT12S}. */
+  DURATIONS_AS_IN_RULES(6),
+
+  /** A value in the URL of an HTTP task cannot change the rest of the path. */
+  URL_PATH_PROTECTION(6);
 
   /** The level of a new partition, before its first leader raises it. */
   public static final int LEVEL_MIN = 1;

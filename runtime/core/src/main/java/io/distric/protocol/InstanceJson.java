@@ -49,6 +49,8 @@ public final class InstanceJson {
     }
     out.optional("waiting_for", instance.fields().text(TaggedFields.Field.WAITING_FOR));
     out.name("input").raw(instance.input());
+    ReceiptJson.violations(
+        out, ViolationText.read(instance.fields().text(TaggedFields.Field.VIOLATIONS)));
     out.name("output").raw(instance.output());
     failure(out, instance.error());
     out.name("created_at").timeOrNothing(instance.createdAt());

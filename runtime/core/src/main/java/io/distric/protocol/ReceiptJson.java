@@ -1,6 +1,7 @@
 package io.distric.protocol;
 
 import io.distric.dsl.match.Violation;
+import java.util.List;
 
 /** Writes receipts as JSON. */
 public final class ReceiptJson {
@@ -23,9 +24,14 @@ public final class ReceiptJson {
     out.name("instances").ids(receipt.instances());
     out.name("partition").number(receipt.partition());
     out.name("position").text(receipt.position().isEmpty() ? null : receipt.position());
-    if (!receipt.violations().isEmpty()) {
+    violations(out, receipt.violations());
+  }
+
+  /** Writes the field {@code violations}, unless there are none. */
+  static void violations(JsonText out, List<Violation> violations) {
+    if (!violations.isEmpty()) {
       out.name("violations").list();
-      for (Violation violation : receipt.violations()) {
+      for (Violation violation : violations) {
         out.object().name("pointer").text(violation.pointer());
         out.name("reason").text(violation.reason()).endObject();
       }

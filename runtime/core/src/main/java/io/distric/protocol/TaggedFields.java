@@ -39,10 +39,14 @@ public final class TaggedFields {
     PLANNED_TIME(9),
     /** The span of the message, see {@link TraceParent}. Only traced messages have it. */
     TRACE(20),
-    /** How a message violates its schema. Only the receipt needs it. */
+    /** How a message violates its schema, or the input of a child workflow its types. */
     VIOLATIONS(18),
     /** The record of a source that contained the message, see {@link SourceOffset}. */
     SOURCE_OFFSET(24, true),
+    /** The idempotency key of a signal. Releases without it run at levels that ignore it. */
+    SIGNAL_KEY(41),
+    /** The message of a compensated or cancelled instance as JSON, for its retry. */
+    MESSAGE(42),
     /** Why an open instance has not started, in query results. */
     WAITING_FOR(16),
     /** The business key of an instance. */

@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * Writes the violations of a schema as text: a JSON list with the pointer and the reason of each of
  * them.
  */
-final class ViolationText {
+public final class ViolationText {
 
   private ViolationText() {}
 
   /** Returns null if there are none. */
-  static @Nullable String write(List<Violation> violations) {
+  public static @Nullable String write(List<Violation> violations) {
     if (violations.isEmpty()) {
       return null;
     }

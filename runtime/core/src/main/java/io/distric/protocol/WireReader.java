@@ -3,6 +3,7 @@ package io.distric.protocol;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -121,7 +122,7 @@ public final class WireReader {
   public <T> List<T> list(int bytesEach, Supplier<T> element) {
     int count = count(bytesEach);
     if (count < 2) {
-      return count == 0 ? List.of() : List.of(element.get());
+      return count == 0 ? List.of() : Collections.singletonList(element.get());
     }
     List<T> elements = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {

@@ -14,6 +14,7 @@ import io.distric.protocol.PlannedTime;
 import io.distric.protocol.SourceOffset;
 import io.distric.protocol.Status;
 import io.distric.protocol.TaggedFields;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -89,9 +90,9 @@ final class AcceptMessageProcessor {
     decision.planned = planned;
     decision.source = source;
     if (hasId) {
-      decision.accepted =
+      decision.accepted.add(
           new DedupRecord(
-              message.client(), message.messageId(), message.bodyHash(), context.now(), receipt);
+              message.client(), message.messageId(), message.bodyHash(), context.now(), receipt));
     }
   }
 
@@ -213,6 +214,7 @@ final class AcceptMessageProcessor {
     TaggedFields fields = fields(context, message, run);
     long notBefore =
         context.has(EngineFeature.DELAYED_STARTS) ? StartRule.of(fields).notBefore() : 0;
+    String key = idempotencyKey(context, message, run.options());
     return new InstanceHeader(
         id,
         state.nextSequence + ordinal,
@@ -222,12 +224,13 @@ final class AcceptMessageProcessor {
         plan.inputDefaults.complete(run.input()),
         message.payload(),
         run.options().withIdempotencyKey(Optional.empty()), // the next argument replaces it
-        idempotencyKey(context, message, run.options()),
+        key == null ? scheduledKey(context, message, ordinal) : key,
         message.receivedAt(),
         context.now(),
         deadline == Long.MAX_VALUE ? deadline : Math.max(context.now(), notBefore) + deadline,
         fields,
-        null);
+        null,
+        KeyHistory.NONE);
   }
 
   private static TaggedFields fields(EntryContext context, AcceptMessage message, Run run) {
@@ -240,6 +243,20 @@ final class AcceptMessageProcessor {
     return context.has(EngineFeature.CLIENT_SHARES)
         ? fields.with(TaggedFields.Field.CLIENT, message.client())
         : fields;
+  }
+
+  /**
+   * Returns the key of a run of a schedule, or null. A restored copy of the cluster computes the
+   * same key, so that receivers recognize its requests as repetitions.
+   */
+  private static @Nullable String scheduledKey(
+      EntryContext context, AcceptMessage message, int ordinal) {
+    PlannedTime planned = PlannedTime.of(message.fields());
+    if (planned == null || !context.has(EngineFeature.KEYS_OF_SCHEDULES)) {
+      return null;
+    }
+    String key = planned.schedule() + "@" + Instant.ofEpochMilli(planned.at());
+    return ordinal == 0 ? key : key + "#" + ordinal;
   }
 
   /**

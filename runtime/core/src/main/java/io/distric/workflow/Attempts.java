@@ -155,9 +155,7 @@ final class Attempts {
   /** Handles all timers of an instance that are due. */
   static void timersFire(InstanceDraft instance) {
     long now = instance.context.now();
-    if (instance.phase == Phase.MAIN && instance.header.deadline <= now) {
-      instance.decision.currentFailure = DEADLINE;
-      Flow.failInstance(instance, -1, DEADLINE);
+    if (failIfOverdue(instance)) {
       return;
     }
     if (Starts.isPending(instance.phase)) {
@@ -170,6 +168,16 @@ final class Attempts {
         timerFires(instance, ordinal, task);
       }
     }
+  }
+
+  /** Fails a running instance if its deadline has passed. Returns whether it did. */
+  static boolean failIfOverdue(InstanceDraft instance) {
+    if (instance.phase != Phase.MAIN || instance.header.deadline > instance.context.now()) {
+      return false;
+    }
+    instance.decision.currentFailure = DEADLINE;
+    Flow.failInstance(instance, -1, DEADLINE);
+    return true;
   }
 
   private static void timerFires(InstanceDraft instance, int ordinal, TaskState task) {

@@ -46,15 +46,16 @@ final class ChunkedList<T> {
     return position >= size ? null : (T) chunks[position / CHUNK][position % CHUNK];
   }
 
-  /** Returns a copy with an element at a position, which can be beyond the end. */
-  ChunkedList<T> with(int position, T element) {
+  /** Returns a copy with an element at a position, which can be beyond the end; null: none. */
+  ChunkedList<T> with(int position, @Nullable T element) {
     int chunk = position / CHUNK;
     @Nullable Object[][] copy = Arrays.copyOf(chunks, Math.max(chunks.length, chunk + 1));
     for (int i = chunks.length; i < copy.length; i++) {
       copy[i] = new Object[CHUNK];
     }
-    copy[chunk] = copy[chunk].clone();
-    copy[chunk][position % CHUNK] = element;
+    @Nullable Object[] changed = copy[chunk].clone();
+    changed[position % CHUNK] = element;
+    copy[chunk] = changed;
     return new ChunkedList<>(copy, Math.max(size, position + 1));
   }
 

@@ -63,11 +63,10 @@ final class Compensation {
       undoNext(instance);
       return;
     }
-    if (instance.header.compensates()) {
+    if (instance.header.compensates() || instance.context.has(EngineFeature.NESTED_RETRIES)) {
       reportFailedUndos(instance);
     }
-    // There is nothing to undo, so the instance ends as failed, not as compensated.
-    instance.compensating = false;
+    NestedUndos.setStatus(instance);
     end(instance);
   }
 
@@ -87,6 +86,9 @@ final class Compensation {
     }
     if (done == null) {
       reportFailedUndos(instance);
+      if (undoesOnlyNested(instance)) {
+        NestedUndos.setStatus(instance);
+      }
       end(instance);
       return;
     }
@@ -95,9 +97,25 @@ final class Compensation {
       instance.ready(undo(done));
       return;
     }
+    if (!runs.hasHeld()) {
+      repeatUndo(instance, done.ordinal(), runs);
+      return;
+    }
     UUID nested = Objects.requireNonNull(runs.held().get(runs.held().size() - 1));
     String reason = "workflow instance " + instance.id() + " is undone";
     instance.decision.followUps.add(new FollowUp.Undo(nested, reason));
+  }
+
+  /** Returns whether a retry repeats undo tasks of child workflows that compensate on their own. */
+  private static boolean undoesOnlyNested(InstanceDraft instance) {
+    return !instance.header.compensates() && instance.context.has(EngineFeature.NESTED_RETRIES);
+  }
+
+  private static void repeatUndo(InstanceDraft instance, int ordinal, NestedRuns runs) {
+    int number = runs.stopped().nextUndo();
+    instance.tasks[ordinal] =
+        instance.task(ordinal).with(runs.with(runs.stopped().repeatingBelow(number)));
+    instance.decision.followUps.add(new FollowUp.RepeatUndo(instance.id(), ordinal, number));
   }
 
   /** Returns whether an undo can start. If not, records that it has failed. */
@@ -111,6 +129,9 @@ final class Compensation {
       }
       return !lacks;
     }
+    if (!runs.hasHeld()) {
+      return true;
+    }
     UUID nested = runs.held().get(runs.held().size() - 1);
     if (nested != null && instance.decision.instances.get(nested) != null) {
       return true;
@@ -118,7 +139,7 @@ final class Compensation {
     // This happens only after an internal error.
     String message = "instance " + nested + " is missing; check its tasks, and undo them by hand";
     instance.tasks[done.ordinal()] =
-        task.with(runs.undone(new Event.Failure(RESULT_MISSING, message)));
+        task.with(runs.released().leavingEffects(new Event.Failure(RESULT_MISSING, message)));
     return false;
   }
 
@@ -181,8 +202,9 @@ final class Compensation {
         || task.mayHaveTakenEffect();
   }
 
-  private static boolean hasHeld(TaskState task) {
-    return task.runs() != null && task.runs().hasHeld();
+  private static boolean hasNestedToUndo(TaskState task) {
+    NestedRuns runs = task.runs();
+    return runs != null && (runs.hasHeld() || runs.stopped().nextUndo() >= 0);
   }
 
   /** Returns whether tasks of nested instances had an effect and were not undone. */
@@ -191,7 +213,7 @@ final class Compensation {
     if (runs == null) {
       return false;
     }
-    if (runs.hasHeld() || runs.undoFailure() != null) {
+    if (runs.hasHeld() || undoFailure(task) != null) {
       return true;
     }
     for (UUID id : runs.open()) {
@@ -213,7 +235,8 @@ final class Compensation {
       if (task == null || task.order() <= order) {
         continue;
       }
-      if (hasHeld(task) || (undo >= 0 && !instance.begun(undo) && hadEffect(task))) {
+      boolean undoes = undo >= 0 && (!undoesOnlyNested(instance) || instance.tasks[undo] != null);
+      if (hasNestedToUndo(task) || (undoes && !instance.begun(undo) && hadEffect(task))) {
         last = node;
         order = task.order();
       }
@@ -252,13 +275,17 @@ final class Compensation {
     for (PlanNode node : instance.plan.nodes) {
       TaskState task = instance.tasks[node.ordinal()];
       if (task != null && couldNotUndo(node, task)) {
-        failed++;
+        failed += undoFailures(task);
         first = first < 0 || task.order() < instance.task(first).order() ? node.ordinal() : first;
       }
     }
     Event.Failure why = first < 0 ? null : undoFailure(instance.task(first));
     Event.Failure earlier = instance.error;
     if (why != null && earlier != null) {
+      if (instance.context.has(EngineFeature.NESTED_RETRIES)
+          && earlier.code().equals(COMPENSATION_FAILED)) {
+        earlier = earlierFailure(earlier);
+      }
       String more = failed == 1 ? "" : "; " + (failed - 1) + " more could not either";
       failCompensation(instance, first, withEarlierFailure(why.message() + more, earlier));
     }
@@ -267,16 +294,32 @@ final class Compensation {
   private static boolean couldNotUndo(PlanNode node, TaskState task) {
     return node.part() == Part.UNDO
         ? task.stage() == TaskState.Stage.FAILED
-        : task.runs() != null && task.runs().undoFailure() != null;
+        : task.runs() != null && undoFailure(task) != null;
   }
 
   private static Event.@Nullable Failure undoFailure(TaskState task) {
-    return task.runs() == null ? task.error() : task.runs().undoFailure();
+    NestedRuns runs = task.runs();
+    if (runs == null) {
+      return task.error();
+    }
+    return runs.undoFailure() == null ? runs.stopped().undoFailure() : runs.undoFailure();
+  }
+
+  private static int undoFailures(TaskState task) {
+    NestedRuns runs = task.runs();
+    return runs == null ? 1 : runs.stopped().failedUndos() + (runs.undoFailure() == null ? 0 : 1);
   }
 
   /** Appends the original failure of the instance to the message of a later one. */
   static String withEarlierFailure(String message, Event.Failure earlier) {
     return message + EARLIER + earlier.message();
+  }
+
+  /** Returns the failure of an undo without the original failure of its instance. */
+  static Event.Failure withoutEarlierFailure(Event.Failure last) {
+    int at = last.message().indexOf(EARLIER);
+    return new Event.Failure(
+        COMPENSATION_FAILED, at < 0 ? last.message() : last.message().substring(0, at));
   }
 
   /** Returns the original failure of an instance that was cancelled or has missed its deadline. */

@@ -29,8 +29,8 @@ final class Decision {
   /** The current state of all instances. */
   final InstanceTable instances;
 
-  /** The message to remember, so that repetitions are recognized; null if none was accepted. */
-  @Nullable DedupRecord accepted;
+  /** The messages and signals to remember, so that repetitions are recognized. */
+  final List<DedupRecord> accepted = new ArrayList<>(0);
 
   /** The task attempt that a worker has to start, or null. */
   @Nullable Assignment assignment;

@@ -39,9 +39,7 @@ final class DecisionApplier {
   void apply(Decision decision) {
     events.addAll(decision.events);
     cancellations.addAll(decision.cancellations);
-    if (decision.accepted != null) {
-      state.dedup.add(decision.accepted);
-    }
+    decision.accepted.forEach(state.dedup::add);
     if (decision.planned != null) {
       state.planned.add(decision.planned);
     }

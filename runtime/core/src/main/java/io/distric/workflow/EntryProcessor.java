@@ -88,7 +88,7 @@ final class EntryProcessor {
       case Command.ReleaseTask report ->
           report(report.task(), null, d -> ReportProcessor.decide(d, report));
       case Command.CancelInstance cancel -> decide(d -> cancel(d, cancel));
-      case Command.SendSignal signal -> decide(d -> followUps.decide(d, signal));
+      case Command.SendSignal signal -> decide(d -> new SignalProcessor(state).decide(d, signal));
       case Command.RetryInstance retry -> decide(d -> new Retries(state).decide(d, retry));
       case Command.MoveInstance move -> move(move);
       case Command.DiscardDeadLetter(UUID instance) -> new Retries(state).discard(instance);

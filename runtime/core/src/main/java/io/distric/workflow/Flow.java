@@ -178,6 +178,7 @@ final class Flow {
             ? instance.header.compensates()
             : instance.context.has(EngineFeature.UNDO_AFTER_CANCELLATION) && instance.compensating;
     List<String> notUndone = undoes ? Compensation.notUndone(instance) : List.of();
+    instance.aborted = instance.phase != Phase.ON_FAILURE;
     instance.leavesEffects = !notUndone.isEmpty();
     String effects =
         notUndone.isEmpty() ? "" : "; these tasks were not undone: " + String.join(", ", notUndone);
@@ -320,7 +321,7 @@ final class Flow {
       if (instance.ended == instance.plan.mainNodes) {
         Binding output = instance.plan.output;
         if (instance.plan.body != null) {
-          instance.finish(Status.COMPLETED, NestedSteps.bodyResult(instance));
+          instance.finish(Status.COMPLETED, LoopResults.ofBody(instance));
         } else {
           instance.finish(Status.COMPLETED, output == null ? null : output.bind(instance.scope()));
         }

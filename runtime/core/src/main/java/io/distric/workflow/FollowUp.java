@@ -2,6 +2,7 @@ package io.distric.workflow;
 
 import io.distric.protocol.Event;
 import io.distric.protocol.Status;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,8 @@ sealed interface FollowUp {
    *     else null
    * @param error its failure, or null
    * @param leavesEffects whether some of its tasks should have been undone, but were not
+   * @param undone idempotency keys of the instances that were undone: itself, or nested ones
+   * @param stopped its state if a retry can continue it, else null
    */
   record Ended(
       UUID instance,
@@ -51,7 +54,9 @@ sealed interface FollowUp {
       boolean last,
       byte @Nullable [] steps,
       Event.@Nullable Failure error,
-      boolean leavesEffects)
+      boolean leavesEffects,
+      List<String> undone,
+      @Nullable StoppedRun stopped)
       implements FollowUp {}
 
   /**
@@ -64,6 +69,9 @@ sealed interface FollowUp {
 
   /** Undoes the tasks of a nested instance that has completed. */
   record Undo(UUID instance, String reason) implements FollowUp {}
+
+  /** Repeats the failed undo tasks of a nested instance, see {@link StoppedRun}. */
+  record RepeatUndo(UUID instance, int ordinal, int number) implements FollowUp {}
 
   /** Fails a step that could not start. */
   record Fail(UUID instance, int ordinal, Event.Failure cause) implements FollowUp {}

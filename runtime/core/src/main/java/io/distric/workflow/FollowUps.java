@@ -1,9 +1,5 @@
 package io.distric.workflow;
 
-import io.distric.protocol.ChildWorkflows;
-import io.distric.protocol.Command;
-import io.distric.protocol.Event;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Processes the {@link FollowUp}s of a decision, each as a decision of its own. */
@@ -47,10 +43,11 @@ final class FollowUps {
   void decide(Decision decision, InstanceState target, FollowUp followUp, boolean pauses) {
     InstanceDraft instance = decision.draft(target);
     switch (followUp) {
-      case FollowUp.Start start -> start(instance, start);
+      case FollowUp.Start start -> new NestedStarts(state).start(instance, start);
+      case FollowUp.RepeatUndo undo -> new NestedStarts(state).repeatUndo(instance, undo);
       case FollowUp.Ended end -> {
         decision.currentTask = end.ordinal();
-        NestedSteps.ended(instance, end, pauses);
+        NestedEnds.ended(instance, end, pauses);
       }
       case FollowUp.Cancel cancel -> {
         if (instance.phase == InstanceState.Phase.HELD) {
@@ -77,87 +74,6 @@ final class FollowUps {
     }
   }
 
-  private void start(InstanceDraft outer, FollowUp.Start start) {
-    int ordinal = start.ordinal();
-    outer.decision.currentTask = ordinal;
-    TaskState task = outer.tasks[ordinal];
-    if (task == null || task.stage() != TaskState.Stage.NESTED) {
-      return;
-    }
-    PlanNode node = outer.plan.node(ordinal);
-    NestedRuns runs = NestedSteps.runs(outer, ordinal);
-    // After an internal error, the step may already count this instance as ended.
-    if (runs.failure() != null && !runs.open().contains(start.nested())) {
-      return;
-    }
-    switch (node.work()) {
-      case PlanNode.Foreach loop -> {
-        byte[] item = Objects.requireNonNull(runs.items().get(start.number()));
-        Flow.start(outer.decision.draft(header(outer, start, loop.body(), item)));
-      }
-      case PlanNode.Repeat loop ->
-          Flow.start(
-              outer.decision.draft(header(outer, start, loop.body(), InstanceDraft.NOTHING)));
-      case PlanNode.RunWorkflow child -> startWorkflow(outer, start, child);
-      default ->
-          throw new IllegalStateException("internal error: '" + node.id() + "' runs no steps");
-    }
-  }
-
-  private void startWorkflow(
-      InstanceDraft outer, FollowUp.Start start, PlanNode.RunWorkflow child) {
-    String workflow = child.workflow();
-    Long version = ChildWorkflows.of(outer.header.fields).versions().get(workflow);
-    DefinitionTable.Use use = version == null ? null : state.definitions.get(workflow, version);
-    WorkflowPlan plan = use == null ? null : use.plan;
-    if (plan == null) {
-      String why = use == null ? "did not exist in the catalog" : "cannot be run: " + use.fault;
-      String code = use == null ? "workflow_missing" : "workflow_invalid";
-      Flow.failed(
-          outer, start.ordinal(), new Event.Failure(code, "workflow '" + workflow + "' " + why));
-      return;
-    }
-    byte[] input = plan.inputDefaults.complete(child.input().bind(outer.scope()));
-    Flow.start(outer.decision.draft(header(outer, start, plan, input)));
-  }
-
-  private InstanceHeader header(
-      InstanceDraft outer, FollowUp.Start start, WorkflowPlan plan, byte[] input) {
-    InstanceHeader from = outer.header;
-    long now = outer.context.now();
-    String step = outer.plan.node(start.ordinal()).id() + ":" + start.number();
-    boolean body = plan.body != null;
-    // The deadline that a rule sets is only for the outermost instance.
-    long limit = body ? Long.MAX_VALUE : TaskPolicy.deadlineMillis(plan.defaults, plan.defaults);
-    return new InstanceHeader(
-        start.nested(),
-        state.nextSequence,
-        plan,
-        from.messageId,
-        from.ruleId,
-        input,
-        body ? null : message(from),
-        from.options.options(),
-        // Does not contain the id of the nested instance, because a retry creates another one.
-        (from.idempotencyKey == null ? from.id() : from.idempotencyKey) + ":" + step,
-        from.receivedAt,
-        now,
-        limit == Long.MAX_VALUE ? limit : now + limit,
-        from.fields,
-        Nesting.of(from, start.ordinal(), start.number(), start.nested()));
-  }
-
-  /**
-   * Returns the message that started the outermost instance. The bodies of loops do not store it.
-   */
-  private byte @Nullable [] message(InstanceHeader header) {
-    InstanceState outer =
-        header.plan.body == null || header.nesting == null
-            ? null
-            : state.instances.get(header.nesting.outer());
-    return outer == null ? header.message : message(outer.header);
-  }
-
   /** Gives a step the first signal that has arrived at its instance or at an outer one. */
   private void takeSignal(Decision decision, InstanceDraft instance, int ordinal) {
     decision.currentTask = ordinal;
@@ -182,36 +98,5 @@ final class FollowUps {
     if (signal != null) {
       Waits.complete(instance, ordinal, signal);
     }
-  }
-
-  /** Gives a signal to a step that waits for it, or keeps it in the instance. */
-  void decide(Decision decision, Command.SendSignal command) {
-    InstanceState receiver = state.instances.get(command.instance());
-    if (receiver == null || receiver.phase == InstanceState.Phase.HELD) {
-      decision.rejected(
-          Outcome.Reason.NOT_FOUND,
-          "cannot signal instance '" + command.instance() + "': no open instance has this id");
-      return;
-    }
-    Signal signal = new Signal(command.name(), command.payload(), command.sender());
-    Waits.Waiting waiting = Waits.find(receiver, signal.name(), state.instances);
-    if (waiting != null) {
-      InstanceDraft instance = decision.draft(waiting.instance());
-      decision.currentTask = waiting.ordinal();
-      Waits.complete(instance, waiting.ordinal(), signal);
-      return;
-    }
-    long bytes = signal.bytes() + receiver.signals.stream().mapToLong(Signal::bytes).sum();
-    if (receiver.signals.size() >= Waits.KEPT_MAX || bytes > Waits.KEPT_BYTES_MAX) {
-      decision.rejected(
-          Outcome.Reason.OVERLOADED,
-          "instance '"
-              + receiver.header.id()
-              + "' already keeps "
-              + receiver.signals.size()
-              + " signals that no step has used; send this one later");
-      return;
-    }
-    decision.draft(receiver).keep(signal);
   }
 }

@@ -41,6 +41,9 @@ final class InstanceDraft {
   /** Whether the nested instance stays in the state, because its tasks may have to be undone. */
   private boolean held;
 
+  /** Whether the instance ends at once, before its tasks or their undo tasks have ended. */
+  boolean aborted;
+
   /** Whether the instance was aborted although some of its tasks should have been undone. */
   boolean leavesEffects;
 
@@ -62,11 +65,16 @@ final class InstanceDraft {
   }
 
   InstanceDraft(Decision decision, InstanceState state) {
+    this(decision, state, state);
+  }
+
+  /** Creates a draft that begins with a state, which can differ from the current one. */
+  InstanceDraft(Decision decision, InstanceState state, @Nullable InstanceState before) {
     this.decision = decision;
     this.header = state.header;
     this.plan = header.plan;
     this.context = decision.context;
-    this.before = state;
+    this.before = before;
     this.tasks = state.tasks.clone();
     this.phase = state.phase;
     this.compensating = state.compensating;
@@ -121,6 +129,7 @@ final class InstanceDraft {
     // Only a step that an operator retries has an earliest start.
     long earliest = before != null && before.stage() == TaskState.Stage.RESET ? before.mark() : 0;
     tasks[ordinal] = earliest > context.now() ? ready.delayed(earliest) : ready;
+    UrlTemplate.check(this, ordinal);
   }
 
   void skip(int ordinal, Event.@Nullable Failure cause) {
@@ -247,6 +256,9 @@ final class InstanceDraft {
     WorkflowPlan.Body body = plan.body;
     CompiledExpression until = status == Status.COMPLETED && body != null ? body.until() : null;
     boolean lastRound = until != null && isTrue(until);
+    // No key suits the retry of an instance that was undone only in part.
+    boolean needsUndo =
+        nesting.compensates() || (compensating && context.has(EngineFeature.NESTED_UNDOS));
     decision.followUps.add(
         new FollowUp.Ended(
             nesting.outer(),
@@ -259,7 +271,9 @@ final class InstanceDraft {
             lastRound,
             until == null ? null : LastRound.steps(this),
             status == Status.COMPLETED ? null : error,
-            leavesEffects && nesting.compensates()));
+            leavesEffects && needsUndo,
+            NestedUndos.keys(this),
+            status == Status.COMPLETED ? null : StoppedRun.of(this)));
   }
 
   /** Removes a held instance. */
@@ -275,6 +289,12 @@ final class InstanceDraft {
         task.runs()
             .held()
             .forEach(id -> decision.followUps.add(new FollowUp.Cancel(id, reason, true)));
+        // An instance that repeats its undo tasks is open, although its step has ended.
+        if (task.runs().stopped().failedUndos() > 0) {
+          task.runs()
+              .open()
+              .forEach(id -> decision.followUps.add(new FollowUp.Cancel(id, reason, true)));
+        }
       }
     }
   }

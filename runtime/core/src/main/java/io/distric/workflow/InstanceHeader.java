@@ -29,7 +29,7 @@ final class InstanceHeader {
 
   final WorkflowPlan.Resolved options;
 
-  /** The idempotency key that the rule has set, or null. */
+  /** The beginning of the idempotency keys of its tasks; null: they are the ids of the tasks. */
   final @Nullable String idempotencyKey;
 
   /** When the message was received. {@code now()} returns this time in expressions. */
@@ -57,6 +57,9 @@ final class InstanceHeader {
 
   final StartRule start;
 
+  /** Retries and moves that the idempotency keys depend on. */
+  final KeyHistory history;
+
   /** Position and sort key in the {@link TimerHeap}, which alone changes them. */
   int timerSlot = -1;
 
@@ -76,7 +79,8 @@ final class InstanceHeader {
       long createdAt,
       long deadline,
       TaggedFields fields,
-      @Nullable Nesting nesting) {
+      @Nullable Nesting nesting,
+      KeyHistory history) {
     this.high = id.getMostSignificantBits();
     this.low = id.getLeastSignificantBits();
     this.sequence = sequence;
@@ -94,15 +98,17 @@ final class InstanceHeader {
     this.client = fields.textOrEmpty(Field.CLIENT) + ' ' + fields.textOrEmpty(Field.SENDER);
     this.affinity = fields.text(Field.AFFINITY);
     this.nesting = nesting;
+    this.history = history;
     this.start = nesting == null ? StartRule.of(fields) : StartRule.NONE;
   }
 
   /** Returns the properties for a retry: the instance gets its whole time again. */
-  InstanceHeader retriedAt(long now) {
+  InstanceHeader retriedAt(long now, KeyHistory newHistory) {
     long limit = TaskPolicy.deadlineMillis(options.options(), plan.defaults);
     // The failed run has its span already. The retry gets another one below it.
     TaggedFields traced = fields.with(Field.TRACE, trace());
-    return with(plan, limit == Long.MAX_VALUE ? limit : now + limit, traced, idempotencyKey);
+    return with(
+        plan, limit == Long.MAX_VALUE ? limit : now + limit, traced, idempotencyKey, newHistory);
   }
 
   /**
@@ -114,14 +120,20 @@ final class InstanceHeader {
    */
   InstanceHeader movedTo(WorkflowPlan other, TaggedFields changed, boolean reusesIds) {
     String key = idempotencyKey == null && reusesIds ? id() + ":v" + other.version : idempotencyKey;
-    return with(other, deadline, fields.with(changed), key);
+    return with(other, deadline, fields.with(changed), key, history);
+  }
+
+  /** Returns the properties for another version, in which started tasks keep their keys. */
+  InstanceHeader movedTo(WorkflowPlan other, TaggedFields changed, KeyHistory newHistory) {
+    return with(other, deadline, fields.with(changed), idempotencyKey, newHistory);
   }
 
   private InstanceHeader with(
       WorkflowPlan newPlan,
       long newDeadline,
       TaggedFields newFields,
-      @Nullable String newIdempotencyKey) {
+      @Nullable String newIdempotencyKey,
+      KeyHistory newHistory) {
     return new InstanceHeader(
         id(),
         sequence,
@@ -136,7 +148,8 @@ final class InstanceHeader {
         createdAt,
         newDeadline,
         newFields,
-        nesting);
+        nesting,
+        newHistory);
   }
 
   /** Returns whether the tasks of the instance must be undone after a failure. */
@@ -169,7 +182,11 @@ final class InstanceHeader {
 
   /** Returns the estimated memory in bytes. */
   long bytes() {
-    return OVERHEAD + input.length + (message == null ? 0 : message.length) + fields.size();
+    return OVERHEAD
+        + input.length
+        + (message == null ? 0 : message.length)
+        + fields.size()
+        + (nesting == null ? history.bytes() : 0);
   }
 
   UUID id() {

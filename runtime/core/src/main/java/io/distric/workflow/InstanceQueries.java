@@ -43,6 +43,11 @@ public interface InstanceQueries {
     return Optional.empty();
   }
 
+  /** Returns the signal that was sent with an idempotency key, if it is still known. */
+  default Optional<SentSignal> sentSignal(SentSignal.Key key) {
+    return Optional.empty();
+  }
+
   /** Returns the limits that operators have set, by task type. */
   default SortedMap<String, TaskLimit> taskLimits() {
     return Collections.emptySortedMap();

@@ -9,6 +9,7 @@ import io.distric.protocol.TaggedFields;
 import io.distric.protocol.WireReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ final class InstanceReader {
 
   private final boolean hasFields;
   private final boolean hasNested;
+  private final boolean hasRetries;
 
   /**
    * Creates a reader for one block.
@@ -38,6 +40,7 @@ final class InstanceReader {
     this.in = in;
     this.hasFields = EngineFeature.TAGGED_FIELDS.isIn(level);
     this.hasNested = EngineFeature.ALL_STEPS.isIn(level);
+    this.hasRetries = EngineFeature.NESTED_RETRIES.isIn(level);
   }
 
   /**
@@ -118,7 +121,15 @@ final class InstanceReader {
         createdAt,
         deadline,
         more,
-        nesting);
+        nesting,
+        history(nesting, state));
+  }
+
+  private KeyHistory history(@Nullable Nesting nesting, EngineState state) {
+    if (nesting != null) {
+      return Objects.requireNonNull(state.instances.get(nesting.outer())).header.history;
+    }
+    return hasRetries ? KeyHistory.readFrom(in) : KeyHistory.NONE;
   }
 
   private @Nullable TaskState task() {
@@ -142,7 +153,7 @@ final class InstanceReader {
         in.signed(),
         in.bytesOrNull(),
         failure(),
-        hasNested ? NestedCodec.readRuns(in) : null);
+        hasNested ? NestedCodec.readRuns(in, hasRetries ? this::task : null) : null);
   }
 
   private Event.@Nullable Failure failure() {

@@ -4,7 +4,9 @@ import io.distric.protocol.InstanceRecord;
 import io.distric.protocol.InstanceRecord.TaskRecord;
 import io.distric.protocol.Status;
 import io.distric.protocol.TaggedFields;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,8 +63,18 @@ final class InstanceRecords {
         completedAt,
         tasks(state, limits),
         fields(header)
+            .with(TaggedFields.Field.MESSAGE, messageForRetry(header, status))
             .with(TaggedFields.Field.PAST_ATTEMPTS, PastAttempt.toText(state))
             .with(TaggedFields.Field.WAITING_FOR, WaitingFor.start(state)));
+  }
+
+  /** Returns the message of an instance whose retry is a new instance, unless it is the input. */
+  private static @Nullable String messageForRetry(InstanceHeader header, Status status) {
+    boolean startsAgain =
+        header.nesting == null && (status == Status.COMPENSATED || status == Status.CANCELLED);
+    return startsAgain && header.message != null && !Arrays.equals(header.message, header.input)
+        ? new String(header.message, StandardCharsets.UTF_8)
+        : null;
   }
 
   /** Returns the fields of an instance, with its parent. */

@@ -33,8 +33,24 @@ final class InstanceScope implements Scope {
   private final InstanceDraft draft;
   private final LinkedHashMap<String, Value> known = new LinkedHashMap<>();
 
+  /** Whether this scope has the values of the first run, see {@link #first}. */
+  private final boolean first;
+
   InstanceScope(InstanceDraft draft) {
+    this(draft, false);
+  }
+
+  private InstanceScope(InstanceDraft draft, boolean first) {
     this.draft = draft;
+    this.first = first;
+  }
+
+  /**
+   * Returns the variables as they were before a retry ran steps again. Nested instances do not keep
+   * earlier results, so their steps that have another effect since then are missing.
+   */
+  static InstanceScope first(InstanceDraft draft) {
+    return new InstanceScope(draft, true);
   }
 
   @Override
@@ -56,11 +72,11 @@ final class InstanceScope implements Scope {
       return outer == null ? Value.Missing.MISSING : keep(name, outside(name, outer));
     }
     return switch (name) {
-      case INPUT -> keep(name, parse(draft.header.input));
+      case INPUT -> keep(name, parse(input()));
       case MESSAGE -> keep(name, parse(draft.header.message));
       case INSTANCE -> keep(name, instance());
       case ERROR -> error();
-      case String step -> step(step);
+      case String step -> first ? firstStep(step) : step(step);
     };
   }
 
@@ -97,7 +113,34 @@ final class InstanceScope implements Scope {
   private @Nullable InstanceScope outer() {
     Nesting nesting = draft.header.nesting;
     InstanceState outer = nesting == null ? null : draft.decision.instances.get(nesting.outer());
-    return outer == null ? null : new InstanceDraft(draft.decision, outer).scope();
+    return outer == null
+        ? null
+        : new InstanceScope(new InstanceDraft(draft.decision, outer), first);
+  }
+
+  private byte[] input() {
+    Nesting nesting = draft.header.nesting;
+    InstanceScope outer = first ? outer() : null;
+    return nesting != null
+            && outer != null
+            && outer.draft.plan.node(nesting.ordinal()).work() instanceof PlanNode.RunWorkflow child
+        ? child.input(draft.plan, outer)
+        : draft.header.input;
+  }
+
+  private Value firstStep(String name) {
+    // This also keeps the value, which ends the recursion if a step reads itself.
+    Value now = step(name);
+    PlanNode node = draft.plan.named(name);
+    if (node == null || !draft.ended(node.ordinal())) {
+      return now;
+    }
+    if (draft.header.nesting != null) {
+      boolean changed = IdempotencyKeys.hasChanged(draft, node, this);
+      return changed ? keep(name, Value.Missing.MISSING) : now;
+    }
+    byte[] before = draft.header.history.first().get(name);
+    return before == null ? now : keep(name, parse(before));
   }
 
   @Override

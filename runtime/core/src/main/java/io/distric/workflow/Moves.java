@@ -2,6 +2,7 @@ package io.distric.workflow;
 
 import io.distric.protocol.ChildWorkflows;
 import io.distric.protocol.Command;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.TaggedFields;
 import io.distric.workflow.PlanNode.Part;
 import io.distric.workflow.TaskState.Stage;
@@ -43,8 +44,7 @@ final class Moves {
     if (obstacle != null) {
       return refused(instance, move.version(), obstacle);
     }
-    InstanceHeader header =
-        instance.header.movedTo(use.plan, children(move), reusesIds(instance, use.plan));
+    InstanceHeader header = header(instance, use.plan, children(move));
     InstanceState moved = moved(instance, header, open != null);
     if (open == null) {
       state.discard(move.instance());
@@ -53,6 +53,13 @@ final class Moves {
       replace(open, moved);
     }
     return Outcome.Done.DONE;
+  }
+
+  private InstanceHeader header(InstanceState instance, WorkflowPlan plan, TaggedFields children) {
+    boolean reusesIds = reusesIds(instance, plan);
+    return reusesIds && state.has(EngineFeature.KEYS_SURVIVE_MOVES)
+        ? instance.header.movedTo(plan, children, IdempotencyKeys.beforeMove(instance))
+        : instance.header.movedTo(plan, children, reusesIds);
   }
 
   /** Returns the fields that name the child workflows of the new version. */
@@ -80,8 +87,7 @@ final class Moves {
   }
 
   /** Returns why an instance cannot continue with another plan, or null if it can. */
-  private static @Nullable String obstacle(
-      InstanceState instance, WorkflowPlan plan, boolean open) {
+  private @Nullable String obstacle(InstanceState instance, WorkflowPlan plan, boolean open) {
     if (instance.header.nesting != null) {
       return "it belongs to instance " + instance.header.nesting.outer() + "; move that one";
     }
@@ -108,6 +114,9 @@ final class Moves {
         // The nested instances refer to the step by its position, and have the steps of its body.
         return step + "has run tasks that may have to be undone with the old version";
       }
+      if (state.has(EngineFeature.REDUCED_LOOP_RESULTS) && lacksResults(old, task, node)) {
+        return step + "has not kept the parts of its results that this version reads";
+      }
       if (task.stage() == Stage.RUNNING && node.ordinal() != old.ordinal()) {
         return step
             + "is running, and has another position in that version; try again when the step has"
@@ -115,6 +124,17 @@ final class Moves {
       }
     }
     return null;
+  }
+
+  /** Returns whether another version reads results of a {@code foreach} that were not kept. */
+  private static boolean lacksResults(PlanNode old, TaskState task, PlanNode node) {
+    NestedRuns runs = task.runs();
+    return runs != null
+        && runs.results().size() > 0
+        && old.work() instanceof PlanNode.Foreach before
+        && node.work() instanceof PlanNode.Foreach after
+        && (runs.isReduced() || !before.reads().isRead())
+        && !before.reads().result().contains(after.reads().result());
   }
 
   /** Returns whether a step of a failed instance has not started, or runs again after any retry. */
@@ -142,7 +162,7 @@ final class Moves {
    * Continues the numbers of the attempts for each task id. Otherwise a worker would ignore the
    * first attempt of a task whose id belonged to another one, because it has run it before.
    */
-  private static void continueAttempts(
+  static void continueAttempts(
       WorkflowPlan plan, @Nullable TaskState[] before, @Nullable TaskState[] tasks) {
     for (int i = 0; i < Math.min(before.length, tasks.length); i++) {
       TaskState old = before[i];
@@ -163,7 +183,7 @@ final class Moves {
     return null;
   }
 
-  private static String kind(PlanNode node) {
+  static String kind(PlanNode node) {
     return switch (node.work()) {
       case PlanNode.RunTask task -> "'" + task.type() + "'";
       case PlanNode.RunNested nested -> "'" + nested.word() + "'";

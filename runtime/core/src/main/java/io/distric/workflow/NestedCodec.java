@@ -3,8 +3,11 @@ package io.distric.workflow;
 import io.distric.protocol.Event;
 import io.distric.protocol.WireReader;
 import io.distric.protocol.WireWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,12 +92,21 @@ final class NestedCodec {
                 new Event.Failure(in.text(), in.text())));
   }
 
-  static void write(WireWriter out, @Nullable NestedRuns runs) {
+  /**
+   * Writes the progress of a step.
+   *
+   * @param tasks writes the tasks of stopped instances; null below the engine level that has them
+   */
+  static void write(
+      WireWriter out, @Nullable NestedRuns runs, @Nullable Consumer<@Nullable TaskState> tasks) {
     out.flag(runs != null);
     if (runs == null) {
       return;
     }
     write(out, runs.items(), WireWriter::bytesOrNull);
+    if (tasks != null) {
+      write(out, runs.labels(), WireWriter::textOrNull);
+    }
     out.varint(runs.next());
     out.varint(runs.open().size());
     runs.open().forEach(out::uuid);
@@ -102,19 +114,81 @@ final class NestedCodec {
     write(out, runs.results(), WireWriter::bytesOrNull);
     write(out, runs.failure());
     write(out, runs.undoFailure());
+    if (tasks != null) {
+      out.flag(runs.isReduced());
+      out.varint(runs.undone().size());
+      runs.undone().forEach(out::text);
+      write(out, runs.stopped(), tasks);
+    }
   }
 
-  static @Nullable NestedRuns readRuns(WireReader in) {
+  /**
+   * Reads the progress of a step.
+   *
+   * @param tasks reads the tasks of stopped instances; null below the engine level that has them
+   */
+  static @Nullable NestedRuns readRuns(
+      WireReader in, @Nullable Supplier<@Nullable TaskState> tasks) {
     if (!in.flag()) {
       return null;
     }
     ChunkedList<byte[]> items = readBytes(in);
+    ChunkedList<String> labels =
+        tasks == null ? ChunkedList.empty() : ChunkedList.of(in.list(1, in::textOrNull));
     int next = in.varintIn(0, Integer.MAX_VALUE);
     List<UUID> open = in.list(16, in::uuid);
     ChunkedList<UUID> held = ChunkedList.of(in.list(16, in::uuid));
     ChunkedList<byte[]> results = readBytes(in);
-    return NestedRuns.of(items)
-        .restored(next, open, held, results, readFailure(in), readFailure(in));
+    NestedRuns runs =
+        NestedRuns.of(items, labels).restored(next, open, held, readFailure(in), readFailure(in));
+    return tasks == null
+        ? runs.withResults(results, false)
+        : runs.withResults(results, in.flag())
+            .withUndone(in.list(1, in::text))
+            .with(readStopped(in, tasks));
+  }
+
+  private static void write(
+      WireWriter out, StoppedRuns stopped, Consumer<@Nullable TaskState> tasks) {
+    out.varint(stopped.byNumber().size());
+    for (int i = 0; i < stopped.byNumber().size(); i++) {
+      StoppedRun run = stopped.get(i);
+      out.flag(run != null);
+      if (run != null) {
+        out.uuid(run.id());
+        out.varint(run.steps().size());
+        for (StoppedRun.Step step : run.steps()) {
+          out.text(step.name());
+          tasks.accept(step.task());
+        }
+        write(out, run.signals());
+        writeAttempts(out, run.pastAttempts());
+        out.text(run.cause().code());
+        out.text(run.cause().message());
+        write(out, run.undoFailure());
+        out.flag(run.hasEffects());
+      }
+    }
+    out.varint(stopped.nextUndo() + 1L);
+  }
+
+  private static StoppedRuns readStopped(WireReader in, Supplier<@Nullable TaskState> tasks) {
+    List<@Nullable StoppedRun> runs = new ArrayList<>();
+    for (int left = in.varintIn(0, in.remaining()); left > 0; left--) {
+      runs.add(in.flag() ? readRun(in, tasks) : null);
+    }
+    return StoppedRuns.of(runs).repeatingBelow(in.varintIn(0, runs.size()));
+  }
+
+  private static StoppedRun readRun(WireReader in, Supplier<@Nullable TaskState> tasks) {
+    return new StoppedRun(
+        in.uuid(),
+        in.list(2, () -> new StoppedRun.Step(in.text(), tasks.get())),
+        readSignals(in),
+        readAttempts(in),
+        new Event.Failure(in.text(), in.text()),
+        readFailure(in),
+        in.flag());
   }
 
   /** Writes one element of a list; null if none was set. */

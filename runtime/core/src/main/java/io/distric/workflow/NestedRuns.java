@@ -3,121 +3,243 @@ package io.distric.workflow;
 import io.distric.protocol.Event;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The progress of a step that runs nested instances: {@code foreach}, {@code repeat} or a child
- * workflow. Immutable.
- *
- * @param items for {@code foreach}: the elements of the list as JSON
- * @param next number of the next nested instance, from 0
- * @param open nested instances that have not ended
- * @param held completed instances whose tasks may have to be undone, in the order of their end
- * @param results results of the completed instances by their number; an empty array if no
- *     expression reads them. For {@code repeat}, see {@link LastRound}
- * @param failure the first failure of a nested instance, or null
- * @param undoFailure why tasks of a held instance could not be undone, or null
- * @param bytes estimated memory
+ * workflow. Immutable: fields are only set while {@link #change} creates a copy.
  */
-record NestedRuns(
-    ChunkedList<byte[]> items,
-    int next,
-    List<UUID> open,
-    ChunkedList<UUID> held,
-    ChunkedList<byte[]> results,
-    Event.@Nullable Failure failure,
-    Event.@Nullable Failure undoFailure,
-    long bytes) {
+final class NestedRuns {
 
   private static final long OVERHEAD = 150;
 
-  static NestedRuns of(ChunkedList<byte[]> items) {
-    long[] bytes = {OVERHEAD};
-    items.forEach(item -> bytes[0] += item.length);
-    return new NestedRuns(
-        items, 0, List.of(), ChunkedList.empty(), ChunkedList.empty(), null, null, bytes[0]);
+  /** Estimated memory of a label or a key without its characters. */
+  private static final long TEXT_OVERHEAD = 40;
+
+  private final ChunkedList<byte[]> items;
+  private final ChunkedList<String> labels;
+  private final long itemBytes;
+  private int next;
+  private List<UUID> open = List.of();
+  private ChunkedList<UUID> held = ChunkedList.empty();
+  private ChunkedList<byte[]> results = ChunkedList.empty();
+  private long resultBytes;
+  private boolean reduced;
+  private Event.@Nullable Failure failure;
+  private Event.@Nullable Failure undoFailure;
+  private StoppedRuns stopped = StoppedRuns.NONE;
+  private ChunkedList<String> undone = ChunkedList.empty();
+  private long undoneBytes;
+
+  private NestedRuns(ChunkedList<byte[]> items, ChunkedList<String> labels, long itemBytes) {
+    this.items = items;
+    this.labels = labels;
+    this.itemBytes = itemBytes;
   }
 
-  /** Returns the progress with new values for all components after the items. */
+  /** Returns the progress of a step that has not started an instance. */
+  static NestedRuns of(ChunkedList<byte[]> items, ChunkedList<String> labels) {
+    long[] bytes = {0};
+    items.forEach(item -> bytes[0] += item.length);
+    labels.forEach(label -> bytes[0] += TEXT_OVERHEAD + label.length());
+    return new NestedRuns(items, labels, bytes[0]);
+  }
+
+  /** For {@code foreach}: the elements of the list as JSON. */
+  ChunkedList<byte[]> items() {
+    return items;
+  }
+
+  /** Names of elements in idempotency keys, where they differ from the number of the element. */
+  ChunkedList<String> labels() {
+    return labels;
+  }
+
+  /** Returns the name of a nested instance in idempotency keys. */
+  String label(int number) {
+    return Objects.requireNonNullElseGet(labels.get(number), () -> Integer.toString(number));
+  }
+
+  /** Number of the next nested instance, from 0. */
+  int next() {
+    return next;
+  }
+
+  /** Nested instances that have not ended. */
+  List<UUID> open() {
+    return open;
+  }
+
+  /** Completed instances whose tasks may have to be undone, in the order of their end. */
+  ChunkedList<UUID> held() {
+    return held;
+  }
+
+  boolean hasHeld() {
+    return held.size() > 0;
+  }
+
+  /**
+   * Results of the completed instances by their number; an empty array if no expression reads them.
+   * For {@code repeat}, see {@link LastRound}.
+   */
+  ChunkedList<byte[]> results() {
+    return results;
+  }
+
+  long resultBytes() {
+    return resultBytes;
+  }
+
+  /** Whether the results have only the parts that expressions read. */
+  boolean isReduced() {
+    return reduced;
+  }
+
+  /** The first failure of a nested instance, or null. */
+  Event.@Nullable Failure failure() {
+    return failure;
+  }
+
+  /** Why tasks of a nested instance could not be undone, if no retry can undo them; else null. */
+  Event.@Nullable Failure undoFailure() {
+    return undoFailure;
+  }
+
+  /** Instances that a retry can continue. */
+  StoppedRuns stopped() {
+    return stopped;
+  }
+
+  /** Idempotency keys of the instances, at any depth, that were undone since the last retry. */
+  ChunkedList<String> undone() {
+    return undone;
+  }
+
+  /** Returns the estimated memory. */
+  long bytes() {
+    return OVERHEAD + itemBytes + resultBytes + stopped.bytes() + undoneBytes;
+  }
+
+  /** Returns the progress with values from a snapshot. */
   NestedRuns restored(
       int newNext,
       List<UUID> newOpen,
       ChunkedList<UUID> newHeld,
-      ChunkedList<byte[]> newResults,
       Event.@Nullable Failure newFailure,
       Event.@Nullable Failure newUndoFailure) {
-    long[] more = {bytes};
-    newResults.forEach(result -> more[0] += result.length);
-    return new NestedRuns(
-        items, newNext, newOpen, newHeld, newResults, newFailure, newUndoFailure, more[0]);
+    return change(
+        copy -> {
+          copy.next = newNext;
+          copy.open = newOpen;
+          copy.held = newHeld;
+          copy.failure = newFailure;
+          copy.undoFailure = newUndoFailure;
+        });
+  }
+
+  /** Returns the progress for a retry that continues at an instance. */
+  NestedRuns again(int number) {
+    return restored(number, List.of(), ChunkedList.empty(), null, null);
   }
 
   NestedRuns started(int number, UUID instance) {
     List<UUID> more = new ArrayList<>(open);
     more.add(instance);
-    return new NestedRuns(
-        items, number + 1, List.copyOf(more), held, results, failure, undoFailure, bytes);
+    return restored(number + 1, List.copyOf(more), held, failure, undoFailure);
+  }
+
+  /** Returns the progress while a stopped instance repeats its undo tasks. */
+  NestedRuns reopened(UUID instance) {
+    return change(copy -> copy.open = List.of(instance));
   }
 
   /** Returns the progress without starting the next instance, because its result is known. */
   NestedRuns skipped() {
-    return new NestedRuns(items, next + 1, open, held, results, failure, undoFailure, bytes);
-  }
-
-  /** Returns the progress for a retry: the elements without a result run again. */
-  NestedRuns again() {
-    int known = 0;
-    for (int i = 0; i < items.size(); i++) {
-      known += results.get(i) == null ? 0 : 1;
-    }
-    // If all results together were too large, at least one element has to run again.
-    ChunkedList<byte[]> kept = known == items.size() ? results.withoutLast() : results;
-    return of(items).restored(0, List.of(), ChunkedList.empty(), kept, null, null);
+    return change(copy -> copy.next++);
   }
 
   /** Returns the progress after an instance has ended, whatever its result. */
   NestedRuns ended(UUID instance) {
-    List<UUID> rest = open.stream().filter(id -> !id.equals(instance)).toList();
-    return new NestedRuns(items, next, rest, held, results, failure, undoFailure, bytes);
+    return change(copy -> copy.open = open.stream().filter(id -> !id.equals(instance)).toList());
   }
 
   NestedRuns completed(int number, byte[] result) {
     byte[] old = results.get(number);
-    return new NestedRuns(
-        items,
-        next,
-        open,
-        held,
-        results.with(number, result),
-        failure,
-        undoFailure,
-        bytes + result.length - (old == null ? 0 : old.length));
+    return change(
+        copy -> {
+          copy.results = results.with(number, result);
+          copy.resultBytes += result.length - (old == null ? 0 : old.length);
+        });
+  }
+
+  NestedRuns withResults(ChunkedList<byte[]> all, boolean areReduced) {
+    return change(
+        copy -> {
+          copy.results = all;
+          copy.reduced = areReduced;
+          copy.resultBytes = 0;
+          all.forEach(result -> copy.resultBytes += result.length);
+        });
   }
 
   NestedRuns holding(UUID instance) {
-    return new NestedRuns(
-        items, next, open, held.with(instance), results, failure, undoFailure, bytes);
-  }
-
-  NestedRuns failed(Event.Failure cause) {
-    return new NestedRuns(items, next, open, held, results, cause, undoFailure, bytes);
-  }
-
-  /** Returns the progress after an instance has ended that could not undo one of its tasks. */
-  NestedRuns leavingEffects(Event.Failure problem) {
-    Event.Failure first = undoFailure == null ? problem : undoFailure;
-    return new NestedRuns(items, next, open, held, results, failure, first, bytes);
+    return change(copy -> copy.held = held.with(instance));
   }
 
   /** Returns the progress without the held instance that ended last, after it was undone. */
-  NestedRuns undone(Event.@Nullable Failure problem) {
-    Event.Failure first = undoFailure == null ? problem : undoFailure;
-    return new NestedRuns(items, next, open, held.withoutLast(), results, failure, first, bytes);
+  NestedRuns released() {
+    return change(copy -> copy.held = held.withoutLast());
   }
 
-  /** Returns whether completed instances may have to be undone. */
-  boolean hasHeld() {
-    return held.size() > 0;
+  NestedRuns failed(Event.Failure cause) {
+    return change(copy -> copy.failure = cause);
+  }
+
+  /** Returns the progress after an instance has ended with tasks that no retry can undo. */
+  NestedRuns leavingEffects(Event.Failure problem) {
+    return undoFailure == null ? change(copy -> copy.undoFailure = problem) : this;
+  }
+
+  NestedRuns with(StoppedRuns instances) {
+    return change(copy -> copy.stopped = instances);
+  }
+
+  /** Returns the progress with more keys of instances that were undone. */
+  NestedRuns withUndone(List<String> keys) {
+    return keys.isEmpty() ? this : change(copy -> keys.forEach(copy::addUndone));
+  }
+
+  private void addUndone(String key) {
+    undone = undone.with(key);
+    undoneBytes += TEXT_OVERHEAD + key.length();
+  }
+
+  NestedRuns withoutUndone() {
+    return change(
+        copy -> {
+          copy.undone = ChunkedList.empty();
+          copy.undoneBytes = 0;
+        });
+  }
+
+  private NestedRuns change(Consumer<NestedRuns> change) {
+    NestedRuns copy = new NestedRuns(items, labels, itemBytes);
+    copy.next = next;
+    copy.open = open;
+    copy.held = held;
+    copy.results = results;
+    copy.resultBytes = resultBytes;
+    copy.reduced = reduced;
+    copy.failure = failure;
+    copy.undoFailure = undoFailure;
+    copy.stopped = stopped;
+    copy.undone = undone;
+    copy.undoneBytes = undoneBytes;
+    change.accept(copy);
+    return copy;
   }
 }

@@ -1,7 +1,7 @@
 package io.distric.workflow;
 
-import io.distric.dsl.value.JsonWriter;
 import io.distric.dsl.value.Value;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Event;
 import io.distric.protocol.Status;
 import io.distric.workflow.InstanceState.Phase;
@@ -42,9 +42,6 @@ final class NestedSteps {
   private static final String TOO_MANY = "foreach_too_long";
   private static final String ROUNDS = "repeat_max";
 
-  /** Replaces the result of an element if no expression reads it. */
-  private static final byte[] EMPTY = {};
-
   private NestedSteps() {}
 
   /** Starts a step. Adds it to {@code ended} if it has nothing to run. */
@@ -52,14 +49,11 @@ final class NestedSteps {
       InstanceDraft instance, PlanNode node, RunNested work, ArrayDeque<Integer> ended) {
     int ordinal = node.ordinal();
     TaskState before = instance.tasks[ordinal];
-    // After a retry by an operator, a foreach keeps the results of its completed elements.
     if (before != null && before.runs() != null) {
-      instance.tasks[ordinal] =
-          TaskState.NEW.nested(before.runs(), instance.context.now(), Long.MAX_VALUE);
-      instance.emit(ordinal, Status.RUNNING, null, null);
-      startNext(instance, ordinal, work);
+      resume(instance, node, work, before.runs());
       return;
     }
+    ChunkedList<String> labels = ChunkedList.empty();
     ChunkedList<byte[]> items = ChunkedList.empty();
     Event.Failure failure = null;
     if (work instanceof Foreach loop) {
@@ -79,6 +73,7 @@ final class NestedSteps {
           List<byte @Nullable []> json = new ArrayList<>(elements.size());
           elements.forEach(element -> json.add(instance.context.language().print(element)));
           items = ChunkedList.of(json);
+          labels = IdempotencyKeys.labels(instance, loop, elements);
         }
         case Value other ->
             failure =
@@ -91,7 +86,7 @@ final class NestedSteps {
       }
     }
     instance.tasks[ordinal] =
-        TaskState.NEW.nested(NestedRuns.of(items), instance.context.now(), Long.MAX_VALUE);
+        TaskState.NEW.nested(NestedRuns.of(items, labels), instance.context.now(), Long.MAX_VALUE);
     instance.emit(ordinal, Status.RUNNING, null, null);
     if (failure != null) {
       instance.decision.followUps.add(new FollowUp.Fail(instance.id(), ordinal, failure));
@@ -100,6 +95,26 @@ final class NestedSteps {
       ended.add(ordinal);
     } else {
       startNext(instance, ordinal, work);
+    }
+  }
+
+  /** Continues a step after a retry by an operator. */
+  private static void resume(
+      InstanceDraft instance, PlanNode node, RunNested work, NestedRuns kept) {
+    int ordinal = node.ordinal();
+    long now = instance.context.now();
+    NestedRuns runs = LoopResults.withinLimit(instance, node, kept);
+    instance.tasks[ordinal] = TaskState.NEW.nested(runs, now, Long.MAX_VALUE);
+    instance.emit(ordinal, Status.RUNNING, null, null);
+    Event.Failure failure = runs.failure();
+    if (failure != null) {
+      instance.decision.followUps.add(new FollowUp.Fail(instance.id(), ordinal, failure));
+      return;
+    }
+    startNext(instance, ordinal, work);
+    if (runs(instance, ordinal).open().isEmpty()) {
+      // All elements have a result. The timer completes the step.
+      instance.tasks[ordinal] = instance.task(ordinal).nested(runs(instance, ordinal), now, now);
     }
   }
 
@@ -125,7 +140,8 @@ final class NestedSteps {
         runs = runs.skipped();
         continue;
       }
-      UUID nested = newId(instance, ordinal, number);
+      StoppedRun stopped = runs.stopped().get(number);
+      UUID nested = stopped == null ? newId(instance, ordinal, number) : stopped.id();
       instance.decision.followUps.add(new FollowUp.Start(instance.id(), ordinal, number, nested));
       runs = runs.started(number, nested);
     }
@@ -148,74 +164,10 @@ final class NestedSteps {
   }
 
   /**
-   * Continues after a nested instance has ended.
-   *
-   * @param pauses whether the next elements of a {@code foreach} start with a later log entry
-   */
-  static void ended(InstanceDraft instance, FollowUp.Ended end, boolean pauses) {
-    int ordinal = end.ordinal();
-    TaskState task = instance.tasks[ordinal];
-    if (task == null || task.runs() == null) {
-      return;
-    }
-    if (instance.phase == Phase.COMPENSATION) {
-      // The nested instance was held. It has undone its tasks, or could not undo all of them.
-      boolean undone = end.status() != Status.FAILED && !end.leavesEffects();
-      instance.tasks[ordinal] = task.with(task.runs().undone(undone ? null : end.error()));
-      Compensation.undoNext(instance);
-      return;
-    }
-    NestedRuns runs = task.runs().ended(end.nested());
-    if (end.held()) {
-      runs = runs.holding(end.nested());
-    }
-    Event.Failure error = end.error();
-    if (error != null
-        && (end.leavesEffects() || error.code().equals(Compensation.COMPENSATION_FAILED))) {
-      runs = runs.leavingEffects(error);
-    }
-    PlanNode node = instance.plan.node(ordinal);
-    boolean fails = end.status() != Status.COMPLETED && runs.failure() == null;
-    if (end.status() == Status.COMPLETED) {
-      runs =
-          node.work() instanceof Foreach loop
-              ? runs.completed(end.number(), loop.collects().getAsBoolean() ? end.result() : EMPTY)
-              : runs.completed(LastRound.RESULTS, end.result());
-      if (end.steps() != null) {
-        runs = runs.completed(LastRound.STEPS, end.steps());
-      }
-    } else if (fails) {
-      runs = runs.failed(failure(node, end));
-    }
-    instance.tasks[ordinal] = task.with(runs);
-    if (task.stage() == TaskState.Stage.NESTED) {
-      if (fails) {
-        cancelOpen(instance, ordinal, false);
-      }
-      continueStep(instance, node, end.last(), pauses);
-    }
-  }
-
-  private static Event.Failure failure(PlanNode node, FollowUp.Ended end) {
-    String place =
-        switch (node.work()) {
-          case Foreach _ -> "element " + end.number() + " of '" + node.id() + "'";
-          case Repeat _ -> "round " + (end.number() + 1) + " of '" + node.id() + "'";
-          case RunWorkflow child -> "workflow '" + child.workflow() + "'";
-          default -> "'" + node.id() + "'";
-        };
-    Event.Failure error = end.error();
-    return error == null
-        ? new Event.Failure(end.status().word(), place + " is " + end.status().word())
-        : new Event.Failure(error.code(), place + ": " + error.message());
-  }
-
-  /**
    * Continues or ends a step after one of its nested instances has ended. If the step has failed or
    * the outer instance is ending, it first waits for the end of the others.
    */
-  private static void continueStep(
-      InstanceDraft instance, PlanNode node, boolean last, boolean pauses) {
+  static void continueStep(InstanceDraft instance, PlanNode node, boolean last, boolean pauses) {
     int ordinal = node.ordinal();
     NestedRuns runs = runs(instance, ordinal);
     RunNested work = (RunNested) node.work();
@@ -224,11 +176,16 @@ final class NestedSteps {
     if (ends && !runs.open().isEmpty()) {
       return;
     }
-    if (instance.phase == Phase.SETTLING) {
+    // A retry must not repeat a child workflow or a last round that has completed meanwhile.
+    boolean done =
+        instance.context.has(EngineFeature.NESTED_RETRIES)
+            && failure == null
+            && (last || work instanceof RunWorkflow);
+    if (instance.phase == Phase.SETTLING && !done) {
       instance.cancel(ordinal);
       Compensation.begin(instance);
     } else if (failure != null) {
-      Flow.failed(instance, ordinal, failure);
+      Flow.failed(instance, ordinal, withFailedUndo(runs, failure));
     } else if (work instanceof Repeat loop && !last) {
       pause(instance, ordinal, loop);
     } else if (pauses && runs.next() < runs.items().size()) {
@@ -237,8 +194,15 @@ final class NestedSteps {
     } else if (work instanceof Foreach) {
       nextRound(instance, ordinal);
     } else {
-      complete(instance, ordinal, work);
+      LoopResults.complete(instance, node);
     }
+  }
+
+  private static Event.Failure withFailedUndo(NestedRuns runs, Event.Failure failure) {
+    Event.Failure undo = runs.stopped().undoFailure();
+    return undo == null
+        ? failure
+        : new Event.Failure(undo.code(), Compensation.withEarlierFailure(undo.message(), failure));
   }
 
   /** Plans the next round of a {@code repeat}. If there were too many, fails the step. */
@@ -259,45 +223,8 @@ final class NestedSteps {
     RunNested work = (RunNested) instance.plan.node(ordinal).work();
     startNext(instance, ordinal, work);
     if (runs(instance, ordinal).open().isEmpty()) {
-      complete(instance, ordinal, work);
+      LoopResults.complete(instance, instance.plan.node(ordinal));
     }
-  }
-
-  private static void complete(InstanceDraft instance, int ordinal, RunNested work) {
-    ChunkedList<byte[]> results = runs(instance, ordinal).results();
-    byte[] last = results.get(LastRound.RESULTS);
-    byte[] result =
-        switch (work) {
-          case Foreach loop ->
-              loop.collects().getAsBoolean() ? list(results) : InstanceDraft.NOTHING;
-          case Repeat _, RunWorkflow _ -> last == null ? InstanceDraft.NOTHING : last;
-        };
-    int bytesMax = instance.context.limits().resultBytesMax();
-    if (result.length > bytesMax) {
-      String message =
-          "the results of '"
-              + instance.plan.node(ordinal).id()
-              + "' have "
-              + result.length
-              + " bytes together; at most "
-              + bytesMax
-              + " are possible";
-      Flow.failed(instance, ordinal, new Event.Failure("result_too_large", message));
-      return;
-    }
-    Flow.completed(instance, ordinal, result);
-  }
-
-  private static byte[] list(ChunkedList<byte[]> results) {
-    JsonWriter out = new JsonWriter();
-    out.raw('[');
-    results.forEach(
-        result -> {
-          out.raw(result);
-          out.raw(',');
-        });
-    out.close(']');
-    return out.toByteArray();
   }
 
   /**
@@ -337,24 +264,6 @@ final class NestedSteps {
     for (UUID nested : runs.open()) {
       instance.decision.followUps.add(new FollowUp.Cancel(nested, reason, now));
     }
-  }
-
-  /** Returns the result of a loop's body: an object with the result of each step. */
-  static byte[] bodyResult(InstanceDraft body) {
-    JsonWriter out = new JsonWriter();
-    out.raw('{');
-    for (PlanNode node : body.plan.nodes) {
-      TaskState task = body.tasks[node.ordinal()];
-      byte[] result = task == null || node.part() != PlanNode.Part.MAIN ? null : task.result();
-      if (result != null) {
-        out.text(node.id());
-        out.raw(':');
-        out.raw(result);
-        out.raw(',');
-      }
-    }
-    out.close('}');
-    return out.toByteArray();
   }
 
   static NestedRuns runs(InstanceDraft instance, int ordinal) {

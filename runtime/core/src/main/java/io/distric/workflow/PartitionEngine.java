@@ -184,6 +184,12 @@ public final class PartitionEngine {
     return state.dedup.contains(client, messageId);
   }
 
+  /** Returns the signal that was sent with a key, if it is still known. Any thread. */
+  public Optional<SentSignal> sentSignal(SentSignal.Key key) {
+    return Optional.ofNullable(state.dedup.find(SignalProcessor.client(key.sender()), key.id()))
+        .map(known -> new SentSignal(known.receipt().instances().getFirst(), known.bodyHash()));
+  }
+
   /**
    * Returns for each schedule the last planned time at which it started a workflow, in milliseconds
    * since the epoch. Any thread.

@@ -15,14 +15,12 @@ import io.distric.workflow.PlanNode.Guard;
 import io.distric.workflow.PlanNode.Part;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -50,24 +48,14 @@ final class PlanBuilder {
    */
   private final ExprNames ownNames = new ExprNames();
 
-  /** All names that expressions of the workflow read. Builders of loop bodies share this set. */
-  private final Set<String> read;
-
-  /** Ids of the loops that contain the steps of this builder. */
-  private final Set<String> loops;
+  private final LoopReads loops;
 
   private PlanBuilder(
-      Workflow workflow,
-      long version,
-      WorkflowLanguage language,
-      int level,
-      Set<String> read,
-      Set<String> loops) {
+      Workflow workflow, long version, WorkflowLanguage language, int level, LoopReads loops) {
     this.workflow = workflow;
     this.version = version;
     this.language = language;
     this.level = level;
-    this.read = read;
     this.loops = loops;
     this.expressions = new Expressions(language);
   }
@@ -92,8 +80,7 @@ final class PlanBuilder {
   }
 
   static WorkflowPlan build(Workflow workflow, long version, WorkflowLanguage language, int level) {
-    return new PlanBuilder(workflow, version, language, level, new TreeSet<>(), new TreeSet<>())
-        .build();
+    return new PlanBuilder(workflow, version, language, level, new LoopReads()).build();
   }
 
   private WorkflowPlan build() {
@@ -106,7 +93,7 @@ final class PlanBuilder {
     Supplier<Binding> output = expressions.addParams(workflow.output());
     Supplier<InputDefaults> inputDefaults = inputDefaults(workflow.inputs());
     expressions.compile();
-    read.addAll(ownNames.names());
+    loops.add(ownNames);
     return new WorkflowPlan(
         workflow,
         version,
@@ -126,7 +113,7 @@ final class PlanBuilder {
     until.ifPresent(ownNames::add);
     Optional<Supplier<CompiledExpression>> condition = expressions.add(until);
     expressions.compile();
-    read.addAll(ownNames.names());
+    loops.add(ownNames);
     return new WorkflowPlan(
         workflow,
         version,
@@ -169,17 +156,12 @@ final class PlanBuilder {
     WorkflowPlan body = inner.buildBody(loop.steps(), loop.as(), Optional.empty());
     addReads(draft, inner, loop.as());
     int parallel = Math.min(loop.parallel().orElse(1), PARALLEL_MAX);
-    // The results are also needed if an expression reads a loop around this one.
-    Set<String> loopIds = inner.loops;
-    Set<String> namesRead = read;
-    BooleanSupplier collects = () -> !Collections.disjoint(loopIds, namesRead);
-    draft.work = () -> new PlanNode.Foreach(in.get(), parallel, body, collects);
+    LoopReads reads = inner.loops;
+    draft.work = () -> new PlanNode.Foreach(in.get(), parallel, body, reads);
   }
 
   private PlanBuilder inside(Step loop) {
-    Set<String> around = new TreeSet<>(loops);
-    around.add(loop.id());
-    return new PlanBuilder(workflow, version, language, level, read, around);
+    return new PlanBuilder(workflow, version, language, level, loops.inside(loop));
   }
 
   private void addRepeat(Step.Repeat loop, Part part, @Nullable Guard guard) {
@@ -261,22 +243,20 @@ final class PlanBuilder {
   private Supplier<PlanNode.Work> task(
       PlanDraft draft, String type, List<Expr.Entry> params, Options options, List<Expr> reads) {
     Supplier<Binding> input = bind(draft, params);
-    @Nullable Supplier<CompiledExpression> url = UrlTemplate.add(type, params, expressions);
+    @Nullable Supplier<UrlTemplate> url = UrlTemplate.add(type, params, expressions);
     @Nullable Supplier<CompiledExpression> key = compile(draft, options.idempotencyKey());
     @Nullable Supplier<CompiledExpression> affinity = affinity(options);
     List<Supplier<CompiledExpression>> needed = reads.stream().map(expressions::add).toList();
-    return () -> {
-      Binding plain = input.get();
-      return new PlanNode.RunTask(
-          type,
-          url == null ? plain : plain.with(UrlTemplate.PARAMETER, url.get()),
-          plain,
-          options,
-          key == null ? null : key.get(),
-          affinity == null ? null : affinity.get(),
-          draft.undo,
-          needed.stream().map(Supplier::get).toList());
-    };
+    return () ->
+        new PlanNode.RunTask(
+            type,
+            input.get(),
+            url == null ? null : url.get(),
+            options,
+            key == null ? null : key.get(),
+            affinity == null ? null : affinity.get(),
+            draft.undo,
+            needed.stream().map(Supplier::get).toList());
   }
 
   /**

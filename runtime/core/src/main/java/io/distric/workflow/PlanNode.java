@@ -2,15 +2,13 @@ package io.distric.workflow;
 
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.compile.CompiledExpression;
+import io.distric.dsl.value.Scope;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A node in the plan of a workflow: a task, a switch, a loop, a child workflow or a wait.
  * Immutable.
- *
- * <p>An engine level is a version of the engine's behaviour, see {@link EngineState}.
  *
  * @param ordinal position in the plan; part of the task ids
  * @param part part of the workflow to which the step belongs
@@ -65,9 +63,8 @@ record PlanNode(
    * Runs a task on a worker.
    *
    * @param type task type, which selects the plugin
-   * @param input input of the task; values that are inserted into its URL are encoded
-   * @param earlierInput the same without encoding, for engine levels at which {@link
-   *     UrlTemplate#applies} returns false
+   * @param input input of the task, in which the values in its URL are not encoded
+   * @param url the URL of an HTTP task if values are inserted into it, else null
    * @param options options of the task
    * @param idempotencyKey key that the task sets itself, or null
    * @param affinity affinity of the task or of the workflow, or null; always null up to engine
@@ -78,7 +75,7 @@ record PlanNode(
   record RunTask(
       String type,
       Binding input,
-      Binding earlierInput,
+      @Nullable UrlTemplate url,
       Options options,
       @Nullable CompiledExpression idempotencyKey,
       @Nullable CompiledExpression affinity,
@@ -117,10 +114,9 @@ record PlanNode(
    * @param in the list
    * @param parallel maximum number of elements that are processed at the same time
    * @param body the steps
-   * @param collects returns whether an expression reads the results. Call it only when the plan of
-   *     the whole workflow is complete
+   * @param reads the parts of its results and elements that expressions read
    */
-  record Foreach(CompiledExpression in, int parallel, WorkflowPlan body, BooleanSupplier collects)
+  record Foreach(CompiledExpression in, int parallel, WorkflowPlan body, LoopReads reads)
       implements RunNested {
     @Override
     public String word() {
@@ -147,6 +143,11 @@ record PlanNode(
     @Override
     public String word() {
       return "workflow";
+    }
+
+    /** Returns the input of the other workflow, with its defaults. */
+    byte[] input(WorkflowPlan child, Scope scope) {
+      return child.inputDefaults.complete(input.bind(scope));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.distric.workflow;
 
 import io.distric.dsl.ast.TaskError;
 import io.distric.protocol.Command;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Event;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +34,9 @@ final class ReportProcessor {
 
   static void decide(Decision decision, Command.FailTask report) {
     InstanceDraft instance = running(decision, "fail", report.task(), report.attempt());
-    if (instance != null) {
+    int ordinal = InstanceIds.ordinalOf(report.task());
+    if (instance != null && !endedByDeadline(instance, ordinal)) {
       Event.Failure cause = new Event.Failure(report.code(), report.message());
-      int ordinal = InstanceIds.ordinalOf(report.task());
       Attempts.failed(
           instance,
           ordinal,
@@ -44,6 +45,16 @@ final class ReportProcessor {
           report.retryable(),
           report.retryAfterMillis());
     }
+  }
+
+  /**
+   * Fails an instance whose deadline has passed, although its timer has not fired yet. Returns
+   * whether this has cancelled the task.
+   */
+  private static boolean endedByDeadline(InstanceDraft instance, int ordinal) {
+    return instance.context.has(EngineFeature.DEADLINE_BEFORE_TIMEOUT)
+        && Attempts.failIfOverdue(instance)
+        && instance.ended(ordinal);
   }
 
   static void decide(Decision decision, Command.ReleaseTask report) {

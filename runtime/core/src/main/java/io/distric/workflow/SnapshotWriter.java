@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>From engine level 4 on, instances have {@link TaggedFields}, and after the dedup window follow
  * any number of {@link SnapshotSection}s and a zero. From level 5 on, instances also have the data
- * of {@link NestedCodec}.
+ * of {@link NestedCodec}, and from level 6 on their {@link KeyHistory} and {@link StoppedRuns}.
  */
 @SuppressWarnings("EnumOrdinal") // constants are only appended, because the format has ordinals
 final class SnapshotWriter {
@@ -45,6 +45,7 @@ final class SnapshotWriter {
   private final Repeated<TaggedFields> fields = new Repeated<>();
   private boolean hasFields;
   private boolean hasNested;
+  private boolean hasRetries;
 
   SnapshotWriter(OutputStream out) {
     this.out = out;
@@ -53,6 +54,7 @@ final class SnapshotWriter {
   void write(StateView view) throws IOException {
     hasFields = EngineFeature.TAGGED_FIELDS.isIn(view.gauges.level());
     hasNested = EngineFeature.ALL_STEPS.isIn(view.gauges.level());
+    hasRetries = EngineFeature.NESTED_RETRIES.isIn(view.gauges.level());
     writeHeader(view);
     flush();
     for (DefinitionTable.Kept kept : view.definitions) {
@@ -157,6 +159,9 @@ final class SnapshotWriter {
     if (hasNested) {
       NestedCodec.write(block, header.nesting);
     }
+    if (hasRetries && header.nesting == null) {
+      header.history.writeTo(block);
+    }
     block.u8(state.phase.ordinal());
     block.flag(state.compensating);
     failure(state.error);
@@ -190,7 +195,7 @@ final class SnapshotWriter {
     block.bytesOrNull(task.result());
     failure(task.error());
     if (hasNested) {
-      NestedCodec.write(block, task.runs());
+      NestedCodec.write(block, task.runs(), hasRetries ? this::writeTask : null);
     }
   }
 

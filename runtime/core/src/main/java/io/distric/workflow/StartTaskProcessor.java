@@ -1,14 +1,21 @@
 package io.distric.workflow;
 
 import io.distric.protocol.Assignment;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.KeyText;
 import io.distric.protocol.Status;
 import java.util.Objects;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /** Assigns a ready task to a worker. */
 final class StartTaskProcessor {
+
+  /**
+   * Time after the deadline of an instance at which a worker stops its task on its own. The engine
+   * cancels the task earlier, so that the instance fails by its deadline and not by a time-out of
+   * the task, also if the clock of the worker is ahead.
+   */
+  private static final long GRACE_MILLIS = 2000;
 
   private StartTaskProcessor() {}
 
@@ -38,15 +45,11 @@ final class StartTaskProcessor {
         worker.worker(),
         worker.session(),
         deadline(instance, node, state.mark()),
-        idempotencyKey(instance, node, work, task),
-        input(work, instance.context).bind(instance.scope()),
+        IdempotencyKeys.of(instance, node),
+        UrlTemplate.input(work, instance.context).bind(instance.scope()),
         instance.header.policy(ordinal).exclusive(),
         Attempts.startsOnce(instance, ordinal),
         instance.header.trace());
-  }
-
-  private static Binding input(PlanNode.RunTask work, EntryContext context) {
-    return UrlTemplate.applies(work.type(), context) ? work.input() : work.earlierInput();
   }
 
   /**
@@ -70,23 +73,10 @@ final class StartTaskProcessor {
 
   /** A task for which compensation would wait can continue after the deadline of the instance. */
   private static long deadline(InstanceDraft instance, PlanNode node, long timesOut) {
-    return instance.phase == InstanceState.Phase.MAIN && !Compensation.mayFinish(instance, node)
-        ? Math.min(timesOut, instance.header.deadline)
-        : timesOut;
-  }
-
-  /**
-   * Returns the key of the task itself. If it has none, returns the key of the rule with the id of
-   * the step, or else the id of the task. All attempts of a task have the same key.
-   */
-  private static String idempotencyKey(
-      InstanceDraft instance, PlanNode node, PlanNode.RunTask work, UUID task) {
-    var own = work.idempotencyKey();
-    @Nullable String key = own == null ? null : KeyText.of(own.evaluate(instance.scope()));
-    if (key != null) {
-      return key;
+    if (instance.phase != InstanceState.Phase.MAIN || Compensation.mayFinish(instance, node)) {
+      return timesOut;
     }
-    String fromRule = instance.header.idempotencyKey;
-    return fromRule == null ? task.toString() : fromRule + ":" + node.id();
+    long grace = instance.context.has(EngineFeature.DEADLINE_BEFORE_TIMEOUT) ? GRACE_MILLIS : 0;
+    return Math.min(timesOut - grace, instance.header.deadline) + grace;
   }
 }

@@ -33,8 +33,13 @@ final class Starts {
       }
       return;
     }
-    String message = "the instance did not start by its deadline";
-    Flow.abort(instance, Status.FAILED, new Event.Failure("deadline", message));
+    Event.Failure cause =
+        new Event.Failure("deadline", "the instance did not start by its deadline");
+    if (instance.context.has(EngineFeature.ON_FAILURE_BEFORE_START)) {
+      Flow.failInstance(instance, -1, cause);
+    } else {
+      Flow.abort(instance, Status.FAILED, cause);
+    }
   }
 
   private static void queue(InstanceDraft instance) {

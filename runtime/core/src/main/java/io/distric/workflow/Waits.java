@@ -1,6 +1,9 @@
 package io.distric.workflow;
 
+import io.distric.dsl.value.Functions;
+import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
+import io.distric.protocol.EngineFeature;
 import io.distric.protocol.Event;
 import io.distric.protocol.Status;
 import java.time.Duration;
@@ -36,7 +39,7 @@ final class Waits {
         work.timeoutMillis() == Long.MAX_VALUE ? Long.MAX_VALUE : now + work.timeoutMillis();
     Event.Failure failure = null;
     if (work.length() != null) {
-      switch (work.length().evaluate(instance.scope())) {
+      switch (timeOrSame(instance, work.length().evaluate(instance.scope()))) {
         case Value.Length(Duration length) -> until = end(now, length);
         case Value.Time(var end) ->
             until = end(now, Duration.between(Instant.ofEpochMilli(now), end));
@@ -56,6 +59,14 @@ final class Waits {
     }
   }
 
+  /** Inputs and results are JSON, in which timestamps and durations are texts. */
+  private static Value timeOrSame(InstanceDraft instance, Value value) {
+    return instance.context.has(EngineFeature.WAIT_FOR_TEXT)
+            && value instanceof Value.Text(var text)
+        ? Times.instant(text).<Value>map(Value.Time::new).orElse(Functions.durationOrSame(value))
+        : value;
+  }
+
   private static long end(long now, Duration length) {
     if (length.compareTo(LENGTH_MAX) > 0) {
       return Long.MAX_VALUE;
@@ -70,7 +81,11 @@ final class Waits {
       return;
     }
     Duration limit = Duration.ofMillis(work.timeoutMillis());
-    String message = "signal '" + work.signal() + "' did not arrive within " + limit;
+    String time =
+        instance.context.has(EngineFeature.DURATIONS_AS_IN_RULES)
+            ? Times.spell(limit)
+            : limit.toString();
+    String message = "signal '" + work.signal() + "' did not arrive within " + time;
     Flow.failed(instance, ordinal, new Event.Failure(Attempts.TIMEOUT, message));
   }
 

@@ -1,6 +1,7 @@
 package io.distric.workflow;
 
 import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.source.Span;
@@ -34,6 +35,9 @@ final class WorkflowPlan {
   final boolean readsMessage;
 
   final @Nullable Binding output;
+
+  /** The declared inputs; empty if the workflow accepts all. */
+  final List<Schema.Field> inputs;
 
   final InputDefaults inputDefaults;
 
@@ -75,6 +79,7 @@ final class WorkflowPlan {
     this.compensates = source.onFailure().map(Workflow.OnFailure::compensate).orElse(false);
     this.readsMessage = readsMessage;
     this.output = output;
+    this.inputs = source.inputs();
     this.inputDefaults = inputDefaults;
     this.configuration = configuration;
     this.body = body;

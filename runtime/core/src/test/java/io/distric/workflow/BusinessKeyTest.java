@@ -284,7 +284,7 @@ final class BusinessKeyTest {
     return fields.with(Field.STARTS_AT, Long.toString(rig.now + 10 * MINUTE));
   }
 
-  private static Options deadline(Duration limit) {
+  static Options deadline(Duration limit) {
     Options none = Options.NONE;
     return new Options(
         none.timeout(),

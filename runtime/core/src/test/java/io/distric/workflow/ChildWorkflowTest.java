@@ -123,8 +123,8 @@ final class ChildWorkflowTest {
     assertEquals("cancel_flight", only(undo).step());
     assertEquals(Status.FAILED, record.status());
     assertEquals(
-        "step 'hotel' could not undo its task: stop; these tasks were not undone: book;"
-            + " it had failed by: workflow 'hotel': stop; these tasks were not undone: book",
+        "step 'hotel' could not undo its task: workflow 'hotel': stop; these tasks were not undone:"
+            + " book; it had failed by: workflow 'hotel': stop; these tasks were not undone: book",
         Objects.requireNonNull(record.error()).message());
   }
 

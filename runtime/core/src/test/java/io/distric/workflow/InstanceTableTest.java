@@ -148,6 +148,7 @@ final class InstanceTableTest {
         0,
         deadline,
         TaggedFields.NONE,
-        null);
+        null,
+        KeyHistory.NONE);
   }
 }

@@ -46,7 +46,7 @@ final class MovesTest {
     assertEquals(List.of("first", "b"), steps(retried));
     // 'first' has the task id that 'a' had.
     Assignment first = EngineRig.of(retried, "first");
-    assertEquals(id + ":v4:first 2", first.idempotencyKey() + " " + first.attempt());
+    assertEquals(id + ":first 2", first.idempotencyKey() + " " + first.attempt());
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.distric.workflow;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.ast.Options;
@@ -16,13 +17,18 @@ import io.distric.protocol.Status;
 import io.distric.protocol.TaggedFields;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs random workflows with loops, waits, child workflows and optional steps. Engines that replay
@@ -59,6 +65,23 @@ final class NestingTest {
         "distric.seed=" + seed);
   }
 
+  /** The hashes were computed with the decisions of the release that introduced level 5. */
+  @ParameterizedTest
+  @CsvSource({"0, 2089375748891549227", "100, -4939286535547953571"})
+  void shouldDecideAtLevel5AsItsRelease(long firstSeed, long expected) {
+    // when
+    long hash = 0;
+    for (long seed = firstSeed; seed < firstSeed + 100; seed++) {
+      Story story = new Story(new Random(seed), "seed " + seed);
+      story.useLevel5();
+      story.run();
+      hash = Mix.mix(hash, story.hash);
+    }
+
+    // then
+    assertEquals(expected, hash);
+  }
+
   /** One workflow with random results of its tasks. */
   private final class Story {
 
@@ -70,10 +93,24 @@ final class NestingTest {
     /** Number of times that each task has completed, by its step. */
     private final Map<String, Integer> completed = new TreeMap<>();
 
+    /** Keys of the nested tasks that were undone. */
+    private final Set<String> undoneKeys = new HashSet<>();
+
+    private boolean newestLevel = true;
+
+    /** Hash of the states and assignments after each entry, below the newest level. */
+    private long hash;
+
     Story(Random random, String name) {
       this.random = random;
       this.name = name;
       this.rig = new EngineRig(RandomNesting.flows(random, FLOWS));
+    }
+
+    void useLevel5() {
+      newestLevel = false;
+      rig.engine = new PartitionEngine(0, rig.language());
+      rig.apply(new Command.RaiseLevel(5));
     }
 
     void run() {
@@ -93,12 +130,14 @@ final class NestingTest {
         end =
             end == null
                 ? ended(next(instance), instance)
-                : retried(end, new Command.RetryInstance(instance, null));
+                : retried(end, new Command.RetryInstance(instance, from(end)));
       }
       assertEquals(0, rig.engine.gauges().openInstances(), name);
       assertEquals(Map.of(), running, name);
-      assertArrayEquals(EngineRig.snapshot(rig.engine), EngineRig.snapshot(rig.replayed()), name);
-      if (end.status() == Status.COMPENSATED) {
+      if (newestLevel) {
+        assertArrayEquals(EngineRig.snapshot(rig.engine), EngineRig.snapshot(rig.replayed()), name);
+      }
+      if (newestLevel && end.status() == Status.COMPENSATED) {
         checkUndone();
       }
       ends.merge(end.status(), 1, Integer::sum);
@@ -116,6 +155,13 @@ final class NestingTest {
               assertTrue(completed.getOrDefault(undo, 0) >= count, name + " left " + task);
             }
           });
+    }
+
+    private String from(InstanceRecord failed) {
+      List<InstanceRecord.TaskRecord> tasks = failed.tasks();
+      return newestLevel || tasks.isEmpty() || random.nextInt(4) > 0
+          ? null
+          : tasks.get(random.nextInt(tasks.size())).step();
     }
 
     /** Retries a failed instance. Returns its old record if this is not possible. */
@@ -174,8 +220,16 @@ final class NestingTest {
         case 0 -> failure(assignment, "broken");
         case 1 -> failure(assignment, "timeout");
         case 2 -> new Command.ReleaseTask(assignment.task(), assignment.attempt());
-        default -> EngineRig.completion(assignment, "{\"n\":" + random.nextInt(3) + "}");
+        default -> completion(assignment);
       };
+    }
+
+    private Command completion(Assignment assignment) {
+      if (assignment.step().startsWith("u")) {
+        String task = "t" + assignment.step().substring(1);
+        undoneKeys.add(assignment.idempotencyKey().replace(assignment.step(), task));
+      }
+      return EngineRig.completion(assignment, "{\"n\":" + random.nextInt(3) + "}");
     }
 
     private static Command failure(Assignment assignment, String code) {
@@ -183,13 +237,8 @@ final class NestingTest {
           assignment.task(), assignment.attempt(), code, "by chance", code.equals("timeout"));
     }
 
-    /** Applies an entry, also on an engine that was restored from a snapshot before it. */
     private Applied apply(Command... commands) {
-      PartitionEngine restored = rig.restored();
-      Applied applied = rig.apply(commands);
-      Entry entry = EntryCodec.decode(ByteBuffer.wrap(rig.log.getLast()));
-      restored.apply(rig.log.size(), entry);
-      assertEquals(rig.engine.gauges(), restored.gauges(), () -> name + " " + entry);
+      Applied applied = newestLevel ? applyAndCheck(commands) : applyAndHash(commands);
       for (Event event : applied.events()) {
         if (event instanceof Event.TaskChanged task && task.status() == Status.COMPLETED) {
           String path = task.step();
@@ -198,6 +247,31 @@ final class NestingTest {
       }
       applied.cancellations().forEach(running::remove);
       applied.assignments().forEach(assignment -> running.put(assignment.task(), assignment));
+      return applied;
+    }
+
+    /** Applies an entry, also on an engine that was restored from a snapshot before it. */
+    private Applied applyAndCheck(Command... commands) {
+      PartitionEngine restored = rig.restored();
+      Applied applied = rig.apply(commands);
+      Entry entry = EntryCodec.decode(ByteBuffer.wrap(rig.log.getLast()));
+      restored.apply(rig.log.size(), entry);
+      assertEquals(rig.engine.gauges(), restored.gauges(), () -> name + " " + entry);
+      for (Assignment task : applied.assignments()) {
+        assertFalse(
+            task.step().startsWith("t") && undoneKeys.contains(task.idempotencyKey()),
+            () -> name + " uses the key of an undone task: " + task.idempotencyKey());
+      }
+      return applied;
+    }
+
+    private Applied applyAndHash(Command... commands) {
+      Applied applied = rig.apply(commands);
+      hash = Mix.mix(hash, Arrays.hashCode(EngineRig.snapshot(rig.engine)));
+      hash = Mix.mix(hash, rig.engine.gauges().openBytes() + rig.engine.gauges().deadLetterBytes());
+      for (Assignment task : applied.assignments()) {
+        hash = Mix.mix(Mix.mix(hash, task.deadline()), task.idempotencyKey());
+      }
       return applied;
     }
   }

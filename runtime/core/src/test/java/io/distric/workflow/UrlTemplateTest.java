@@ -15,6 +15,7 @@ import io.distric.protocol.Entry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,13 +24,15 @@ final class UrlTemplateTest {
 
   @ParameterizedTest
   @CsvSource({
-    "http://h/u/*/orders, http://h/u/a%26b%3Fc%23d%25e%2Bf/g/orders",
+    "http://h/u/*/orders, http://h/u/a%26b%3Fc%23d%25e%2Bf%2Fg/orders",
     "http://h/u?id=*, http://h/u?id=a%26b%3Fc%23d%25e%2Bf/g",
     "http://h/u?id=*&x=1, http://h/u?id=a%26b%3Fc%23d%25e%2Bf/g&x=1",
     "http://*/x, http://a%26b%3Fc%23d%25e%2Bf/g/x",
     "http://h/*, http://h/a&b?c#d%e+f/g",
     "http://h/u?*, http://h/u?a&b?c#d%e+f/g",
     "*/x, a&b?c#d%e+f/g/x",
+    "http://h/u/*?, http://h/u/a%26b%3Fc%23d%25e%2Bf%2Fg?",
+    "http://*.example/x, http://a%26b%3Fc%23d%25e%2Bf%2Fg.example/x",
   })
   void shouldEncodeValuesUnlessTheyAreTheStartOrTheEndOfAUrl(String url, String expected) {
     // then
@@ -45,8 +48,47 @@ final class UrlTemplateTest {
     assertEquals("http://h/a%26b%3Fc%23d%25e%2Bf/g/x", request("http.request", 5, "http://h/*/x"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "http://h/u/*/orders, ..",
+    "http://h/u/*/orders, .",
+    "http://h/u/.*/orders, .",
+    "http://h/u/*?, ..",
+    "http://h/u/*, ../admin",
+    "http://h/u/*, a/%2E%2e/admin",
+    "http://h/u/*, ..;x/admin",
+    "http://h/u/..*, /admin",
+    "*/orders, http://h/u/..",
+  })
+  void shouldFailATaskWhoseValueAddsADotSegment(String url, String value) {
+    // when
+    Applied started = start("http.get", EngineFeature.LEVEL_MAX, url, value);
+
+    // then
+    assertEquals(List.of(), started.assignments());
+    assertEquals("bad_input", Objects.requireNonNull(EngineRig.finished(started).error()).code());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "http://h/u/*/orders, ../admin, http://h/u/..%2Fadmin/orders",
+    "http://h/u/*/orders, a..b, http://h/u/a..b/orders",
+    "http://h/u/*, a/b?next=/../c, http://h/u/a/b?next=/../c",
+    "http://h/../*, a, http://h/../a",
+    "*/../x, http://h/a, http://h/a/../x",
+    "http://h*?page=1, /a/b, http://h/a/b?page=1",
+  })
+  void shouldKeepDotsAndSlashesThatDoNotChangeThePath(String url, String value, String expected) {
+    // then
+    assertEquals(expected, url(start("http.get", EngineFeature.LEVEL_MAX, url, value)));
+  }
+
   /** Returns the URL that a task gets if an expression with a fixed value replaces each star. */
   private static String request(String type, int level, String url) {
+    return url(start(type, level, url, "a&b?c#d%e+f/g"));
+  }
+
+  private static Applied start(String type, int level, String url, String value) {
     List<Expr> parts = new ArrayList<>();
     for (String part : url.split("(?=\\*)|(?<=\\*)", 0)) {
       parts.add(part.equals("*") ? path("input.value") : text(part));
@@ -56,7 +98,11 @@ final class UrlTemplateTest {
     rig.engine = new PartitionEngine(0, rig.language());
     rig.engine.apply(
         0, new Entry(0, 0, List.of(), List.of(), List.of(new Command.RaiseLevel(level))));
-    byte[] input = only(rig.start("f", "{\"value\":\"a&b?c#d%e+f/g\"}")).input();
+    return rig.start("f", "{\"value\":\"" + value + "\"}");
+  }
+
+  private static String url(Applied started) {
+    byte[] input = only(started).input();
     return new String(input, StandardCharsets.UTF_8).replaceAll("^\\{\"url\":\"|\"}$", "");
   }
 }

@@ -100,7 +100,7 @@ final class WaitsTest {
     assertEquals(List.of(), early.finished());
     Event.Failure error = Objects.requireNonNull(record.error());
     assertEquals("timeout", error.code());
-    assertEquals("signal 'approved' did not arrive within PT4H", error.message());
+    assertEquals("signal 'approved' did not arrive within 4h", error.message());
   }
 
   @Test

@@ -1,0 +1,19 @@
+package io.distric.dsl.match.message;
+
+import io.distric.dsl.ast.Schema;
+import io.distric.dsl.match.Violation;
+import io.distric.dsl.value.Value;
+import java.util.List;
+
+/** Compares a value that is not a message, such as the input of a workflow, with its fields. */
+public final class Violations {
+
+  private Violations() {}
+
+  /** Returns the first fields that are missing or have another type. Ignores undeclared fields. */
+  public static List<Violation> of(List<Schema.Field> declared, Value object) {
+    TypeCheck check = new TypeCheck();
+    check.field(object, new Schema.Type.ObjectType(declared), false, () -> "");
+    return check.violations();
+  }
+}

@@ -1,0 +1,79 @@
+package io.distric.workflow;
+
+import io.distric.protocol.WireReader;
+import io.distric.protocol.WireWriter;
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/**
+ * The data about retries and moves of an instance from which {@link IdempotencyKeys} computes keys.
+ * Nested instances share that of the outermost one. Immutable.
+ *
+ * @param moved keys of the tasks that had started when a move first changed task ids, by step
+ * @param undone how often a nested instance was undone, by its idempotency key
+ * @param first for the steps that a retry from a step has run again: their status and result in the
+ *     first run, as JSON
+ */
+record KeyHistory(
+    SortedMap<String, String> moved,
+    SortedMap<String, Long> undone,
+    SortedMap<String, byte[]> first) {
+
+  static final KeyHistory NONE =
+      new KeyHistory(
+          Collections.emptySortedMap(), Collections.emptySortedMap(), Collections.emptySortedMap());
+
+  /** Estimated memory of an entry without its texts. */
+  private static final long OVERHEAD = 100;
+
+  /** Returns whether a retry may have changed the effects of tasks. */
+  boolean hasChanges() {
+    return !undone.isEmpty() || !first.isEmpty();
+  }
+
+  /** Returns the estimated memory in bytes. */
+  long bytes() {
+    long bytes = OVERHEAD * (moved.size() + undone.size() + first.size());
+    for (byte[] step : first.values()) {
+      bytes += step.length;
+    }
+    return bytes;
+  }
+
+  void writeTo(WireWriter out) {
+    boolean empty = moved.isEmpty() && !hasChanges();
+    out.flag(!empty);
+    if (!empty) {
+      write(out, moved, WireWriter::text);
+      write(out, undone, WireWriter::varint);
+      write(out, first, WireWriter::bytes);
+    }
+  }
+
+  private static <T> void write(
+      WireWriter out, Map<String, T> map, BiConsumer<WireWriter, T> value) {
+    out.varint(map.size());
+    map.forEach(
+        (key, each) -> {
+          out.text(key);
+          value.accept(out, each);
+        });
+  }
+
+  static KeyHistory readFrom(WireReader in) {
+    return in.flag()
+        ? new KeyHistory(read(in, in::text), read(in, in::varint), read(in, in::bytes))
+        : NONE;
+  }
+
+  private static <T> SortedMap<String, T> read(WireReader in, Supplier<T> value) {
+    SortedMap<String, T> map = new TreeMap<>();
+    in.list(2, () -> Map.entry(in.text(), value.get()))
+        .forEach(entry -> map.put(entry.getKey(), entry.getValue()));
+    return map;
+  }
+}

@@ -1,0 +1,149 @@
+package io.distric.workflow;
+
+import io.distric.dsl.match.message.Violations;
+import io.distric.dsl.value.Value;
+import io.distric.protocol.ChildWorkflows;
+import io.distric.protocol.EngineFeature;
+import io.distric.protocol.Event;
+import io.distric.protocol.TaggedFields;
+import io.distric.protocol.TaggedFields.Field;
+import io.distric.protocol.ViolationText;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Starts elements, rounds and child workflows, or continues them after a retry. */
+final class NestedStarts {
+
+  private final EngineState state;
+
+  NestedStarts(EngineState state) {
+    this.state = state;
+  }
+
+  void start(InstanceDraft outer, FollowUp.Start start) {
+    int ordinal = start.ordinal();
+    outer.decision.currentTask = ordinal;
+    TaskState task = outer.tasks[ordinal];
+    if (task == null || task.stage() != TaskState.Stage.NESTED) {
+      return;
+    }
+    NestedRuns runs = NestedSteps.runs(outer, ordinal);
+    // After an internal error, the step may already count this instance as ended.
+    if (runs.failure() != null && !runs.open().contains(start.nested())) {
+      return;
+    }
+    InstanceHeader header = header(outer, ordinal, start.number(), start.nested());
+    StoppedRun stopped = runs.stopped().get(start.number());
+    if (header == null) {
+      failWithoutPlan(outer, ordinal);
+    } else if (stopped == null) {
+      Flow.start(outer.decision.draft(header));
+    } else {
+      outer.tasks[ordinal] = task.with(runs.with(runs.stopped().with(start.number(), null)));
+      resume(outer.decision, stopped, header);
+    }
+  }
+
+  void repeatUndo(InstanceDraft outer, FollowUp.RepeatUndo undo) {
+    outer.decision.currentTask = undo.ordinal();
+    NestedRuns runs = NestedSteps.runs(outer, undo.ordinal());
+    StoppedRun stopped = Objects.requireNonNull(runs.stopped().get(undo.number()));
+    InstanceHeader header = header(outer, undo.ordinal(), undo.number(), stopped.id());
+    if (header == null) {
+      // The undo still counts as failed.
+      Compensation.undoNext(outer);
+    } else {
+      outer.tasks[undo.ordinal()] = outer.task(undo.ordinal()).with(runs.reopened(stopped.id()));
+      resume(outer.decision, stopped, header);
+    }
+  }
+
+  private static void resume(Decision decision, StoppedRun stopped, InstanceHeader header) {
+    Resets resets = new Resets(decision.context, stopped.toState(header));
+    InstanceState reset = stopped.undoFailure() == null ? resets.unfinished() : resets.undos();
+    InstanceDraft draft = new InstanceDraft(decision, reset, null);
+    decision.drafts.add(draft);
+    Flow.retry(draft);
+  }
+
+  private void failWithoutPlan(InstanceDraft outer, int ordinal) {
+    String workflow = ((PlanNode.RunWorkflow) outer.plan.node(ordinal).work()).workflow();
+    DefinitionTable.Use use = child(outer, workflow);
+    String why = use == null ? "did not exist in the catalog" : "cannot be run: " + use.fault;
+    String code = use == null ? "workflow_missing" : "workflow_invalid";
+    Flow.failed(outer, ordinal, new Event.Failure(code, "workflow '" + workflow + "' " + why));
+  }
+
+  private DefinitionTable.@Nullable Use child(InstanceDraft outer, String workflow) {
+    Long version = ChildWorkflows.of(outer.header.fields).versions().get(workflow);
+    return version == null ? null : state.definitions.get(workflow, version);
+  }
+
+  /** Returns the header of a nested instance, or null if its workflow cannot run. */
+  private @Nullable InstanceHeader header(InstanceDraft outer, int ordinal, int number, UUID id) {
+    Nesting nesting = Nesting.of(outer.header, ordinal, number, id);
+    PlanNode node = outer.plan.node(ordinal);
+    return switch ((PlanNode.RunNested) node.work()) {
+      case PlanNode.Foreach loop -> {
+        byte[] item = Objects.requireNonNull(NestedSteps.runs(outer, ordinal).items().get(number));
+        yield header(outer, id, nesting, loop.body(), item);
+      }
+      case PlanNode.Repeat loop -> header(outer, id, nesting, loop.body(), InstanceDraft.NOTHING);
+      case PlanNode.RunWorkflow child -> {
+        DefinitionTable.Use use = child(outer, child.workflow());
+        WorkflowPlan plan = use == null ? null : use.plan;
+        yield plan == null
+            ? null
+            : header(outer, id, nesting, plan, child.input(plan, outer.scope()));
+      }
+    };
+  }
+
+  private InstanceHeader header(
+      InstanceDraft outer, UUID id, Nesting nesting, WorkflowPlan plan, byte[] input) {
+    InstanceHeader from = outer.header;
+    long now = outer.context.now();
+    boolean body = plan.body != null;
+    // The deadline that a rule sets is only for the outermost instance.
+    long limit = body ? Long.MAX_VALUE : TaskPolicy.deadlineMillis(plan.defaults, plan.defaults);
+    return new InstanceHeader(
+        id,
+        state.nextSequence,
+        plan,
+        from.messageId,
+        from.ruleId,
+        input,
+        body ? null : message(from),
+        from.options.options(),
+        IdempotencyKeys.ofNested(outer, nesting),
+        from.receivedAt,
+        now,
+        limit == Long.MAX_VALUE ? limit : now + limit,
+        body ? from.fields.without(Field.VIOLATIONS) : withViolations(outer, plan, input),
+        nesting,
+        from.history);
+  }
+
+  /** A child workflow starts with any input. Its fields say how the input violates its types. */
+  private static TaggedFields withViolations(
+      InstanceDraft outer, WorkflowPlan child, byte[] input) {
+    TaggedFields fields = outer.header.fields.without(Field.VIOLATIONS);
+    if (child.inputs.isEmpty() || !outer.context.has(EngineFeature.CHILD_INPUT_VIOLATIONS)) {
+      return fields;
+    }
+    Value given = outer.context.language().parse(input);
+    return fields.with(Field.VIOLATIONS, ViolationText.write(Violations.of(child.inputs, given)));
+  }
+
+  /**
+   * Returns the message that started the outermost instance. The bodies of loops do not store it.
+   */
+  private byte @Nullable [] message(InstanceHeader header) {
+    InstanceState outer =
+        header.plan.body == null || header.nesting == null
+            ? null
+            : state.instances.get(header.nesting.outer());
+    return outer == null ? header.message : message(outer.header);
+  }
+}

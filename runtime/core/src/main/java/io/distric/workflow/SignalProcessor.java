@@ -1,0 +1,114 @@
+package io.distric.workflow;
+
+import io.distric.protocol.Command.SendSignal;
+import io.distric.protocol.EngineFeature;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives a signal to a step that waits for it, or keeps it in the instance. The dedup window of
+ * messages also stores the idempotency keys of signals, because it outlives the instance.
+ */
+final class SignalProcessor {
+
+  private final EngineState state;
+
+  SignalProcessor(EngineState state) {
+    this.state = state;
+  }
+
+  void decide(Decision decision, SendSignal command) {
+    InstanceState receiver = state.instances.get(command.instance());
+    List<String> ids = ids(decision, command, receiver);
+    for (String id : ids) {
+      DedupRecord known = state.dedup.find(client(command.sender()), id);
+      if (known != null) {
+        rejectIfDifferent(decision, command, known);
+        return;
+      }
+    }
+    if (receiver == null || receiver.phase == InstanceState.Phase.HELD) {
+      decision.rejected(
+          Outcome.Reason.NOT_FOUND,
+          "cannot signal instance '" + command.instance() + "': no open instance has this id");
+      return;
+    }
+    deliver(decision, receiver, new Signal(command.name(), command.payload(), command.sender()));
+    if (decision.outcome == Outcome.Done.DONE) {
+      ids.forEach(id -> decision.accepted.add(record(decision.context, command, id)));
+    }
+  }
+
+  /** Returns the ids of a signal in the dedup window: for its instance and its business key. */
+  private static List<String> ids(
+      Decision decision, SendSignal command, @Nullable InstanceState receiver) {
+    String key = command.key();
+    if (key == null || !decision.context.has(EngineFeature.SIGNAL_KEYS)) {
+      return List.of();
+    }
+    List<String> ids = new ArrayList<>(List.of(id(command.instance(), key)));
+    String businessKey = command.businessKey();
+    if (businessKey != null && receiver != null) {
+      ids.add(id(receiver.header.plan.workflow, businessKey, key));
+    }
+    return ids;
+  }
+
+  /** Returns the client of signals in the dedup window. No real client has a line break. */
+  static String client(String sender) {
+    return "signal\n" + sender;
+  }
+
+  static String id(UUID instance, String key) {
+    return instance + "\n" + key;
+  }
+
+  static String id(String workflow, String businessKey, String key) {
+    return workflow + "\n" + businessKey + "\n" + key;
+  }
+
+  /** Returns a hash that tells two signals with the same key apart. */
+  static long hash(String name, byte[] payload) {
+    return Mix.mix(Mix.mix(0, name), new String(payload, StandardCharsets.UTF_8));
+  }
+
+  private static void rejectIfDifferent(Decision decision, SendSignal command, DedupRecord known) {
+    if (known.bodyHash() != hash(command.name(), command.payload())) {
+      decision.rejected(Outcome.Reason.KEY_REUSED, SentSignal.reuseOf(command.key()));
+    }
+  }
+
+  private static DedupRecord record(EntryContext context, SendSignal command, String id) {
+    return new DedupRecord(
+        client(command.sender()),
+        id,
+        hash(command.name(), command.payload()),
+        context.now(),
+        new Outcome.Accepted(0, List.of(), List.of(command.instance()), context.index(), 0, false));
+  }
+
+  private void deliver(Decision decision, InstanceState receiver, Signal signal) {
+    Waits.Waiting waiting = Waits.find(receiver, signal.name(), state.instances);
+    if (waiting != null) {
+      InstanceDraft instance = decision.draft(waiting.instance());
+      decision.currentTask = waiting.ordinal();
+      Waits.complete(instance, waiting.ordinal(), signal);
+      return;
+    }
+    long bytes = signal.bytes() + receiver.signals.stream().mapToLong(Signal::bytes).sum();
+    if (receiver.signals.size() >= Waits.KEPT_MAX || bytes > Waits.KEPT_BYTES_MAX) {
+      decision.rejected(
+          Outcome.Reason.OVERLOADED,
+          "instance '"
+              + receiver.header.id()
+              + "' already keeps "
+              + receiver.signals.size()
+              + " signals that no step has used; send this one later");
+      return;
+    }
+    decision.draft(receiver).keep(signal);
+  }
+}

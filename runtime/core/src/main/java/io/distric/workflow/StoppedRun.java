@@ -1,0 +1,112 @@
+package io.distric.workflow;
+
+import io.distric.protocol.EngineFeature;
+import io.distric.protocol.Event;
+import io.distric.workflow.InstanceState.Phase;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A nested instance that has failed or was cancelled. Its outer instance keeps it, so that a retry
+ * can continue it. It refers to steps by name, because the workflow can move to another version
+ * before the retry. Immutable.
+ *
+ * @param steps one for each node of its plan
+ * @param cause the failure that ended it, without failures of undo tasks
+ * @param undoFailure why its tasks could not be undone, or null. If set, a retry repeats only the
+ *     undo tasks
+ * @param hasEffects whether some of its steps had an effect that was not undone
+ */
+record StoppedRun(
+    UUID id,
+    List<Step> steps,
+    List<Signal> signals,
+    List<PastAttempt> pastAttempts,
+    Event.Failure cause,
+    Event.@Nullable Failure undoFailure,
+    boolean hasEffects) {
+
+  private static final long OVERHEAD = 200;
+
+  /**
+   * A step of the instance.
+   *
+   * @param name equal for steps that correspond to each other in two versions
+   * @param task its state, or null if it has none
+   */
+  record Step(String name, @Nullable TaskState task) {}
+
+  /**
+   * Returns an instance that ends without completing. Returns null if a retry has to start it from
+   * its beginning, because it was undone, or because the state of its tasks is incomplete.
+   */
+  static @Nullable StoppedRun of(InstanceDraft instance) {
+    Event.Failure error = instance.error;
+    if (!instance.context.has(EngineFeature.NESTED_RETRIES)
+        || error == null
+        || instance.aborted
+        || NestedUndos.wasUndone(instance)) {
+      return null;
+    }
+    InstanceState state = instance.toState();
+    boolean undoFailed = Resets.hasUndone(state);
+    if (undoFailed && !Resets.canRepeatUndos(state)) {
+      return null;
+    }
+    List<Step> steps = new ArrayList<>();
+    for (PlanNode node : instance.plan.nodes) {
+      steps.add(new Step(name(instance.plan, node), state.tasks[node.ordinal()]));
+    }
+    return new StoppedRun(
+        instance.id(),
+        List.copyOf(steps),
+        state.signals,
+        state.pastAttempts,
+        undoFailed ? Resets.cause(state) : error,
+        undoFailed ? Compensation.withoutEarlierFailure(error) : null,
+        NestedUndos.leavesEffects(instance));
+  }
+
+  private static String name(WorkflowPlan plan, PlanNode node) {
+    return plan.workflow + " " + node.part() + " " + Moves.kind(node) + " " + node.id();
+  }
+
+  /** Returns the instance with its place, such as {@code element 3 of 'each'}, in the failures. */
+  StoppedRun at(String place) {
+    Event.Failure undo = undoFailure == null ? null : NestedEnds.at(place, undoFailure);
+    return new StoppedRun(id, steps, signals, pastAttempts, cause, undo, hasEffects);
+  }
+
+  /** Returns the state at its end, for the plan of a header. */
+  InstanceState toState(InstanceHeader header) {
+    @Nullable TaskState[] before = new TaskState[steps.size()];
+    Map<String, Integer> ordinals = new TreeMap<>();
+    for (int i = 0; i < before.length; i++) {
+      before[i] = steps.get(i).task();
+      ordinals.put(steps.get(i).name(), i);
+    }
+    @Nullable TaskState[] tasks = new TaskState[header.plan.nodes.length];
+    for (PlanNode node : header.plan.nodes) {
+      Integer old = ordinals.get(name(header.plan, node));
+      tasks[node.ordinal()] = old == null ? null : before[old];
+    }
+    Moves.continueAttempts(header.plan, before, tasks);
+    return new InstanceState(header, Phase.MAIN, false, cause, -1, 0, tasks, signals, pastAttempts);
+  }
+
+  /** Returns the estimated memory in bytes. */
+  long bytes() {
+    long bytes = OVERHEAD + cause.message().length();
+    for (Step step : steps) {
+      bytes += step.name().length() + (step.task() == null ? 0 : step.task().bytes());
+    }
+    return bytes
+        + (undoFailure == null ? 0 : undoFailure.message().length())
+        + signals.stream().mapToLong(Signal::bytes).sum()
+        + pastAttempts.stream().mapToLong(PastAttempt::bytes).sum();
+  }
+}

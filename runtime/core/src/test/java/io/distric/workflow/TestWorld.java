@@ -1,0 +1,189 @@
+package io.distric.workflow;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.distric.dsl.ast.Options;
+import io.distric.dsl.read.ReadResult;
+import io.distric.dsl.read.SourceReader;
+import io.distric.dsl.source.SourceText;
+import io.distric.protocol.Assignment;
+import io.distric.protocol.ChildWorkflows;
+import io.distric.protocol.Command;
+import io.distric.protocol.EngineFeature;
+import io.distric.protocol.Entry;
+import io.distric.protocol.EntryCodec;
+import io.distric.protocol.InstanceRecord;
+import io.distric.protocol.TaggedFields;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the workflow {@code main} of a text against a server that honours idempotency keys: a known
+ * key gets the stored answer and has no effect. A request is named by its step and the values of
+ * its input, such as {@code pay ann}. After each entry, an engine that was restored from a snapshot
+ * must have the same state.
+ */
+final class TestWorld {
+
+  final EngineRig rig = new EngineRig();
+
+  /** The requests that had an effect. */
+  final List<String> effects = new ArrayList<>();
+
+  /** All requests, also repeated and failed ones. */
+  final List<String> requests = new ArrayList<>();
+
+  /** The idempotency key of the last request with a name. */
+  final Map<String, String> keys = new HashMap<>();
+
+  /** Error codes of requests that fail. With {@code timeout}, they have their effect. */
+  final Map<String, String> failing = new HashMap<>();
+
+  /** Answers to requests whose keys the server ignores. */
+  final Map<String, String> reads = new HashMap<>();
+
+  private final Map<String, String> answers = new HashMap<>();
+  private final ArrayDeque<Assignment> running = new ArrayDeque<>();
+  private final Map<UUID, InstanceRecord> ended = new HashMap<>();
+  private @Nullable UUID instance;
+  private long version = 1;
+
+  TestWorld(String workflows) {
+    this(workflows, EngineFeature.LEVEL_MAX);
+  }
+
+  TestWorld(String workflows, int level) {
+    define(workflows);
+    rig.engine = new PartitionEngine(0, rig.language());
+    rig.apply(new Command.RaiseLevel(level));
+  }
+
+  private void define(String workflows) {
+    ReadResult read = new SourceReader().read(new SourceText("test.distric", workflows));
+    assertEquals(List.of(), read.diagnostics());
+    read.model().workflows().forEach(workflow -> rig.workflows.put(workflow.id(), workflow));
+  }
+
+  /** Starts an instance, and runs its tasks. The input has single instead of double quotes. */
+  void start(String input) {
+    Map<String, Long> children = new TreeMap<>();
+    rig.workflows.keySet().forEach(id -> children.put(id, 1L));
+    TaggedFields fields =
+        TaggedFields.NONE.with(
+            TaggedFields.Field.CHILD_WORKFLOWS, ChildWorkflows.of(children).toText());
+    Command.Run run = new Command.Run("rule", "main", 1, json(input), Options.NONE, fields);
+    String id = "m" + rig.log.size();
+    instance = EngineRig.instance(run(EngineRig.message("client", id, List.of(run), List.of())));
+  }
+
+  UUID instance() {
+    return Objects.requireNonNull(instance);
+  }
+
+  /** Returns the last record of the instance, which must have ended. */
+  InstanceRecord end() {
+    return record(instance());
+  }
+
+  InstanceRecord record(UUID id) {
+    return Objects.requireNonNull(ended.get(id), "the instance has not ended");
+  }
+
+  /** Returns the status of the instance, and the code of its error if it has one. */
+  String status() {
+    return end().status().word() + (end().error() == null ? "" : " " + end().error().code());
+  }
+
+  String error() {
+    return Objects.requireNonNull(end().error()).message();
+  }
+
+  String output() {
+    return EngineRig.text(Objects.requireNonNull(end().output())).replace('"', '\'');
+  }
+
+  /** Lets all requests succeed, and retries the instance. */
+  void repairAndRetry(@Nullable String from) {
+    failing.clear();
+    retry(from);
+  }
+
+  void retry(@Nullable String from) {
+    ended.remove(instance());
+    Applied applied = run(new Command.RetryInstance(instance(), from));
+    assertEquals(List.of(Outcome.Done.DONE), applied.outcomes());
+  }
+
+  /** Moves the instance to new versions of all workflows. */
+  Outcome move(String workflows) {
+    define(workflows);
+    version++;
+    List<Entry.Definition> definitions = new ArrayList<>();
+    for (String id : rig.workflows.keySet()) {
+      int position = id.equals("main") ? 0 : definitions.size();
+      definitions.add(position, new Entry.Definition(id, version, EngineRig.bytes("{}")));
+    }
+    return rig.apply(new Command.MoveInstance(instance(), version, definitions))
+        .outcomes()
+        .getFirst();
+  }
+
+  /** Lets time pass, and runs the tasks that follow. */
+  void advance(long millis) {
+    rig.now += millis;
+    run(new Command.Advance());
+  }
+
+  /** Applies a command, and runs tasks until none is left. */
+  Applied run(Command command) {
+    Applied applied = apply(command);
+    while (!running.isEmpty()) {
+      apply(answer(running.remove()));
+    }
+    return applied;
+  }
+
+  private Command answer(Assignment task) {
+    String values = EngineRig.text(task.input()).replaceAll("\"\\w+\":|[{}\"]", "");
+    String request = (task.step() + " " + values.replace(',', ' ')).strip();
+    requests.add(request);
+    keys.put(request, task.idempotencyKey());
+    String code = failing.get(request);
+    if (!reads.containsKey(request)
+        && !answers.containsKey(task.idempotencyKey())
+        && (code == null || code.equals("timeout"))) {
+      effects.add(request);
+      answers.put(task.idempotencyKey(), "{'id':" + effects.size() + "}");
+    }
+    if (code != null) {
+      return new Command.FailTask(task.task(), task.attempt(), code, request + " failed", false);
+    }
+    String answer = reads.getOrDefault(request, answers.get(task.idempotencyKey()));
+    return new Command.CompleteTask(task.task(), task.attempt(), json(answer));
+  }
+
+  private Applied apply(Command command) {
+    PartitionEngine restored = rig.restored();
+    Applied applied = rig.apply(command);
+    restored.apply(rig.log.size(), EntryCodec.decode(ByteBuffer.wrap(rig.log.getLast())));
+    assertArrayEquals(EngineRig.snapshot(rig.engine), EngineRig.snapshot(restored));
+    assertEquals(rig.engine.gauges(), restored.gauges());
+    running.addAll(applied.assignments());
+    running.removeIf(task -> applied.cancellations().contains(task.task()));
+    applied.finished().forEach(record -> ended.put(record.id(), record));
+    return applied;
+  }
+
+  static byte[] json(String text) {
+    return EngineRig.bytes(text.replace('\'', '"'));
+  }
+}
