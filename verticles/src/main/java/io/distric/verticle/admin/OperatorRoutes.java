@@ -1,10 +1,5 @@
 package io.distric.verticle.admin;
 
-import io.distric.access.Client;
-import io.distric.access.Role;
-import io.distric.dsl.source.Suggestion;
-import io.distric.dsl.value.Json;
-import io.distric.dsl.value.Value;
 import io.distric.protocol.Command;
 import io.distric.protocol.Entry;
 import io.distric.protocol.InstanceRecord;
@@ -13,7 +8,6 @@ import io.distric.protocol.ProblemCode;
 import io.distric.protocol.Status;
 import io.distric.protocol.TaggedFields;
 import io.distric.protocol.TaggedFields.Field;
-import io.distric.verticle.Warnings;
 import io.distric.workflow.InstanceQueries;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.ext.web.Router;
@@ -25,7 +19,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  * workflow. Thread-safe.
  */
 final class OperatorRoutes {
-
-  private static final int SIGNAL_BYTES_MAX = 1 << 20;
 
   /**
    * Client name of the messages that start a new instance as a retry. The same for all operators,
@@ -45,123 +36,38 @@ final class OperatorRoutes {
   private final InstanceQueries queries;
   private final InstanceRoutes instances;
   private final Function<String, List<Entry.Definition>> workflows;
-  private final Function<String, Set<String>> signals;
   private final BlockingReads threads;
+  private final SignalRequests signals;
   private final InstantSource clock = InstantSource.system();
 
   /**
    * Creates the routes.
    *
    * @param workflows returns the current definitions of a workflow and its child workflows
-   * @param signals returns the names of the signals for which they wait
+   * @param signalNames returns the names of the signals for which they wait
    */
   OperatorRoutes(
       InstanceQueries queries,
       InstanceRoutes instances,
       Function<String, List<Entry.Definition>> workflows,
-      Function<String, Set<String>> signals,
+      Function<String, Set<String>> signalNames,
       BlockingReads threads) {
-    this.signals = signals;
     this.queries = queries;
     this.instances = instances;
     this.workflows = workflows;
     this.threads = threads;
+    this.signals = new SignalRequests(queries, instances, signalNames, threads);
   }
 
   void mount(Router router) {
-    router
-        .post("/api/v1/instances/:id/signals")
-        .handler(
-            context -> {
-              UUID id = id(context);
-              signal(context, () -> id);
-            });
-    router
-        .post("/api/v1/workflows/:id/signals")
-        .handler(context -> signal(context, withKey(context)));
+    router.post("/api/v1/instances/:id/signals").handler(signals::toInstance);
+    router.post("/api/v1/workflows/:id/signals").handler(signals::toBusinessKey);
     router.post("/api/v1/instances/:id/retry").handler(this::retry);
     router.post("/api/v1/instances/:id/move").handler(this::move);
   }
 
-  private static UUID id(RoutingContext context) {
+  static UUID id(RoutingContext context) {
     return PathIds.parse(Objects.requireNonNull(context.pathParam("id")));
-  }
-
-  /** Returns a function that finds the instance with the business key of a request. */
-  private Supplier<UUID> withKey(RoutingContext context) {
-    String workflow = Objects.requireNonNull(context.pathParam("id"));
-    String key = context.request().getParam("business_key");
-    if (key == null) {
-      throw RefusedException.badParameter(
-          "add the parameter business_key, which selects an instance", "business_key");
-    }
-    return () ->
-        queries
-            .withKey(workflow, key)
-            .orElseThrow(
-                () ->
-                    new RefusedException(
-                        ProblemCode.INSTANCE_NOT_FOUND.problem(
-                            "workflow '%s' has no open instance with the business key '%s'"
-                                .formatted(workflow, key))));
-  }
-
-  private void signal(RoutingContext context, Supplier<UUID> instance) {
-    EventBus bus = context.vertx().eventBus();
-    Client sender = RequestGate.client(context);
-    JsonBody.read(
-        context,
-        SIGNAL_BYTES_MAX,
-        Set.of("name", "payload"),
-        threads,
-        body -> {
-          String name = body.text("name");
-          byte[] payload = body.json("payload");
-          InstanceRecord changed =
-              signal(bus, new Command.SendSignal(instance.get(), name, payload, sender.name()));
-          boolean mayRead = sender.refusal(Role.READERS) == null;
-          warnIfUnknown(RequestGate.warnings(context), changed.workflow(), name, mayRead);
-          return instances.json(mayRead ? changed : withoutData(changed));
-        });
-  }
-
-  /** Warns of a signal that is probably misspelt. Only readers get the list of names. */
-  private void warnIfUnknown(Warnings warnings, String workflow, String name, boolean mayRead) {
-    Set<String> known = signals.apply(workflow);
-    if (!known.contains(name)) {
-      boolean hinted = !known.isEmpty() && (mayRead || Suggestion.nearest(name, known).isPresent());
-      warnings.add(
-          "the current version of workflow '%s' never waits for the signal '%s'%s"
-              .formatted(workflow, name, hinted ? "; " + Suggestion.hint(name, known) : ""));
-    }
-  }
-
-  /** Returns an instance without its input, results and tasks. */
-  private static InstanceRecord withoutData(InstanceRecord instance) {
-    return new InstanceRecord(
-        instance.id(),
-        instance.workflow(),
-        instance.version(),
-        instance.status(),
-        instance.messageId(),
-        instance.ruleId(),
-        Json.write(Value.Null.NULL),
-        null,
-        null,
-        instance.createdAt(),
-        instance.completedAt(),
-        List.of(),
-        TaggedFields.NONE);
-  }
-
-  private InstanceRecord signal(EventBus bus, Command.SendSignal signal) throws Exception {
-    InstanceRecord instance = instances.find(signal.instance());
-    OptionalInt partition = queries.partition(instance.id());
-    if (instance.completedAt() != 0 || partition.isEmpty()) {
-      throw refused(instance, "takes no signals, because it has ended");
-    }
-    OperatorRequests.submit(bus, partition.getAsInt(), signal);
-    return instances.find(instance.id());
   }
 
   private void retry(RoutingContext context) {
@@ -189,7 +95,7 @@ final class OperatorRoutes {
               RETRIES,
               failed.workflow(),
               failed.input(),
-              businessKey(failed.fields()),
+              forRetry(failed.fields()),
               "retry-" + id,
               clock.millis());
       OperatorRequests.awaitApplied(() -> queries.find(again).isPresent());
@@ -208,8 +114,9 @@ final class OperatorRoutes {
     return instances.json(instances.find(id));
   }
 
-  private static TaggedFields businessKey(TaggedFields fields) {
+  private static TaggedFields forRetry(TaggedFields fields) {
     return TaggedFields.NONE
+        .with(Field.MESSAGE, fields.text(Field.MESSAGE))
         .with(Field.BUSINESS_KEY, fields.text(Field.BUSINESS_KEY))
         .with(Field.KEY_LIMIT, fields.text(Field.KEY_LIMIT));
   }
@@ -249,7 +156,7 @@ final class OperatorRoutes {
     return instances.json(instances.find(id));
   }
 
-  private static RefusedException refused(InstanceRecord instance, String why) {
+  static RefusedException refused(InstanceRecord instance, String why) {
     return new RefusedException(
         ProblemCode.NOT_POSSIBLE.problem(
             "instance %s with the status '%s' %s"

@@ -3,6 +3,8 @@ package io.distric.verticle.evaluate;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.match.Violation;
+import io.distric.dsl.match.message.Violations;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
@@ -14,6 +16,7 @@ import io.distric.protocol.InboundMessage;
 import io.distric.protocol.Problem;
 import io.distric.protocol.ProblemCode;
 import io.distric.protocol.TaggedFields;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -38,17 +41,25 @@ final class NamedStart {
               + "'; "
               + Suggestion.hint(workflow, catalog.workflows().keySet()));
     }
-    List<Schema.Field> inputs =
-        catalog.model().workflows().stream()
-            .filter(candidate -> candidate.id().equals(workflow))
-            .flatMap(candidate -> candidate.inputs().stream())
-            .toList();
+    List<Schema.Field> inputs = inputs(catalog, workflow);
     // Workflows without declared inputs accept all.
     return inputs.isEmpty()
             || !(Json.trusted(message.bytes(), message.offset(), message.length())
                 instanceof Value.Fields(var given))
         ? null
         : fault(workflow, inputs, given.keySet());
+  }
+
+  private static List<Schema.Field> inputs(ActiveCatalog catalog, String workflow) {
+    return catalog.model().workflows().stream()
+        .filter(candidate -> candidate.id().equals(workflow))
+        .flatMap(candidate -> candidate.inputs().stream())
+        .toList();
+  }
+
+  /** Inputs with another type than the declared one start the workflow too, as messages do. */
+  private static List<Violation> violations(List<Schema.Field> inputs, byte[] input) {
+    return inputs.isEmpty() ? List.of() : Violations.of(inputs, Json.trusted(input));
   }
 
   private static @Nullable Problem fault(
@@ -91,7 +102,13 @@ final class NamedStart {
     byte[] input = Arrays.copyOfRange(message.bytes(), message.offset(), end);
     String children = children(catalog, workflow);
     // The message has the other fields of the instance, such as its business key.
-    TaggedFields fields = message.start().with(TaggedFields.Field.CHILD_WORKFLOWS, children);
+    TaggedFields fields =
+        message
+            .start()
+            .without(TaggedFields.Field.MESSAGE)
+            .with(TaggedFields.Field.CHILD_WORKFLOWS, children);
+    // The retry of an instance brings the message that started it.
+    String original = message.start().text(TaggedFields.Field.MESSAGE);
     Command.Run run =
         new Command.Run("", workflow, definition.version(), input, Options.NONE, fields);
     return new Command.AcceptMessage(
@@ -104,12 +121,11 @@ final class NamedStart {
         now,
         catalog.version(),
         List.of(),
-        input,
+        original == null ? input : original.getBytes(StandardCharsets.UTF_8),
         FieldChanges.NONE,
         List.of(run),
         List.of(),
-        TaggedFields.NONE
-            .with(TaggedFields.Field.SENDER, message.sender())
+        Command.AcceptMessage.fields(message.sender(), violations(inputs(catalog, workflow), input))
             .with(TaggedFields.Field.TRACE, message.trace()));
   }
 

@@ -23,6 +23,8 @@ final class OperatorTest {
       rules:
         - {id: fail, when: {expr: kind == "fast"}, actions: [{workflow: check}]}
         - {id: slow, when: {expr: kind == "slow"}, actions: [{workflow: pause}]}
+        - {id: keyed, when: {expr: kind == "keyed"}, actions: [{workflow: approve, key: {ref: order}}]}
+        - {id: refund, when: {expr: kind == "refund"}, actions: [{workflow: refund, params: {n: 1}}]}
       workflows:
         - id: check
           tasks:
@@ -33,6 +35,17 @@ final class OperatorTest {
           tasks:
             - {id: say, task: core.echo, params: {name: {expr: input.name}}}
           output: {hello: {expr: say.result.name}}
+        - id: approve
+          tasks:
+            - {id: one, wait: {signal: ok}}
+            - {id: two, wait: {signal: ok}, after: [one]}
+          output: {second: {ref: two.result}}
+        - id: parent
+          tasks: [{id: child, workflow: greet, params: {name: {ref: input.name}}}]
+        - id: refund
+          tasks:
+            - {id: book, task: core.echo, params: {amount: {ref: message.amount}}}
+            - {id: rest, wait: {for: 1h}, after: [book]}
         - id: pause
           tasks:
             - {id: rest, task: core.sleep, params: {duration: 1h}}
@@ -121,6 +134,88 @@ final class OperatorTest {
       assertEquals(400, nameless.statusCode(), nameless.body());
       assertTrue(nameless.body().contains("unknown key 'nam'"), nameless.body());
     }
+  }
+
+  @Test
+  void shouldUseARepeatedSignalOnceAlsoAfterTheEndOfTheInstance() throws Exception {
+    // given
+    try (LocalNode node = LocalNode.start(dir, CATALOG)) {
+      HttpResponse<String> receipt = node.send("{\"kind\":\"keyed\",\"order\":\"o7\"}");
+      String id = LocalNode.object(receipt).getJsonArray("instances").getString(0);
+      String byId = "instances/" + id + "/signals";
+      String byKey = "workflows/approve/signals?business_key=o7";
+
+      // when
+      List<Integer> statuses =
+          List.of(
+              signal(node, byId, "a", 1),
+              signal(node, byId, "a", 1),
+              signal(node, byKey, "a", 1),
+              signal(node, byId, "a", 9),
+              signal(node, byId, "", 1),
+              signal(node, byKey, "b", 2),
+              signal(node, byKey, "b", 2),
+              signal(node, byId, "b", 2),
+              signal(node, byId, "c", 3));
+
+      // then
+      assertEquals(List.of(200, 200, 200, 409, 400, 200, 200, 200, 409), statuses);
+      assertEquals("{\"second\":2}", node.instance(id).getJsonObject("output").encode());
+    }
+  }
+
+  private static int signal(LocalNode node, String path, String key, int payload) throws Exception {
+    byte[] body =
+        ("{\"name\":\"ok\",\"payload\":" + payload + "}").getBytes(StandardCharsets.UTF_8);
+    return node.post("/api/v1/" + path, "application/json", body, "Idempotency-Key", key)
+        .statusCode();
+  }
+
+  @Test
+  void shouldReportInputsThatViolateTheirTypes() throws Exception {
+    // given
+    try (LocalNode node = LocalNode.start(dir, CATALOG)) {
+      // when
+      Console direct = console(node, 0, "workflow run greet -d {\"name\":7} --wait -o json");
+      run(node, 0, "workflow run parent --wait");
+
+      // then
+      JsonObject child =
+          node.json("/api/v1/instances?workflow=greet").getJsonArray("instances").stream()
+              .map(JsonObject.class::cast)
+              .filter(instance -> instance.containsKey("parent_instance_id"))
+              .findFirst()
+              .orElseThrow();
+      assertEquals(
+          "[{\"pointer\":\"/name\",\"reason\":\"must be a text, not the number 7\"}]",
+          new JsonObject(direct.out()).getJsonArray("violations").encode());
+      assertTrue(direct.err().contains("the input /name must be a text"), direct::err);
+      assertEquals(
+          "[{\"pointer\":\"/name\",\"reason\":\"is missing\"}]",
+          child.getJsonArray("violations").encode());
+    }
+  }
+
+  @Test
+  void shouldGiveEachRetryAsANewInstanceTheOriginalMessage() throws Exception {
+    // given
+    try (LocalNode node = LocalNode.start(dir, CATALOG)) {
+      HttpResponse<String> receipt = node.send("{\"kind\":\"refund\",\"amount\":12}");
+      String first = LocalNode.object(receipt).getJsonArray("instances").getString(0);
+
+      // when
+      String third = cancelAndRetry(node, cancelAndRetry(node, first));
+      EntriesTest.await(() -> task(node, third).getString("status").equals("completed"));
+
+      // then
+      assertEquals("{\"amount\":12}", task(node, third).getJsonObject("result").encode());
+      assertEquals("{\"n\":1}", node.instance(third).getJsonObject("input").encode());
+    }
+  }
+
+  private static String cancelAndRetry(LocalNode node, String id) throws Exception {
+    run(node, 0, "instance cancel " + id);
+    return LocalNode.object(post(node, id + "/retry", "")).getString("workflow_instance_id");
   }
 
   @Test

@@ -88,6 +88,14 @@ public final class WorkflowCommand implements CliCommand {
     byte[] input = data.read(terminal).getBytes(StandardCharsets.UTF_8);
     JsonObject receipt = NodeClient.json(client.post(path, "application/json", input));
     JsonArray results = receipt.getJsonArray("results");
+    for (Object each : receipt.getJsonArray("violations", new JsonArray())) {
+      JsonObject violation = (JsonObject) each;
+      terminal.printError(
+          "warning: the input "
+              + violation.getString("pointer")
+              + " "
+              + violation.getString("reason"));
+    }
     if (output.json()) {
       terminal.print(receipt.encode());
     } else if (results == null) {
