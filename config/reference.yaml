@@ -283,6 +283,11 @@ kafka:
   # When a topic is read for the first time, skip records that are older than this time, such as
   # `2026-01-31T08:00:00Z`; empty: read all records.
   startTime: ""
+  # Format of records without a header `content-type`, such as `application/x-protobuf`; empty:
+  # JSON.
+  contentType: ""
+  # Treat the field `message_id` of a record as ordinary data, not as the id of the message.
+  ignoreMessageId: false
   # Name of the client that events show as the sender of the messages. Positions are stored under
   # this name: after a change, the topics are read again, as if for the first time.
   name: kafka
@@ -305,6 +310,8 @@ mqtt:
   authoritiesFile: ""
   # Format of the messages, such as `application/msgpack`; empty: JSON.
   contentType: ""
+  # Treat the field `message_id` of a message as ordinary data, not as its id.
+  ignoreMessageId: false
   # Name of the client that events show as the sender of the messages, and the beginning of the
   # client ids for the broker. Each cluster at a broker needs a name of its own.
   name: mqtt

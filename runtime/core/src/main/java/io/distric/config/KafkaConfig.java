@@ -17,6 +17,10 @@ import java.util.List;
  *     SASL
  * @param startTime when a topic is read for the first time, skip records that are older than this
  *     time, such as {@code 2026-01-31T08:00:00Z}; empty: read all records
+ * @param contentType format of records without a header {@code content-type}, such as {@code
+ *     application/x-protobuf}; empty: JSON
+ * @param ignoreMessageId treat the field {@code message_id} of a record as ordinary data, not as
+ *     the id of the message
  * @param name name of the client that events show as the sender of the messages. Positions are
  *     stored under this name: after a change, the topics are read again, as if for the first time
  */
@@ -26,6 +30,8 @@ public record KafkaConfig(
     @Default("") String packageDir,
     @Default("") String propertiesFile,
     @Default("") String startTime,
+    @Default("") String contentType,
+    @Default("false") boolean ignoreMessageId,
     @Default("kafka") String name) {
 
   public KafkaConfig {

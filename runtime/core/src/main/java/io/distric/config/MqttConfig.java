@@ -21,6 +21,8 @@ import java.util.regex.Pattern;
  * @param authoritiesFile PEM file with the authorities that sign the certificate of the broker;
  *     empty: those of the Java runtime
  * @param contentType format of the messages, such as {@code application/msgpack}; empty: JSON
+ * @param ignoreMessageId treat the field {@code message_id} of a message as ordinary data, not as
+ *     its id
  * @param name name of the client that events show as the sender of the messages, and the beginning
  *     of the client ids for the broker. Each cluster at a broker needs a name of its own
  */
@@ -32,6 +34,7 @@ public record MqttConfig(
     @Default("") String password,
     @Default("") String authoritiesFile,
     @Default("") String contentType,
+    @Default("false") boolean ignoreMessageId,
     @Default("mqtt") String name) {
 
   /** Syntax of topic filters, with the wildcards {@code +} and {@code #}. */

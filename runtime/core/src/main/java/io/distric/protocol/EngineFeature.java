@@ -115,6 +115,9 @@ public enum EngineFeature {
   /** The engine stores the positions of sources, and accepts each of their records once. */
   SOURCE_POSITIONS(5),
 
+  /** Readers of Kafka store the leader epoch beside the position, to notice replaced records. */
+  SOURCE_EPOCHS(6),
+
   /** The first partition stores values of the whole cluster, such as webhooks. */
   CLUSTER_VALUES(5),
 

@@ -27,6 +27,26 @@ public interface SourceNode {
   long position(String part);
 
   /**
+   * Returns the offset after the highest record of a part that the cluster has taken; -1 if the
+   * part was never read. It can be above the position, which is stored less often.
+   */
+  long takenEnd(String part);
+
+  /**
+   * Returns a mark: a number that a source stores beside the position of a part, and that only
+   * grows. Returns -1 if the mark was never raised.
+   */
+  long mark(String part, String name);
+
+  /** Stores a mark, which must not be negative. A value below the stored one has no effect. */
+  CompletableFuture<Void> raiseMark(String part, String name, long value);
+
+  /**
+   * Returns whether all coordinators mark the leader epochs of the Kafka records that they take.
+   */
+  boolean storesEpochs();
+
+  /**
    * Processes records. Records that were accepted before have no effect.
    *
    * @return one reply for each record, when the accepted ones are stored safely

@@ -189,6 +189,12 @@ public final class Metrics {
   /** Gauge: records of sources that this node has not read yet, by tag {@link #SOURCE}. */
   public static final String SOURCE_LAG = "distric.source.lag";
 
+  /** Counter: MQTT messages with QoS 0 that the node has dropped, by tag {@link #SOURCE}. */
+  public static final String SOURCE_DROPPED = "distric.source.dropped";
+
+  /** Counter: Kafka records without a value, which are skipped, by tag {@link #SOURCE}. */
+  public static final String SOURCE_TOMBSTONES = "distric.source.tombstones";
+
   /** Gauge: seconds until the TLS certificate of this node expires; below 0, it has expired. */
   public static final String CERTIFICATE_EXPIRES = "distric.certificate.expires";
 

@@ -211,6 +211,14 @@ public final class PartitionEngine {
     return state.sources.position(part);
   }
 
+  /**
+   * Returns the offset after the highest record of a source part that this partition has processed;
+   * -1 if the part is unknown. Any thread.
+   */
+  public long sourceEnd(String part) {
+    return state.sources.end(part);
+  }
+
   /** Returns the last refused records of sources, the oldest first. Any thread. */
   public List<RefusedRecord> refusedRecords() {
     return state.sources.refused();

@@ -39,7 +39,15 @@ final class SourcePositions {
     /** All records before this offset were processed. */
     private volatile long done;
 
+    /** The offset after the highest accepted record, or 0. */
+    private volatile long acceptedEnd;
+
     private long usedAt;
+
+    private void accept(long offset) {
+      accepted.add(offset);
+      acceptedEnd = Math.max(acceptedEnd, offset + 1);
+    }
 
     private void moveTo(long newDone) {
       if (newDone > done) {
@@ -59,7 +67,7 @@ final class SourcePositions {
   void add(SourceOffset record, long now) {
     Part part = part(record.part(), now);
     part.moveTo(record.done());
-    part.accepted.add(record.offset());
+    part.accept(record.offset());
   }
 
   /** Moves the position of a part, and adds the records that were refused before it. */
@@ -100,6 +108,12 @@ final class SourcePositions {
     return known == null ? -1 : known.done;
   }
 
+  /** Returns the offset after the highest record of a part that was processed; -1: unknown part. */
+  long end(String part) {
+    Part known = parts.get(part);
+    return known == null ? -1 : Math.max(known.done, known.acceptedEnd);
+  }
+
   /** Returns the last refused records, the oldest first. */
   List<RefusedRecord> refused() {
     return refused;
@@ -124,7 +138,7 @@ final class SourcePositions {
     parts.put(in.text(), part);
     part.done = in.varint();
     part.usedAt = in.signed();
-    part.accepted.addAll(in.list(1, () -> part.done + in.varint()));
+    in.list(1, () -> part.done + in.varint()).forEach(part::accept);
   }
 
   /** Returns refused records for a snapshot. */

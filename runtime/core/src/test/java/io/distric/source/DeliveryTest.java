@@ -86,6 +86,26 @@ final class DeliveryTest {
     }
 
     @Override
+    public long takenEnd(String part) {
+      return -1;
+    }
+
+    @Override
+    public long mark(String part, String name) {
+      return -1;
+    }
+
+    @Override
+    public CompletableFuture<Void> raiseMark(String part, String name, long value) {
+      return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public boolean storesEpochs() {
+      return false;
+    }
+
+    @Override
     public CompletableFuture<List<Reply>> take(List<SourceRecord> records) {
       records.forEach(record -> taken.add(record.place().part()));
       return CompletableFuture.completedFuture(replies.next());

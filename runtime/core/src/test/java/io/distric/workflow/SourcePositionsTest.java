@@ -26,12 +26,14 @@ final class SourcePositionsTest {
     rig.apply(record(12, 14), record(12, 12));
     rig.engine = rig.restored();
     rig.now += Duration.ofDays(365).toMillis();
+    long end = rig.engine.sourceEnd(PART);
 
     // when: the next one begins with the first batch again
     List<Integer> started = List.of(10, 11, 12, 13, 14, 15).stream().filter(this::starts).toList();
 
     // then
     assertEquals(List.of(13, 15), started);
+    assertEquals(15, end);
     assertEquals(12, rig.engine.sourcePosition(PART));
     assertEquals(-1, rig.engine.sourcePosition("kafka/orders/3#other"));
   }

@@ -72,10 +72,24 @@ public final class ReadingNode implements AutoCloseable {
         .toList();
   }
 
+  /** Returns the value of the first metric with this name. */
+  public double metric(String name) {
+    return text("/metrics")
+        .lines()
+        .filter(line -> line.startsWith(name + "{"))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .findFirst()
+        .orElseThrow();
+  }
+
   private JsonObject get(String path) {
+    return new JsonObject(text(path));
+  }
+
+  private String text(String path) {
     try {
       HttpRequest request = HttpRequest.newBuilder(URI.create(node.url() + path)).build();
-      return new JsonObject(client.send(request, BodyHandlers.ofString()).body());
+      return client.send(request, BodyHandlers.ofString()).body();
     } catch (IOException | InterruptedException failed) {
       throw new AssertionError(failed);
     }

@@ -36,6 +36,7 @@ public final class SourceIngest extends VerticleBase {
 
   private final NodeConfig config;
   private final String client;
+  private final boolean ignoreMessageId;
   private final IngestMeters meters;
   private final PendingTable pending;
   private final String address;
@@ -45,10 +46,17 @@ public final class SourceIngest extends VerticleBase {
    *
    * @param source name of the source, such as {@code kafka}
    * @param client client name of the messages
+   * @param ignoreMessageId whether the field {@code message_id} is ordinary data
    */
-  public SourceIngest(NodeConfig config, String source, String client, MeterRegistry registry) {
+  public SourceIngest(
+      NodeConfig config,
+      String source,
+      String client,
+      boolean ignoreMessageId,
+      MeterRegistry registry) {
     this.config = config;
     this.client = client;
+    this.ignoreMessageId = ignoreMessageId;
     this.meters = new IngestMeters(registry);
     // Sources limit their batches themselves.
     this.pending = new PendingTable(Integer.MAX_VALUE, new MemoryBudget(Long.MAX_VALUE));
@@ -180,6 +188,6 @@ public final class SourceIngest extends VerticleBase {
         fields,
         headers.format(),
         headers.context(),
-        headers.fixedId());
+        ignoreMessageId || headers.fixedId());
   }
 }

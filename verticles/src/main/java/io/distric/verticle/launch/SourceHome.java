@@ -16,6 +16,7 @@ import io.micrometer.core.instrument.Counter;
 import io.vertx.core.eventbus.EventBus;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 /**
  * Assigns each part of a source, such as a partition of a Kafka topic, to a partition of the
@@ -55,20 +56,51 @@ record SourceHome(
   }
 
   @Override
+  public long takenEnd(String part) {
+    return IntStream.range(0, partitions.size())
+        .mapToLong(p -> partitions.machine(p).engine().sourceEnd(part))
+        .max()
+        .orElse(-1);
+  }
+
+  @Override
+  public long mark(String part, String name) {
+    return partitions.machine(home(part)).engine().sourcePosition(markName(part, name));
+  }
+
+  @Override
+  public CompletableFuture<Void> raiseMark(String part, String name, long value) {
+    return store(home(part), new Command.AdvanceSource(markName(part, name), value, List.of()));
+  }
+
+  /** A mark is stored like the position of a further part, in the partition of its own part. */
+  private static String markName(String part, String name) {
+    return part + "@" + name;
+  }
+
+  @Override
+  public boolean storesEpochs() {
+    return IntStream.range(0, partitions.size())
+        .allMatch(p -> EngineFeature.SOURCE_EPOCHS.isIn(partitions.machine(p).gauges().level()));
+  }
+
+  @Override
   public CompletableFuture<List<Reply>> take(List<SourceRecord> records) {
     return ingest.take(records);
   }
 
   @Override
   public CompletableFuture<Void> advance(String part, long next, List<RefusedRecord> refused) {
-    int home = home(part);
-    Command command = new Command.AdvanceSource(part, next, refused);
+    return store(home(part), new Command.AdvanceSource(part, next, refused))
+        .thenRun(() -> refusals.increment(refused.size()));
+  }
+
+  private CompletableFuture<Void> store(int home, Command command) {
     return bus.request(
             Addresses.coordinate(home),
             new OperatorCommands(home, List.of(command)),
             Delivery.LOCAL)
         .<Void>mapEmpty()
-        .onSuccess(stored -> refusals.increment(refused.size()))
         .toCompletionStage()
         .toCompletableFuture();
   }

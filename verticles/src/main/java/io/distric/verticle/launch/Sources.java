@@ -1,6 +1,8 @@
 package io.distric.verticle.launch;
 
 import io.distric.catalog.CatalogReference;
+import io.distric.config.KafkaConfig;
+import io.distric.config.MqttConfig;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.RefusedRecord;
 import io.distric.replica.Replicas;
@@ -10,6 +12,7 @@ import io.distric.telemetry.Health;
 import io.distric.telemetry.Metrics;
 import io.distric.verticle.admin.SourceRoutes;
 import io.distric.verticle.ingest.SourceIngest;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.io.IOException;
@@ -60,7 +63,8 @@ final class Sources {
       throws IOException, InterruptedException {
     for (Section section : sections(config)) {
       String name = section.name();
-      SourceIngest ingest = new SourceIngest(config, name, section.client(), registry);
+      SourceIngest ingest =
+          new SourceIngest(config, name, section.client(), section.ignoreMessageId(), registry);
       resources.add("ingest of " + name, loops.deploy(ingest));
       SourceHome home =
           new SourceHome(
@@ -77,17 +81,25 @@ final class Sources {
       Tags tags = Tags.of(Metrics.SOURCE, name);
       registry.gauge(Metrics.SOURCE_LAG, tags, source, Source::lag);
       registry.gauge(Metrics.SOURCE_FAILING, tags, source, it -> it.isFailing() ? 1 : 0);
+      FunctionCounter.builder(Metrics.SOURCE_DROPPED, source, Source::dropped)
+          .tags(tags)
+          .register(registry);
+      FunctionCounter.builder(Metrics.SOURCE_TOMBSTONES, source, Source::tombstones)
+          .tags(tags)
+          .register(registry);
     }
   }
 
   /** Returns the sources that are configured. */
   private static List<Section> sections(NodeConfig config) {
     List<Section> sections = new ArrayList<>();
-    if (config.kafka().enabled()) {
-      sections.add(new Section("kafka", config.kafka().name(), config.kafka().packageDir()));
+    KafkaConfig kafka = config.kafka();
+    if (kafka.enabled()) {
+      sections.add(new Section("kafka", kafka.name(), kafka.packageDir(), kafka.ignoreMessageId()));
     }
-    if (config.mqtt().enabled()) {
-      sections.add(new Section("mqtt", config.mqtt().name(), config.mqtt().packageDir()));
+    MqttConfig mqtt = config.mqtt();
+    if (mqtt.enabled()) {
+      sections.add(new Section("mqtt", mqtt.name(), mqtt.packageDir(), mqtt.ignoreMessageId()));
     }
     return sections;
   }
@@ -98,6 +110,7 @@ final class Sources {
    * @param name name of the section
    * @param client client name of the messages
    * @param packageDir folder with the package of the source
+   * @param ignoreMessageId whether the field {@code message_id} is ordinary data
    */
-  private record Section(String name, String client, String packageDir) {}
+  private record Section(String name, String client, String packageDir, boolean ignoreMessageId) {}
 }

@@ -1,6 +1,11 @@
 package io.distric.source.kafka;
 
 import io.distric.config.KafkaConfig;
+import java.nio.file.FileSystemException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.security.auth.login.LoginException;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -9,10 +14,27 @@ import org.apache.kafka.common.errors.TimeoutException;
 /** Explains errors of Kafka clients to operators. */
 final class KafkaFaults {
 
+  /** System properties with the URLs and files from which the client may get tokens. */
+  private static final Pattern ALLOWED =
+      Pattern.compile("org\\.apache\\.kafka\\.sasl\\.oauthbearer\\.allowed\\.(urls|files)");
+
   private KafkaFaults() {}
+
+  /** Explains why a partition is not read. */
+  static String loss(TopicPartition partition, long offset) {
+    return ("partition %s is not read, because Kafka has lost records that were already read, such"
+            + " as offset %d, and gives their offsets to new records. To continue, set another"
+            + " kafka.name, and set kafka.startTime to the time of the loss")
+        .formatted(partition, offset);
+  }
 
   static String explain(Throwable fault, KafkaConfig config) {
     for (Throwable cause = fault; cause != null; cause = cause.getCause()) {
+      Matcher allowed = ALLOWED.matcher(String.valueOf(cause.getMessage()));
+      if (allowed.find()) {
+        return "the Kafka client may not use a URL or file in kafka.propertiesFile for OAuth; add it to the system property %s, see docs/sources.md"
+            .formatted(allowed.group());
+      }
       switch (cause) {
         case AuthenticationException refused -> {
           return "Kafka has refused the login (%s); correct the user, password or certificate in kafka.propertiesFile"
@@ -37,6 +59,21 @@ final class KafkaFaults {
         default -> {}
       }
     }
-    return String.valueOf(fault);
+    return fault.getCause() == null ? fault.toString() : fault + ", caused by " + rootCause(fault);
+  }
+
+  /** Returns the type of the first cause. Most messages are left out: they can quote a password. */
+  private static String rootCause(Throwable fault) {
+    Throwable root = fault;
+    while (root.getCause() != null) {
+      root = root.getCause();
+    }
+    return switch (root) {
+      case ClassNotFoundException _, LinkageError _ ->
+          root + "; add the missing library to kafka.packageDir";
+      case FileSystemException _ -> root + "; correct the path in kafka.propertiesFile";
+      case LoginException _ -> root + "; correct the login in kafka.propertiesFile";
+      default -> root.getClass().getName() + "; check the settings in kafka.propertiesFile";
+    };
   }
 }

@@ -9,22 +9,26 @@ import io.distric.source.SourceRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.LogTruncationException;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 
 /**
  * Reads the topic partitions that belong to this node, one batch after the other. The node stores
@@ -33,100 +37,79 @@ import org.apache.kafka.common.TopicPartition;
 final class KafkaReader implements AutoCloseable {
 
   private static final long TOPICS_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** Too short to delete a topic, create it again, fill it and fetch its records. */
+  private static final long SAME_TOPIC_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
   private static final long STORE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final Duration POLL = Duration.ofMillis(100);
+  private static final Duration CLOSE = Duration.ofSeconds(1);
 
   private final KafkaConfig config;
+  private final KafkaSettings settings;
   private final SourceNode node;
+  private final Listener listener;
   private final Delivery delivery;
-  private final Admin admin;
-  private final KafkaConsumer<byte[], byte[]> consumer;
+  private final KafkaTopics topics;
+  private final Thread lag;
+  private final Map<TopicPartition, KafkaPart> reading = new ConcurrentHashMap<>();
 
-  /** The names of all partitions, see {@link KafkaTopics#parts}. */
-  private Map<TopicPartition, String> partitionNames = Map.of();
+  /** Why partitions of this node are not read. */
+  private final List<String> losses = new ArrayList<>();
 
-  private final Map<TopicPartition, Part> reading = new HashMap<>();
-
-  /** Why partitions are not read, by their name. */
-  private final Map<String, String> faults = new HashMap<>();
-
-  /** Topics that do not exist. */
-  private final List<String> missing = new ArrayList<>();
+  private KafkaConsumer<byte[], byte[]> consumer;
 
   /** Why the node cannot read at the moment; empty if it can. */
   private String waitsFor = "";
 
-  private long topicsFoundAt = System.nanoTime() - TOPICS_NANOS;
   private long storedAt = System.nanoTime();
 
-  /** A partition that this node reads. */
-  private static final class Part {
-    private final String name;
+  /** Gets figures for operators. Thread-safe. */
+  interface Listener {
+    /** The node cannot take records at the moment. */
+    void onWaiting(String reason);
 
-    /** All records before this offset were processed. */
-    private long done;
+    /** This number of records was not processed yet. */
+    void onLag(long records);
 
-    /** The last position that the node has stored. */
-    private long stored;
-
-    Part(String name, long done) {
-      this.name = name;
-      this.done = done;
-      this.stored = done;
-    }
+    /** A record without a value was skipped. */
+    void onTombstone();
   }
 
-  /**
-   * Connects to Kafka.
-   *
-   * @param waiting gets the reason when the node cannot take records
-   */
+  /** Connects to Kafka. The caller closes the admin client. */
   KafkaReader(
-      KafkaConfig config, KafkaSettings settings, SourceNode node, Consumer<String> waiting) {
+      KafkaConfig config, KafkaSettings settings, Admin admin, SourceNode node, Listener listener) {
     this.config = config;
+    this.settings = settings;
     this.node = node;
-    this.delivery = new Delivery(node, waiting);
+    this.listener = listener;
+    this.delivery = new Delivery(node, listener::onWaiting);
+    this.topics = new KafkaTopics(admin, config, node);
     this.consumer = settings.consumer();
-    this.admin = settings.admin();
+    this.lag =
+        Thread.ofVirtual()
+            .name("kafka lag")
+            .start(
+                new KafkaLag(
+                    admin, settings.isolation(), node, topics.names(), reading, listener::onLag));
   }
 
   /** Reads and processes the next records. Returns soon if there are none. */
   void step() throws InterruptedException {
     waitsFor = node.missing();
-    assign();
-    if (reading.isEmpty()) {
-      TimeUnit.MILLISECONDS.sleep(POLL.toMillis());
-      return;
-    }
+    var _ = checkTopics(config.topicNames(), TOPICS_NANOS);
     try {
-      ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
-      if (!records.isEmpty()) {
-        process(records);
+      assign();
+      if (reading.isEmpty()) {
+        TimeUnit.MILLISECONDS.sleep(POLL.toMillis());
+      } else {
+        poll();
       }
-    } catch (OffsetOutOfRangeException gap) {
-      for (Map.Entry<TopicPartition, Long> partition :
-          gap.offsetOutOfRangePartitions().entrySet()) {
-        skipGap(partition.getKey(), partition.getValue());
-      }
+    } catch (TopicAuthorizationException denied) {
+      topics.deny(denied.unauthorizedTopics());
     }
     if (System.nanoTime() - storedAt > STORE_NANOS) {
-      storedAt = System.nanoTime();
       storePositions();
-    }
-  }
-
-  /** Stores all changed positions at once, so that they share log entries. */
-  private void storePositions() throws InterruptedException {
-    Map<TopicPartition, CompletableFuture<Void>> changed = new HashMap<>();
-    reading.forEach(
-        (partition, part) -> {
-          if (part.done > part.stored) {
-            changed.put(partition, node.advance(part.name, part.done, List.of()));
-          }
-        });
-    for (Map.Entry<TopicPartition, CompletableFuture<Void>> each : changed.entrySet()) {
-      Part part = Objects.requireNonNull(reading.get(each.getKey()));
-      awaitStored(each.getKey(), part, part.done, each.getValue());
     }
   }
 
@@ -136,56 +119,76 @@ final class KafkaReader implements AutoCloseable {
     if (!waitsFor.isEmpty()) {
       parts.add(waitsFor);
     }
-    parts.add("reads %d of %d partitions".formatted(reading.size(), partitionNames.size()));
-    for (String topic : missing) {
-      parts.add("there is no topic '%s': create it, or correct kafka.topics".formatted(topic));
-    }
-    parts.addAll(faults.values());
+    parts.add("reads %d of %d partitions".formatted(reading.size(), topics.names().size()));
+    parts.addAll(topics.faults());
+    parts.addAll(losses);
     return String.join("; ", parts);
   }
 
   /** Returns whether some partitions cannot be read. */
   boolean hasFaults() {
-    return !missing.isEmpty() || !faults.isEmpty();
+    return !topics.faults().isEmpty() || !losses.isEmpty();
   }
 
-  /** Returns the number of records that were not read yet. */
-  long lag() {
-    return reading.keySet().stream()
-        .mapToLong(partition -> consumer.currentLag(partition).orElse(0))
-        .sum();
+  /**
+   * Returns whether the topics that are being read still have their ids. The consumer follows a
+   * topic by its name, and keeps its offset. So a change requires another consumer, and the last
+   * answers of the old one must be ignored.
+   */
+  private boolean checkTopics(Collection<String> names, long ageNanosMax)
+      throws InterruptedException {
+    topics.find(names, ageNanosMax);
+    if (reading.entrySet().stream()
+        .allMatch(it -> it.getValue().name().equals(topics.names().get(it.getKey())))) {
+      return true;
+    }
+    storePositions();
+    reading.clear();
+    consumer.close(CloseOptions.timeout(CLOSE));
+    consumer = settings.consumer();
+    return false;
   }
 
   /** Begins to read partitions that this node has to read, and leaves others. */
-  private void assign() throws InterruptedException {
-    if (System.nanoTime() - topicsFoundAt >= TOPICS_NANOS) {
-      missing.clear();
-      partitionNames = KafkaTopics.parts(admin, config, missing);
-      // A topic that was deleted and created again has other partitions.
-      faults.keySet().retainAll(partitionNames.values());
-      topicsFoundAt = System.nanoTime();
-    }
-    Map<TopicPartition, String> assigned = new HashMap<>(partitionNames);
-    assigned
-        .values()
-        .removeIf(name -> !waitsFor.isEmpty() || faults.containsKey(name) || !node.reads(name));
-    reading.entrySet().removeIf(old -> !old.getValue().name.equals(assigned.get(old.getKey())));
+  private void assign() {
+    Map<TopicPartition, String> assigned = assigned();
+    reading.keySet().retainAll(assigned.keySet());
     if (reading.size() == assigned.size() && consumer.assignment().equals(reading.keySet())) {
       return;
     }
     // The client forgets the offsets of partitions that were left. If they come back, they start at
     // their stored position.
     consumer.assign(reading.keySet());
-    List<TopicPartition> added = new ArrayList<>(assigned.keySet());
-    added.removeAll(reading.keySet());
     consumer.assign(assigned.keySet());
-    for (TopicPartition partition : added) {
-      String name = Objects.requireNonNull(assigned.get(partition));
-      long position = node.position(name);
-      long start = position < 0 ? firstOffset(partition) : position;
-      consumer.seek(partition, start);
-      reading.put(partition, new Part(name, start));
-    }
+    assigned.forEach(
+        (partition, name) -> {
+          if (!reading.containsKey(partition)) {
+            KafkaPart part = new KafkaPart(node, name, () -> firstOffset(partition));
+            consumer.seek(partition, part.start());
+            reading.put(partition, part);
+          }
+        });
+  }
+
+  /** Returns the names of the partitions that this node has to read and can read. */
+  private Map<TopicPartition, String> assigned() {
+    Map<TopicPartition, String> assigned = new HashMap<>();
+    losses.clear();
+    topics
+        .names()
+        .forEach(
+            (partition, name) -> {
+              if (!node.reads(name)) {
+                return;
+              }
+              long lost = KafkaPart.loss(node, name);
+              if (lost >= 0) {
+                losses.add(KafkaFaults.loss(partition, lost));
+              } else if (waitsFor.isEmpty() && !topics.isDenied(partition.topic())) {
+                assigned.put(partition, name);
+              }
+            });
+    return assigned;
   }
 
   /** Returns the first offset of a partition that was never read. */
@@ -202,99 +205,158 @@ final class KafkaReader implements AutoCloseable {
     return offsets.values().iterator().next();
   }
 
-  private void process(ConsumerRecords<byte[], byte[]> records) throws InterruptedException {
+  private void poll() throws InterruptedException {
+    try {
+      ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
+      // Aborted transactions move the position without any record.
+      Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>(records.nextOffsets());
+      for (TopicPartition partition : records.partitions()) {
+        // Interceptors can return records without their positions.
+        ConsumerRecord<byte[], byte[]> last = records.records(partition).getLast();
+        next.putIfAbsent(
+            partition, new OffsetAndMetadata(last.offset() + 1, last.leaderEpoch(), ""));
+      }
+      if (!next.isEmpty() && checkTopics(topicsOf(next.keySet()), SAME_TOPIC_NANOS)) {
+        checkEpochs(records, next);
+        process(records, next);
+      }
+    } catch (OffsetOutOfRangeException gap) {
+      if (checkTopics(topicsOf(gap.partitions()), 0)) {
+        for (TopicPartition partition : gap.partitions()) {
+          skipGap(partition, gap);
+        }
+      }
+    }
+  }
+
+  private static List<String> topicsOf(Collection<TopicPartition> partitions) {
+    return partitions.stream().map(TopicPartition::topic).toList();
+  }
+
+  /** Leaves the partitions whose records must not be passed to the node. */
+  private void checkEpochs(
+      ConsumerRecords<byte[], byte[]> records, Map<TopicPartition, OffsetAndMetadata> next)
+      throws InterruptedException {
+    Map<TopicPartition, CompletableFuture<Void>> storing = new HashMap<>();
+    next.forEach(
+        (partition, end) -> {
+          KafkaPart part = reading.get(partition);
+          if (part == null) {
+            return;
+          }
+          OptionalLong replaced = part.firstReplaced(records.records(partition), end);
+          if (replaced.isPresent()) {
+            reading.remove(partition);
+            storing.put(partition, part.storeLoss(replaced.getAsLong()));
+          } else {
+            storing.put(partition, part.storeEpoch(end));
+          }
+        });
+    awaitStored(storing);
+  }
+
+  private void process(
+      ConsumerRecords<byte[], byte[]> records, Map<TopicPartition, OffsetAndMetadata> next)
+      throws InterruptedException {
     List<SourceRecord> batch = new ArrayList<>(records.count());
     List<RefusedRecord> refused = new ArrayList<>();
     for (ConsumerRecord<byte[], byte[]> record : records) {
-      Part part = reading.get(new TopicPartition(record.topic(), record.partition()));
+      KafkaPart part = reading.get(new TopicPartition(record.topic(), record.partition()));
       if (part == null) {
         continue;
       }
-      if (record.value() == null || record.value().length == 0) {
-        refused.add(refusal(part, record.offset(), ProblemCode.EMPTY_BATCH, "the record is empty"));
-      } else {
-        batch.add(KafkaRecords.convert(record, part.name, part.done));
+      switch (KafkaRecords.convert(record, part.name(), part.done(), config.contentType())) {
+        case KafkaRecords.Message(SourceRecord message) -> batch.add(message);
+        case KafkaRecords.Invalid(RefusedRecord refusal) -> refused.add(refusal);
+        case KafkaRecords.Tombstone() -> listener.onTombstone();
       }
     }
     Delivery.Result result = delivery.send(batch);
     refused.addAll(result.refused());
-    for (TopicPartition partition : records.partitions()) {
-      Part part = reading.get(partition);
+    for (Map.Entry<TopicPartition, OffsetAndMetadata> end : next.entrySet()) {
+      KafkaPart part = reading.get(end.getKey());
       if (part == null) {
         continue;
       }
-      long next = consumer.position(partition);
       List<RefusedRecord> here =
-          refused.stream().filter(record -> record.part().equals(part.name)).toList();
-      if (result.reassigned().contains(part.name)) {
+          refused.stream().filter(record -> record.part().equals(part.name())).toList();
+      if (result.reassigned().contains(part.name())) {
         // Another node reads the records that this one has not delivered.
-        reading.remove(partition);
+        reading.remove(end.getKey());
       } else if (here.isEmpty()) {
-        part.done = next;
-      } else {
+        part.moveTo(end.getValue().offset());
+      } else if (!part.store(end.getValue().offset(), here)) {
         // Must be stored first: with the next batch, all earlier records count as processed.
-        store(partition, part, next, here);
+        reading.remove(end.getKey());
       }
     }
   }
 
-  private void store(TopicPartition partition, Part part, long next, List<RefusedRecord> refused)
+  /** Continues after records that Kafka has deleted, or stops at records that it has lost. */
+  private void skipGap(TopicPartition partition, OffsetOutOfRangeException gap)
       throws InterruptedException {
-    awaitStored(partition, part, next, node.advance(part.name, next, refused));
-  }
-
-  private void awaitStored(
-      TopicPartition partition, Part part, long next, CompletableFuture<Void> storing)
-      throws InterruptedException {
-    try {
-      storing.get();
-      part.done = next;
-      part.stored = next;
-    } catch (ExecutionException unavailable) {
-      // Reads again from the stored position.
-      reading.remove(partition);
-    }
-  }
-
-  /** Continues after records that Kafka has deleted before they were read. */
-  private void skipGap(TopicPartition partition, long position) throws InterruptedException {
-    Part part = reading.get(partition);
-    long first = singleValue(consumer.beginningOffsets(List.of(partition)));
+    KafkaPart part = reading.get(partition);
     if (part == null) {
       return;
     }
-    if (position >= first) {
-      faults.put(
-          part.name,
-          ("partition %s ends before offset %d, which was already read: Kafka has lost records, or"
-                  + " the topic was created again. To read the topics again, set another kafka.name"
-                  + " and kafka.startTime")
-              .formatted(partition, position));
+    long position = Objects.requireNonNull(gap.offsetOutOfRangePartitions().get(partition));
+    long first = singleValue(consumer.beginningOffsets(List.of(partition)));
+    if (position > first) {
+      OffsetAndMetadata divergent =
+          gap instanceof LogTruncationException cut ? cut.divergentOffsets().get(partition) : null;
+      reading.remove(partition);
+      awaitStored(
+          Map.of(partition, part.storeLoss(divergent == null ? position - 1 : divergent.offset())));
       return;
     }
     String detail =
         "Kafka has deleted the records up to %d before they were read; increase retention.ms or retention.bytes of the topic"
             .formatted(first - 1);
-    store(
-        partition,
-        part,
-        first,
-        List.of(refusal(part, position, ProblemCode.RECORDS_DELETED, detail)));
-    consumer.seek(partition, first);
+    RefusedRecord deleted =
+        new RefusedRecord(part.name(), position, 0, ProblemCode.RECORDS_DELETED.code(), detail);
+    if (position == first || part.store(first, List.of(deleted))) {
+      consumer.seek(partition, first);
+    } else {
+      reading.remove(partition);
+    }
   }
 
-  private static RefusedRecord refusal(Part part, long offset, ProblemCode code, String detail) {
-    return new RefusedRecord(part.name, offset, 0, code.code(), detail);
+  /** Stores all changed positions at once, so that they share log entries. */
+  private void storePositions() throws InterruptedException {
+    storedAt = System.nanoTime();
+    Map<TopicPartition, CompletableFuture<Void>> storing = new HashMap<>();
+    reading.forEach((partition, part) -> storing.put(partition, part.store()));
+    awaitStored(storing);
+  }
+
+  /** A partition whose change was not stored is read again from its stored position. */
+  private void awaitStored(Map<TopicPartition, CompletableFuture<Void>> storing)
+      throws InterruptedException {
+    for (Map.Entry<TopicPartition, CompletableFuture<Void>> each : storing.entrySet()) {
+      if (!KafkaPart.isStored(each.getValue())) {
+        reading.remove(each.getKey());
+      }
+    }
   }
 
   @Override
   public void close() {
-    // The clients cannot close their connections while the thread is interrupted.
+    lag.interrupt();
+    // The client cannot close its connections while the thread is interrupted.
     boolean interrupted = Thread.interrupted();
-    admin.close(Duration.ZERO);
-    consumer.close(CloseOptions.timeout(Duration.ofSeconds(1)));
-    if (interrupted) {
-      Thread.currentThread().interrupt();
+    try {
+      // Otherwise, the last records would count as lost if Kafka deleted them before the next
+      // start.
+      CompletableFuture.allOf(
+              reading.values().stream().map(KafkaPart::store).toArray(CompletableFuture<?>[]::new))
+          .exceptionally(unavailable -> null)
+          .completeOnTimeout(null, CLOSE.toMillis(), TimeUnit.MILLISECONDS)
+          .join();
+    } finally {
+      consumer.close(CloseOptions.timeout(CLOSE));
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 }

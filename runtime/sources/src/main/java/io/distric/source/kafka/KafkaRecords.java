@@ -2,6 +2,8 @@ package io.distric.source.kafka;
 
 import io.distric.access.Sha256;
 import io.distric.protocol.MessageContext;
+import io.distric.protocol.ProblemCode;
+import io.distric.protocol.RefusedRecord;
 import io.distric.protocol.SourceOffset;
 import io.distric.source.SourceRecord;
 import java.nio.ByteBuffer;
@@ -19,6 +21,9 @@ final class KafkaRecords {
 
   private static final String CONTENT_TYPE = "content-type";
 
+  /** Each CloudEvent in binary mode has this header. */
+  private static final String EVENT_VERSION = "ce_specversion";
+
   /** Header by which rules read the key. */
   private static final String KEY = "key";
 
@@ -27,15 +32,29 @@ final class KafkaRecords {
 
   private KafkaRecords() {}
 
+  /** The meaning of a record. */
+  sealed interface Converted {}
+
+  /** A record for the node. */
+  record Message(SourceRecord record) implements Converted {}
+
+  /** A record that cannot be a message. */
+  record Invalid(RefusedRecord refusal) implements Converted {}
+
+  /** A record without a value, which deletes its key from a compacted topic. */
+  record Tombstone() implements Converted {}
+
   /**
-   * Converts a record that is not empty.
+   * Converts a record.
    *
-   * @param part name of its partition, see {@link KafkaTopics#parts}
+   * @param part name of its partition, see {@link KafkaTopics}
    * @param done offset of the first record that may still have to be processed
+   * @param defaultType format of records without a header for it; empty: JSON
    */
-  static SourceRecord convert(ConsumerRecord<byte[], byte[]> record, String part, long done) {
+  static Converted convert(
+      ConsumerRecord<byte[], byte[]> record, String part, long done, String defaultType) {
     Map<String, String> headers = new TreeMap<>();
-    String contentType = null;
+    String contentType = defaultType.isEmpty() ? null : defaultType;
     for (Header header : record.headers()) {
       String value = header.value() == null ? null : text(header.value());
       if (header.key().equalsIgnoreCase(CONTENT_TYPE)) {
@@ -44,19 +63,40 @@ final class KafkaRecords {
         headers.put(header.key(), value);
       }
     }
+    // A CloudEvent can have any data, or none.
+    boolean isEvent = headers.containsKey(EVENT_VERSION);
+    if (record.value() == null && !isEvent) {
+      return new Tombstone();
+    }
+    byte[] value = record.value() == null ? new byte[0] : record.value();
+    byte[] content = SchemaPrefix.strip(value, contentType);
+    if (content == null && !isEvent) {
+      return otherFormat(part, record.offset(), SchemaPrefix.schemaId(value));
+    }
     String key = key(record.key());
     if (key != null) {
       headers.put(KEY, key);
     }
     String time =
         record.timestamp() < 0 ? null : Instant.ofEpochMilli(record.timestamp()).toString();
-    return new SourceRecord(
-        new SourceOffset(part, done, record.offset()),
-        null, // no id, because the cluster recognizes the record by its offset
-        key,
-        contentType,
-        new MessageContext(record.topic(), time, headers),
-        record.value());
+    return new Message(
+        new SourceRecord(
+            new SourceOffset(part, done, record.offset()),
+            null, // no id, because the cluster recognizes the record by its offset
+            key,
+            contentType,
+            new MessageContext(record.topic(), time, headers),
+            content == null ? value : content));
+  }
+
+  private static Invalid otherFormat(String part, long offset, int schemaId) {
+    String detail =
+        ("the record begins with the prefix of a schema registry (schema id %d), but the rest does"
+                + " not have the expected format; set kafka.contentType, for example to"
+                + " application/x-protobuf, or to application/avro to pass the bytes on unread")
+            .formatted(schemaId);
+    return new Invalid(
+        new RefusedRecord(part, offset, 0, ProblemCode.UNSUPPORTED_MEDIA_TYPE.code(), detail));
   }
 
   /** Returns the key as text, or its hash if it is binary or too long. */

@@ -7,6 +7,7 @@ import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -16,7 +17,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Creates Kafka clients with the settings of the operator. */
@@ -42,6 +44,8 @@ final class KafkaSettings {
 
   private final Map<String, Object> common = new HashMap<>();
 
+  private IsolationLevel isolation = IsolationLevel.READ_COMMITTED;
+
   private KafkaSettings() {}
 
   /**
@@ -52,8 +56,6 @@ final class KafkaSettings {
    */
   static KafkaSettings of(KafkaConfig config) throws IOException {
     KafkaSettings settings = new KafkaSettings();
-    settings.common.put(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, TIMEOUT_MILLIS);
-    settings.common.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MILLIS);
     settings.common.put(ConsumerConfig.CLIENT_ID_CONFIG, "distric-" + config.name());
     if (!config.propertiesFile().isEmpty()) {
       Properties file = new Properties();
@@ -79,15 +81,19 @@ final class KafkaSettings {
     return settings;
   }
 
-  /** Checks the settings without connecting. Errors do not contain values, which can be secret. */
+  /** Completes and checks the settings without connecting. Errors do not contain values. */
   private void check(KafkaConfig config) throws IOException {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     // Kafka finds its classes with the class loader of the thread.
     thread.setContextClassLoader(KafkaSettings.class.getClassLoader());
     try {
-      var _ = new ConsumerConfig(all());
-    } catch (ConfigException invalid) {
+      ConsumerConfig parsed = new ConsumerConfig(all());
+      setTimeouts(parsed);
+      String level = parsed.getString(ConsumerConfig.ISOLATION_LEVEL_CONFIG);
+      isolation = IsolationLevel.valueOf(level.toUpperCase(Locale.ROOT));
+      var _ = new AdminClientConfig(common);
+    } catch (KafkaException invalid) {
       Matcher setting = SETTING.matcher(String.valueOf(invalid.getMessage()));
       throw new IOException(
           "kafka.propertiesFile '%s' has an invalid value for %s"
@@ -96,6 +102,17 @@ final class KafkaSettings {
     } finally {
       thread.setContextClassLoader(before);
     }
+  }
+
+  /** The admin client refuses to start if a request may take longer than a whole call. */
+  private void setTimeouts(ConsumerConfig parsed) {
+    String requestKey = ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG;
+    String callKey = ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG;
+    int call = common.containsKey(callKey) ? parsed.getInt(callKey) : TIMEOUT_MILLIS;
+    int request =
+        common.containsKey(requestKey) ? parsed.getInt(requestKey) : Math.min(call, TIMEOUT_MILLIS);
+    common.put(requestKey, request);
+    common.put(callKey, Math.max(call, request));
   }
 
   private Map<String, Object> all() {
@@ -117,8 +134,12 @@ final class KafkaSettings {
   }
 
   Admin admin() {
-    Map<String, Object> known = new HashMap<>(common);
-    known.keySet().retainAll(AdminClientConfig.configNames());
-    return Admin.create(known);
+    // Config providers and login modules have keys that the client does not list.
+    return Admin.create(common);
+  }
+
+  /** Returns whether the consumer waits for the end of transactions. */
+  IsolationLevel isolation() {
+    return isolation;
   }
 }

@@ -3,15 +3,18 @@ package io.distric.source.kafka;
 import io.distric.config.KafkaConfig;
 import io.distric.source.Source;
 import io.distric.source.SourceNode;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.InterruptException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /** Runs a {@link KafkaReader} on a thread of its own, and starts it again after errors. */
-final class KafkaSource implements Source {
+final class KafkaSource implements Source, KafkaReader.Listener {
 
   private static final Logger LOG = LoggerFactory.getLogger(KafkaSource.class);
   private static final long RETRY_MILLIS = 1000;
@@ -21,6 +24,7 @@ final class KafkaSource implements Source {
   private final KafkaSettings settings;
   private final SourceNode node;
   private final CountDownLatch closed = new CountDownLatch(1);
+  private final AtomicLong tombstones = new AtomicLong();
   private final Thread thread;
   private volatile String state;
   private volatile boolean failing;
@@ -58,6 +62,31 @@ final class KafkaSource implements Source {
     return lag;
   }
 
+  @Override
+  public long dropped() {
+    return 0;
+  }
+
+  @Override
+  public long tombstones() {
+    return tombstones.get();
+  }
+
+  @Override
+  public void onWaiting(String reason) {
+    state = reason;
+  }
+
+  @Override
+  public void onLag(long records) {
+    lag = records;
+  }
+
+  @Override
+  public void onTombstone() {
+    tombstones.incrementAndGet();
+  }
+
   private void run() {
     try {
       do {
@@ -70,11 +99,15 @@ final class KafkaSource implements Source {
 
   /** Reads until an error occurs. */
   private void read() throws InterruptedException {
-    try (KafkaReader reader = new KafkaReader(config, settings, node, busy -> state = busy)) {
-      while (closed.getCount() > 0) {
-        reader.step();
-        setState(reader.state(), reader.hasFaults());
-        lag = reader.lag();
+    try {
+      Admin admin = settings.admin();
+      try (KafkaReader reader = new KafkaReader(config, settings, admin, node, this)) {
+        while (closed.getCount() > 0) {
+          reader.step();
+          setState(reader.state(), reader.hasFaults());
+        }
+      } finally {
+        close(admin);
       }
     } catch (InterruptException stopped) {
       throw stopped;
@@ -82,6 +115,15 @@ final class KafkaSource implements Source {
       // An error can occur when Kafka loads a native library to read compressed records.
       LOG.debug("Reading from Kafka failed", failed);
       setState(KafkaFaults.explain(failed, config), true);
+    }
+  }
+
+  private static void close(Admin admin) {
+    // The client cannot close its connections while the thread is interrupted.
+    boolean interrupted = Thread.interrupted();
+    admin.close(Duration.ZERO);
+    if (interrupted) {
+      Thread.currentThread().interrupt();
     }
   }
 

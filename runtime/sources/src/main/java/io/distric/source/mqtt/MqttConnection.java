@@ -1,6 +1,5 @@
 package io.distric.source.mqtt;
 
-import io.netty.handler.codec.mqtt.MqttQoS;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
@@ -9,18 +8,13 @@ import io.vertx.mqtt.messages.MqttPublishMessage;
 import io.vertx.mqtt.messages.MqttSubAckMessage;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,33 +29,21 @@ final class MqttConnection implements AutoCloseable {
   private static final long ANSWER_SECONDS = 20;
   private static final long PING_MILLIS = 15_000;
 
-  /** Maximum number of messages without an acknowledgement. Most brokers send at most 100. */
-  private static final int UNACKNOWLEDGED_MAX = 1000;
-
-  private static final long UNACKNOWLEDGED_BYTES_MAX = 64L << 20;
-  private static final int BATCH_MAX = 500;
-  private static final long BATCH_BYTES_MAX = 8L << 20;
-
   private final MqttSettings settings;
   private final String filter;
   private final Context context;
   private final MqttClient client;
-  private final CompletableFuture<Boolean> subscribed = new CompletableFuture<>();
-  private final BlockingQueue<MqttPublishMessage> arrived = new LinkedBlockingQueue<>();
-  private final AtomicInteger unacknowledged = new AtomicInteger();
-  private final AtomicLong unacknowledgedBytes = new AtomicLong();
+  private final MqttInbox inbox;
+  private final CompletableFuture<Boolean> connected = new CompletableFuture<>();
+  private final CompletableFuture<Void> subscribed = new CompletableFuture<>();
 
-  /**
-   * Whether a message was dropped. Then all further ones are dropped too, until the broker sends
-   * them again over the next connection.
-   */
-  private volatile boolean hasDropped;
+  /** Whether the broker has sent a message. */
+  private final CountDownLatch received = new CountDownLatch(1);
 
   /** Explains to the operator why the connection has ended; null while it is open. */
   private volatile @Nullable IOException fault;
 
   // Confined to the event loop.
-  private final BitSet receivedIds = new BitSet();
   private final Deque<CompletableFuture<Void>> pings = new ArrayDeque<>();
 
   /** Whether the client has a connection, or is opening one. */
@@ -70,7 +52,9 @@ final class MqttConnection implements AutoCloseable {
   private long pingTimer = -1;
 
   /** Creates a connection that is not open yet. */
-  MqttConnection(Vertx vertx, MqttSettings settings, String clientId, String filter) {
+  MqttConnection(
+      Vertx vertx, MqttSettings settings, String clientId, String filter, MqttInbox inbox) {
+    this.inbox = inbox;
     this.settings = settings;
     this.filter = filter;
     this.context = vertx.getOrCreateContext();
@@ -79,25 +63,46 @@ final class MqttConnection implements AutoCloseable {
   }
 
   /**
-   * Connects and subscribes.
+   * Connects.
    *
    * @return whether the broker still had the session of an earlier connection
    * @throws IOException if that fails; the message is for the operator
    */
   boolean open() throws IOException, InterruptedException {
     context.runOnContext(event -> connect());
-    return await(subscribed);
+    return await(connected);
+  }
+
+  /** Returns whether the broker has sent a message, or sends one within a time. */
+  boolean receivesWithin(long millis) throws InterruptedException {
+    return received.await(millis, TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * Subscribes. The broker then sends all retained messages.
+   *
+   * @throws IOException if that fails; the message is for the operator
+   */
+  void subscribe() throws IOException, InterruptedException {
+    context.runOnContext(
+        event -> {
+          if (client.isConnected()) {
+            client.subscribe(filter, QOS).onFailure(cause -> end(explained(cause)));
+          }
+        });
+    await(subscribed);
   }
 
   private void connect() {
     client.publishHandler(this::receive);
+    client.subscribeCompletionHandler(this::onSubscribed);
     client.pingResponseHandler(event -> onPingAnswered());
     client.exceptionHandler(cause -> end(explained(cause)));
     client.closeHandler(event -> onClosed(new IOException(closedByBroker())));
     mustDisconnect = true;
     client
         .connect(settings.port(), settings.host())
-        .onSuccess(answer -> subscribe(answer.isSessionPresent()))
+        .onSuccess(answer -> onConnected(answer.isSessionPresent()))
         .onFailure(cause -> onClosed(explained(cause)));
   }
 
@@ -107,15 +112,14 @@ final class MqttConnection implements AutoCloseable {
         .formatted(client.clientId());
   }
 
-  private void subscribe(boolean hasSession) {
+  private void onConnected(boolean hasSession) {
     pingTimer = context.owner().setPeriodic(PING_MILLIS, timer -> ping(new CompletableFuture<>()));
-    client.subscribeCompletionHandler(answer -> onSubscribed(answer, hasSession));
-    client.subscribe(filter, QOS).onFailure(cause -> end(explained(cause)));
+    connected.complete(hasSession);
   }
 
-  private void onSubscribed(MqttSubAckMessage answer, boolean hasSession) {
+  private void onSubscribed(MqttSubAckMessage answer) {
     if (answer.grantedQoSLevels().equals(List.of(QOS))) {
-      subscribed.complete(hasSession);
+      subscribed.complete(null);
     } else {
       end(
           new IOException(
@@ -126,35 +130,8 @@ final class MqttConnection implements AutoCloseable {
   }
 
   private void receive(MqttPublishMessage message) {
-    boolean needsAck = message.qosLevel() != MqttQoS.AT_MOST_ONCE;
-    if (needsAck && message.isDup() && receivedIds.get(message.messageId())) {
-      // The first copy has arrived over this connection, so that it gets an acknowledgement.
-      return;
-    }
-    if (hasDropped
-        || unacknowledged.get() >= UNACKNOWLEDGED_MAX
-        || unacknowledgedBytes.get() >= UNACKNOWLEDGED_BYTES_MAX) {
-      if (needsAck) {
-        hasDropped = true;
-      }
-      return;
-    }
-    if (needsAck) {
-      receivedIds.set(message.messageId());
-    }
-    unacknowledged.incrementAndGet();
-    unacknowledgedBytes.addAndGet(message.payload().length());
-    arrived.add(message);
-  }
-
-  /** Returns the number of messages that were received, but not acknowledged. */
-  int unacknowledged() {
-    return unacknowledged.get();
-  }
-
-  /** Returns whether the broker sends further messages only after another connection. */
-  boolean isExhausted() {
-    return hasDropped && unacknowledged.get() == 0;
+    received.countDown();
+    inbox.add(message);
   }
 
   /**
@@ -163,14 +140,7 @@ final class MqttConnection implements AutoCloseable {
    * @throws IOException if the connection has ended; the message is for the operator
    */
   List<MqttPublishMessage> take(long waitMillis) throws IOException, InterruptedException {
-    List<MqttPublishMessage> messages = new ArrayList<>();
-    long bytes = 0;
-    MqttPublishMessage next = arrived.poll(waitMillis, TimeUnit.MILLISECONDS);
-    while (next != null) {
-      messages.add(next);
-      bytes += next.payload().length();
-      next = messages.size() < BATCH_MAX && bytes < BATCH_BYTES_MAX ? arrived.poll() : null;
-    }
+    List<MqttPublishMessage> messages = inbox.take(waitMillis);
     IOException ended = fault;
     if (messages.isEmpty() && ended != null) {
       throw ended;
@@ -185,9 +155,8 @@ final class MqttConnection implements AutoCloseable {
           if (client.isConnected()) {
             messages.forEach(MqttPublishMessage::ack);
           }
+          inbox.release(messages);
         });
-    unacknowledged.addAndGet(-messages.size());
-    unacknowledgedBytes.addAndGet(-messages.stream().mapToLong(it -> it.payload().length()).sum());
   }
 
   /**
@@ -228,6 +197,7 @@ final class MqttConnection implements AutoCloseable {
       fault = cause;
     }
     context.owner().cancelTimer(pingTimer);
+    connected.completeExceptionally(cause);
     subscribed.completeExceptionally(cause);
     pings.forEach(ping -> ping.completeExceptionally(cause));
     pings.clear();
@@ -254,6 +224,7 @@ final class MqttConnection implements AutoCloseable {
           if (mustDisconnect) {
             var _ = client.disconnect();
           }
+          inbox.close();
         });
   }
 }

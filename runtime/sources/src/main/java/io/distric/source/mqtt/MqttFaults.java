@@ -3,9 +3,11 @@ package io.distric.source.mqtt;
 import io.distric.config.MqttConfig;
 import io.vertx.mqtt.MqttConnectionException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 
 /** Explains errors of MQTT clients to operators. */
 final class MqttFaults {
@@ -34,6 +36,20 @@ final class MqttFaults {
     }
     return "the connection to mqtt.url = %s has failed (%s); check the port, and use mqtts if it is for TLS"
         .formatted(config.url(), reason(fault));
+  }
+
+  /** Returns whether an attempt to connect has certainly created no session in the broker. */
+  static boolean isBeforeSession(Throwable fault) {
+    for (Throwable cause = fault; cause != null; cause = cause.getCause()) {
+      if (cause instanceof MqttConnectionException
+          || cause instanceof SSLHandshakeException
+          || cause instanceof UnknownHostException
+          || cause instanceof ConnectException
+          || cause instanceof NoRouteToHostException) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns the message of the first cause, or its type if it has no message. */

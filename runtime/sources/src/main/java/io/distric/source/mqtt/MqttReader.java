@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -89,16 +88,6 @@ final class MqttReader {
     this.epoch = repeatedEpoch;
   }
 
-  /** Adds to the refused records that the broker has deleted the session with its messages. */
-  void reportLostSession() throws IOException, InterruptedException {
-    String detail =
-        "the broker has deleted the session of this subscription, with all messages since the last"
-            + " connection; configure the broker to keep sessions for longer than any outage";
-    store(
-        epoch,
-        List.of(new RefusedRecord(part, epoch, 0, ProblemCode.RECORDS_DELETED.code(), detail)));
-  }
-
   /** Processes the next messages. Returns soon if there are none. */
   void step() throws IOException, InterruptedException {
     List<Identified> batch = new ArrayList<>();
@@ -169,7 +158,7 @@ final class MqttReader {
     for (int i = 0; i < batch.size(); i++) {
       MqttPublishMessage message = batch.get(i).message();
       if (message.isRetain()) {
-        // It is older than the subscription, and comes again with each connection.
+        // It is older than the subscription.
         continue;
       }
       SourceOffset offset = new SourceOffset(part, epoch, first + i);
@@ -208,13 +197,6 @@ final class MqttReader {
 
   private void store(long position, List<RefusedRecord> refused)
       throws IOException, InterruptedException {
-    try {
-      node.advance(part, position, refused).get();
-    } catch (ExecutionException failed) {
-      throw new IOException(
-          "the cluster cannot store the state of subscription '%s': %s. The node tries again"
-              .formatted(part, failed.getCause()),
-          failed);
-    }
+    MqttSession.await(node.advance(part, position, refused), part);
   }
 }

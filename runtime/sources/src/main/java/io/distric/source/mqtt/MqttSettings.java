@@ -15,8 +15,10 @@ import java.nio.file.Path;
  * @param host name or IP address of the broker
  * @param port port of the broker
  * @param tls whether connections are encrypted
+ * @param queueBytesMax memory of a connection for messages that wait for the node. Messages with
+ *     QoS 0 have the same amount again
  */
-record MqttSettings(MqttConfig config, String host, int port, boolean tls) {
+record MqttSettings(MqttConfig config, String host, int port, boolean tls, long queueBytesMax) {
 
   /**
    * Maximum length of a packet. {@link LongMessages} cuts longer ones to it. It is more than a node
@@ -24,6 +26,10 @@ record MqttSettings(MqttConfig config, String host, int port, boolean tls) {
    */
   static final int PACKET_BYTES_MAX = 32 << 20;
 
+  /** The client counts these bytes too, unlike the length in a packet. */
+  private static final int FIXED_HEADER_BYTES_MAX = 5;
+
+  private static final long QUEUE_BYTES_MAX = 64L << 20;
   private static final int CONNECT_MILLIS = 5000;
   private static final int KEEP_ALIVE_SECONDS = 30;
 
@@ -45,7 +51,8 @@ record MqttSettings(MqttConfig config, String host, int port, boolean tls) {
         // The client expects IPv6 addresses without brackets.
         url.getHost().replaceAll("[\\[\\]]", ""),
         url.getPort() < 0 ? port : url.getPort(),
-        tls);
+        tls,
+        QUEUE_BYTES_MAX);
   }
 
   /** Returns the options for a client whose session the broker keeps. */
@@ -57,7 +64,7 @@ record MqttSettings(MqttConfig config, String host, int port, boolean tls) {
     // MqttConnection sends the pings itself, because it also uses their answers.
     options.setAutoKeepAlive(false);
     options.setKeepAliveInterval(KEEP_ALIVE_SECONDS);
-    options.setMaxMessageSize(PACKET_BYTES_MAX);
+    options.setMaxMessageSize(FIXED_HEADER_BYTES_MAX + PACKET_BYTES_MAX);
     options.setConnectTimeout(CONNECT_MILLIS);
     if (!config.user().isEmpty()) {
       options.setUsername(config.user());

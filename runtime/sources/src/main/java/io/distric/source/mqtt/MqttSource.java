@@ -54,6 +54,16 @@ final class MqttSource implements Source {
   }
 
   @Override
+  public long dropped() {
+    return subscriptions.stream().mapToLong(MqttSubscription::dropped).sum();
+  }
+
+  @Override
+  public long tombstones() {
+    return 0;
+  }
+
+  @Override
   public void close() {
     subscriptions.forEach(MqttSubscription::stop);
     try {

@@ -26,6 +26,9 @@ final class MqttSubscription {
   /** The delays begin again at the minimum after a connection that has lasted for this time. */
   private static final long STABLE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+  /** This number of connections in a row with a full inbox is a fault. */
+  private static final int OVERFLOWS_MAX = 3;
+
   private static final long CLOSE_MILLIS = 10_000;
 
   /** Brokers need not accept client ids with more than 23 characters. */
@@ -38,10 +41,14 @@ final class MqttSubscription {
   private final InstantSource clock;
   private final String part;
   private final String clientId;
+  private final DroppedMessages dropped;
   private final Thread thread;
 
-  /** The open connection, or null. */
-  private volatile @Nullable MqttConnection connection;
+  /** The inbox of the open connection, or null. */
+  private volatile @Nullable MqttInbox inbox;
+
+  /** Number of connections in a row that were closed because their inbox was full. */
+  private volatile int overflows;
 
   /** Why the node does not take messages at the moment; empty if it does. */
   private volatile String waitsFor = "";
@@ -60,6 +67,7 @@ final class MqttSubscription {
     // SourceOffset.name removes the last # and the text after it. A filter can end with a #.
     this.part = name + "/" + filter + "#";
     this.clientId = name + "-" + Sha256.hex(filter).substring(0, HASH_DIGITS);
+    this.dropped = new DroppedMessages(filter);
     this.thread = Thread.ofVirtual().name("mqtt " + filter).unstarted(this::run);
   }
 
@@ -69,11 +77,17 @@ final class MqttSubscription {
 
   /** Returns whether there is a connection. */
   boolean isReading() {
-    return connection != null;
+    return inbox != null;
   }
 
   String fault() {
-    return fault;
+    if (!fault.isEmpty() || overflows < OVERFLOWS_MAX) {
+      return fault;
+    }
+    return ("the broker sends more messages for '%s' without an acknowledgement than the node can"
+            + " hold, so that the node has to connect again and again; limit them in the broker, in"
+            + " Mosquitto with max_inflight_messages")
+        .formatted(filter);
   }
 
   String waitsFor() {
@@ -82,8 +96,12 @@ final class MqttSubscription {
 
   /** Returns the number of messages that were received, but not stored. */
   int lag() {
-    MqttConnection current = connection;
-    return current == null ? 0 : current.unacknowledged();
+    MqttInbox current = inbox;
+    return current == null ? 0 : current.size();
+  }
+
+  long dropped() {
+    return dropped.count();
   }
 
   private void run() {
@@ -92,6 +110,8 @@ final class MqttSubscription {
       while (true) {
         if (!hasToRead()) {
           fault = "";
+          overflows = 0;
+          dropped.log();
           TimeUnit.MILLISECONDS.sleep(IDLE_MILLIS);
           continue;
         }
@@ -103,6 +123,7 @@ final class MqttSubscription {
             retry = RETRY_MILLIS_MIN;
           }
           report(failed);
+          dropped.log();
           TimeUnit.MILLISECONDS.sleep(retry);
           retry = Math.min(2 * retry, RETRY_MILLIS_MAX);
         }
@@ -118,23 +139,39 @@ final class MqttSubscription {
 
   /** Reads until another coordinator has to, or until the broker needs another connection. */
   private void read() throws IOException, InterruptedException {
-    try (MqttConnection opened = new MqttConnection(vertx, settings, clientId, filter)) {
-      boolean hasSession = opened.open();
+    MqttInbox messages = new MqttInbox(settings.queueBytesMax(), dropped);
+    try (MqttConnection opened = new MqttConnection(vertx, settings, clientId, filter, messages)) {
+      new MqttSession(node, part).open(opened);
       MqttReader reader =
           new MqttReader(settings.config(), part, node, opened, clock, reason -> waitsFor = reason);
-      if (!hasSession && node.position(part) >= 0) {
-        reader.reportLostSession();
-      }
       LOG.info("MQTT: reads '{}' with the client id '{}'", filter, clientId);
       fault = "";
-      connection = opened;
-      while (hasToRead() && !opened.isExhausted()) {
+      inbox = messages;
+      long start = System.nanoTime();
+      while (hasToRead() && !messages.isExhausted()) {
         reader.step();
         waitsFor = "";
+        dropped.log();
+        if (System.nanoTime() - start > STABLE_NANOS && !messages.hasOverflowed()) {
+          overflows = 0;
+        }
+      }
+      if (messages.isExhausted()) {
+        countOverflow();
+        // Otherwise, the broker could miss the acknowledgements and send the same messages again.
+        opened.confirm();
       }
     } finally {
-      connection = null;
+      inbox = null;
       waitsFor = "";
+    }
+  }
+
+  private void countOverflow() {
+    int count = overflows + 1;
+    overflows = count;
+    if (count == OVERFLOWS_MAX) {
+      LOG.warn("MQTT: {}", fault());
     }
   }
 

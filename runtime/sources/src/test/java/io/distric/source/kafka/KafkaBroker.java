@@ -1,9 +1,14 @@
 package io.distric.source.kafka;
 
 import io.distric.source.FreePort;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -17,9 +22,17 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
 import org.apache.kafka.metadata.storage.Formatter;
 
 /** A Kafka server in this process, on free ports. */
@@ -30,16 +43,37 @@ final class KafkaBroker implements AutoCloseable {
       "org.apache.kafka.common.security.plain.PlainLoginModule required"
           + " username=\"distric\" password=\"%s\";";
 
-  private final KafkaRaftServer server;
+  private static final String SEGMENT = "00000000000000000000.log";
+
+  private final Path dir;
+  private final KafkaConfig parsed;
   private final int port;
   private final int securePort;
   private final Admin admin;
   private final KafkaProducer<String, String> producer;
+  private KafkaRaftServer server;
 
   KafkaBroker(Path dir) throws Exception {
+    this.dir = dir;
     port = FreePort.find();
     securePort = FreePort.find();
-    int controller = FreePort.find();
+    parsed = config(FreePort.find());
+    new Formatter()
+        .setPrintStream(new PrintStream(OutputStream.nullOutputStream()))
+        .setNodeId(1)
+        .setClusterId(Uuid.randomUuid().toString())
+        .setDirectories(List.of(dir.toString()))
+        .setMetadataLogDirectory(dir.toString())
+        .setControllerListenerName("CONTROLLER")
+        .run();
+    server = new KafkaRaftServer(parsed, Time.SYSTEM);
+    server.startup();
+    admin = Admin.create(Map.of("bootstrap.servers", servers()));
+    // An idempotent producer would notice the records that tests take away.
+    producer = producer("enable.idempotence", "false");
+  }
+
+  private KafkaConfig config(int controller) {
     Properties config = new Properties();
     config.putAll(
         Map.ofEntries(
@@ -60,28 +94,23 @@ final class KafkaBroker implements AutoCloseable {
             Map.entry(
                 "listener.name.secure.plain.sasl.jaas.config",
                 LOGIN.formatted("right").replace(";", " user_distric=\"right\";")),
+            Map.entry("authorizer.class.name", StandardAuthorizer.class.getName()),
+            Map.entry("allow.everyone.if.no.acl.found", "true"),
+            Map.entry("super.users", "User:ANONYMOUS"),
             Map.entry("offsets.topic.replication.factor", "1"),
+            Map.entry("transaction.state.log.replication.factor", "1"),
+            Map.entry("transaction.state.log.min.isr", "1"),
+            Map.entry("transaction.state.log.num.partitions", "1"),
+            Map.entry("auto.create.topics.enable", "false"),
             // On a slow machine, the broker must not count as failed.
             Map.entry("broker.session.timeout.ms", "120000"),
+            Map.entry("broker.heartbeat.interval.ms", "200"),
             // Instead of 128 MB.
             Map.entry("log.cleaner.dedupe.buffer.size", "4194304"),
             Map.entry("num.io.threads", "1"),
             Map.entry("num.network.threads", "1"),
             Map.entry("background.threads", "1")));
-    KafkaConfig parsed = KafkaConfig.fromProps(config);
-    new Formatter()
-        .setPrintStream(new PrintStream(OutputStream.nullOutputStream()))
-        .setNodeId(1)
-        .setClusterId(Uuid.randomUuid().toString())
-        .setDirectories(List.of(dir.toString()))
-        .setMetadataLogDirectory(dir.toString())
-        .setControllerListenerName("CONTROLLER")
-        .run();
-    server = new KafkaRaftServer(parsed, Time.SYSTEM);
-    server.startup();
-    Map<String, Object> client = Map.of("bootstrap.servers", servers());
-    admin = Admin.create(client);
-    producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer());
+    return KafkaConfig.fromProps(config);
   }
 
   String servers() {
@@ -95,6 +124,73 @@ final class KafkaBroker implements AutoCloseable {
 
   void create(String topic, int partitions) throws ExecutionException, InterruptedException {
     admin.createTopics(List.of(new NewTopic(topic, partitions, (short) 1))).all().get();
+  }
+
+  /** Deletes a topic with one partition, and creates it again. */
+  void recreate(String topic) throws ExecutionException, InterruptedException {
+    admin.deleteTopics(List.of(topic)).all().get();
+    create(topic, 1);
+  }
+
+  /** Allows the user of the second listener only one operation on a topic. */
+  void allowOnly(String topic, AclOperation operation)
+      throws ExecutionException, InterruptedException {
+    AclBinding rule =
+        new AclBinding(
+            new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
+            new AccessControlEntry("User:distric", "*", operation, AclPermissionType.ALLOW));
+    admin.createAcls(List.of(rule)).all().get();
+  }
+
+  /** Returns the number of bytes in the first partition of a topic. */
+  long bytes(String topic) throws IOException {
+    return Files.size(dir.resolve(topic + "-0").resolve(SEGMENT));
+  }
+
+  /**
+   * Restarts the server, which has then lost the last records of some topics.
+   *
+   * @param bytes the remaining size of each of these topics, see {@link #bytes}
+   */
+  void restartWith(Map<String, Long> bytes) throws IOException {
+    server.shutdown();
+    server.awaitShutdown();
+    for (Map.Entry<String, Long> topic : bytes.entrySet()) {
+      Path folder = dir.resolve(topic.getKey() + "-0");
+      try (FileChannel log = FileChannel.open(folder.resolve(SEGMENT), StandardOpenOption.WRITE);
+          DirectoryStream<Path> indexes = Files.newDirectoryStream(folder, "*{index,snapshot}")) {
+        log.truncate(topic.getValue());
+        for (Path index : indexes) {
+          Files.delete(index);
+        }
+      }
+    }
+    server = new KafkaRaftServer(parsed, Time.SYSTEM);
+    server.startup();
+  }
+
+  /** Adds a record and a marker to the first partition of a topic, which consumers do not get. */
+  void abortTransaction(String topic) throws ExecutionException, InterruptedException {
+    try (KafkaProducer<String, String> aborting = producer("transactional.id", topic)) {
+      aborting.initTransactions();
+      aborting.beginTransaction();
+      aborting.send(new ProducerRecord<>(topic, 0, null, "aborted")).get();
+      aborting.abortTransaction();
+    }
+  }
+
+  private KafkaProducer<String, String> producer(String setting, String value) {
+    Map<String, Object> config =
+        Map.of("bootstrap.servers", servers(), "linger.ms", "0", setting, value);
+    return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
+  }
+
+  /** Sends the messages {@code {"n": first}} to {@code {"n": last}} to the first partition. */
+  void sendNumbers(String topic, int first, int last)
+      throws ExecutionException, InterruptedException {
+    for (int n = first; n <= last; n++) {
+      send(topic, 0, "a", "{\"n\": " + n + "}");
+    }
   }
 
   /** Deletes the records before an offset. */

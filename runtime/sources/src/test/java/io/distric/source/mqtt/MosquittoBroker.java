@@ -6,6 +6,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.mqtt.MqttClient;
+import io.vertx.mqtt.MqttClientOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** A Mosquitto broker on a free port, and a client that publishes messages. */
 final class MosquittoBroker implements AutoCloseable {
@@ -39,6 +41,8 @@ final class MosquittoBroker implements AutoCloseable {
             dir.resolve("mosquitto.conf"),
             """
             user root
+            log_type error
+            log_type subscribe
             persistence true
             persistence_location %s/
             listener %d 127.0.0.1
@@ -114,16 +118,64 @@ final class MosquittoBroker implements AutoCloseable {
     publish(true, topic, message);
   }
 
-  private void publish(boolean retained, String topic, String... messages) throws Exception {
-    MqttClient client = MqttClient.create(vertx);
-    client.connect(port, "127.0.0.1").await(WAIT_SECONDS, TimeUnit.SECONDS);
-    for (String message : messages) {
-      CompletableFuture<Integer> acknowledged = new CompletableFuture<>();
-      client.publishCompletionHandler(acknowledged::complete);
-      client.publish(topic, Buffer.buffer(message), MqttQoS.AT_LEAST_ONCE, false, retained);
-      acknowledged.get(WAIT_SECONDS, TimeUnit.SECONDS);
+  /** Publishes a retained message to each of the topics {@code prefix/0}, {@code prefix/1} etc. */
+  void publishRetained(String prefix, int topics) throws Exception {
+    MqttClient client = connect();
+    for (int i = 0; i < topics; i++) {
+      publish(client, true, prefix + "/" + i, "{}");
     }
     client.disconnect().await(WAIT_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /** Publishes a message several times with QoS 0, as fast as possible. */
+  void publishUnconfirmed(String topic, String message, int times) throws Exception {
+    MqttClient client = connect();
+    for (int i = 0; i < times; i++) {
+      client.publish(topic, Buffer.buffer(message), MqttQoS.AT_MOST_ONCE, false, false);
+    }
+    // The broker confirms this message after it has read the others.
+    publish(client, false, "end of the burst", "");
+    client.disconnect().await(WAIT_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /** Creates an empty session, like a client whose connection fails before it subscribes. */
+  void replaceSession(String clientId) throws Exception {
+    for (boolean clean : new boolean[] {true, false}) {
+      MqttClient client =
+          MqttClient.create(
+              vertx, new MqttClientOptions().setClientId(clientId).setCleanSession(clean));
+      client.connect(port, "127.0.0.1").await(WAIT_SECONDS, TimeUnit.SECONDS);
+      client.disconnect().await(WAIT_SECONDS, TimeUnit.SECONDS);
+    }
+  }
+
+  /** Returns how often a client has subscribed to a filter since the broker was started. */
+  long subscriptions(String filter) throws IOException {
+    return Files.readAllLines(config.resolveSibling("log")).stream()
+        .filter(line -> line.endsWith(" 1 " + filter))
+        .count();
+  }
+
+  private void publish(boolean retained, String topic, String... messages) throws Exception {
+    MqttClient client = connect();
+    for (String message : messages) {
+      publish(client, retained, topic, message);
+    }
+    client.disconnect().await(WAIT_SECONDS, TimeUnit.SECONDS);
+  }
+
+  private MqttClient connect() throws TimeoutException {
+    MqttClient client = MqttClient.create(vertx);
+    client.connect(port, "127.0.0.1").await(WAIT_SECONDS, TimeUnit.SECONDS);
+    return client;
+  }
+
+  private static void publish(MqttClient client, boolean retained, String topic, String message)
+      throws Exception {
+    CompletableFuture<Integer> acknowledged = new CompletableFuture<>();
+    client.publishCompletionHandler(acknowledged::complete);
+    client.publish(topic, Buffer.buffer(message), MqttQoS.AT_LEAST_ONCE, false, retained);
+    acknowledged.get(WAIT_SECONDS, TimeUnit.SECONDS);
   }
 
   @Override

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.config.ConfigLoader;
 import io.distric.source.FreePort;
+import io.distric.source.MemoryNode;
 import io.distric.source.ReadingNode;
 import java.io.IOException;
 import java.nio.file.Files;

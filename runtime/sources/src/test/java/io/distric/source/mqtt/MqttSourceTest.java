@@ -3,11 +3,17 @@ package io.distric.source.mqtt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.access.Sha256;
 import io.distric.config.ConfigLoader;
+import io.distric.source.FreePort;
+import io.distric.source.MemoryNode;
 import io.distric.source.ReadingNode;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class MqttSourceTest {
 
   private static final String READS = "reads 1 of 1 topic filters";
+
+  private static final int SMALL_QUEUE = 1000;
 
   private static final String RULES =
       """
@@ -45,7 +53,9 @@ final class MqttSourceTest {
   @BeforeAll
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   static void startBroker() throws Exception {
-    broker = new MosquittoBroker(brokerDir, "allow_anonymous true");
+    broker =
+        new MosquittoBroker(
+            brokerDir, "allow_anonymous true", "max_inflight_messages 0", "max_queued_messages 0");
   }
 
   @AfterAll
@@ -186,12 +196,136 @@ final class MqttSourceTest {
     assertEquals(List.of("DC-1040"), node.refused());
   }
 
-  private static MqttSource source(MemoryNode node, String url, String topics) throws IOException {
-    return source(node, Map.of("mqtt.url", url, "mqtt.topics", topics));
+  @Test
+  void shouldSubscribeOnceSoThatRetainedMessagesAreSentOnce() throws Exception {
+    // given
+    broker.publishRetained("state", 1500);
+    MemoryNode node = new MemoryNode();
+    try (MqttSource source = source(node, broker.url(), "state/#", SMALL_QUEUE)) {
+      ReadingNode.await(() -> source.state().equals(READS));
+      broker.publish("state/live", "1");
+      assertTrue(ReadingNode.await(() -> node.ids().size() == 1 && source.lag() == 0));
+    }
+
+    // when: one attempt reaches no broker, and the next one does
+    try (MqttSource source = source(node, "mqtt://127.0.0.1:" + FreePort.find(), "state/#")) {
+      assertTrue(ReadingNode.await(source::isFailing));
+    }
+    try (MqttSource source = source(node, broker.url(), "state/#", SMALL_QUEUE)) {
+      ReadingNode.await(() -> source.state().equals(READS));
+      broker.publish("state/live", "2");
+      ReadingNode.await(() -> node.contents().contains("2"));
+    }
+
+    // then
+    assertEquals(Set.of("1", "2"), Set.copyOf(node.contents()));
+    assertEquals(1, broker.subscriptions("state/#"));
   }
 
-  private static MqttSource source(MemoryNode node, Map<String, String> config) throws IOException {
-    MqttSettings settings = MqttSettings.of(ConfigLoader.with(config).mqtt());
+  @Test
+  void shouldSubscribeAgainIfAnAttemptHasLeftAnEmptySession() throws Exception {
+    // given: the broker loses the session, and the node crashes directly after it has connected
+    MemoryNode node = new MemoryNode();
+    try (var _ = source(node, broker.url(), "early")) {
+      ReadingNode.await(() -> node.position("mqtt/early#") > 0);
+    }
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        var _ = source(node, "mqtt://127.0.0.1:" + silent.getLocalPort(), "early")) {
+      silent.accept().close();
+    }
+    broker.replaceSession("mqtt-" + Sha256.hex("early").substring(0, 12));
+
+    // when
+    try (MqttSource source = source(node, broker.url(), "early")) {
+      ReadingNode.await(() -> source.state().equals(READS));
+      broker.publish("early", "1");
+
+      // then
+      assertTrue(ReadingNode.await(() -> node.contents().equals(List.of("1"))));
+    }
+  }
+
+  @Test
+  void shouldTakeABurstWithQos0() throws Exception {
+    // given
+    MemoryNode node = new MemoryNode();
+    node.reply(MemoryNode.FULL);
+    try (MqttSource source = source(node, broker.url(), "burst")) {
+      ReadingNode.await(() -> source.state().equals(READS));
+
+      // when
+      broker.publishUnconfirmed("burst", "{}", 5000);
+      ReadingNode.await(() -> source.lag() == 5000);
+      node.reply(MemoryNode.ACCEPTED);
+      ReadingNode.await(() -> source.lag() == 0);
+
+      // then
+      assertEquals(5000, new HashSet<>(node.ids()).size());
+      assertEquals(0, source.dropped());
+    }
+  }
+
+  @Test
+  void shouldCountDroppedMessagesWithQos0AndKeepOthers() throws Exception {
+    // given
+    MemoryNode node = new MemoryNode();
+    node.reply(MemoryNode.FULL);
+    try (MqttSource source = source(node, broker.url(), "flood", SMALL_QUEUE)) {
+      ReadingNode.await(() -> source.state().equals(READS));
+
+      // when
+      broker.publishUnconfirmed("flood", "x".repeat(SMALL_QUEUE), 10);
+      broker.publish("flood", "important");
+      ReadingNode.await(() -> source.lag() == 2);
+      node.reply(MemoryNode.ACCEPTED);
+      ReadingNode.await(() -> source.lag() == 0);
+
+      // then
+      assertEquals(9, source.dropped());
+      assertEquals(2, node.contents().size());
+      assertEquals("important", node.contents().getLast());
+    }
+  }
+
+  @Test
+  void shouldReportABrokerThatSendsTooMuchAgainAndAgain() throws Exception {
+    // given
+    MemoryNode node = new MemoryNode();
+    try (MqttSource source = source(node, broker.url(), "eager")) {
+      ReadingNode.await(() -> source.state().equals(READS));
+    }
+    String[] messages = new String[12];
+    Arrays.setAll(messages, i -> i + " ".repeat(SMALL_QUEUE));
+    broker.publish("eager", messages);
+
+    // when
+    try (MqttSource source = source(node, broker.url(), "eager", SMALL_QUEUE)) {
+      ReadingNode.await(() -> node.contents().size() >= messages.length);
+
+      // then
+      assertEquals(List.of(messages), node.contents());
+      assertTrue(source.isFailing());
+      assertTrue(source.state().contains("max_inflight_messages"), source::state);
+    }
+  }
+
+  private static MqttSource source(MemoryNode node, String url, String topics) throws IOException {
+    return source(node, settings(url, topics));
+  }
+
+  private static MqttSource source(MemoryNode node, String url, String topics, long queueBytes)
+      throws IOException {
+    MqttSettings usual = settings(url, topics);
+    return source(
+        node, new MqttSettings(usual.config(), usual.host(), usual.port(), false, queueBytes));
+  }
+
+  private static MqttSettings settings(String url, String topics) throws IOException {
+    return MqttSettings.of(
+        ConfigLoader.with(Map.of("mqtt.url", url, "mqtt.topics", topics)).mqtt());
+  }
+
+  private static MqttSource source(MemoryNode node, MqttSettings settings) {
     MqttSource source = new MqttSource(settings, node, InstantSource.system());
     source.start();
     return source;

@@ -302,6 +302,11 @@ final class Diagnosis {
               .formatted(report.url(), sample.labels().get("source")),
           "'distric source list' says what to correct");
     }
+    if (metrics.sum("distric_source_dropped_total") > 0) {
+      addHint(
+          report.url() + " has dropped MQTT messages with QoS 0",
+          "publish with QoS 1, so that the broker keeps messages until the node has stored them");
+    }
     if (metrics.sum("distric_source_refused_total") > 0) {
       addHint(
           report.url() + " has refused records of a source, such as Kafka or MQTT",

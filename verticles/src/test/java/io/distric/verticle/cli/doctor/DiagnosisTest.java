@@ -32,6 +32,7 @@ final class DiagnosisTest {
         distric_dead_letters{partition="1"} 5.0
         distric_webhooks_failing 1.0
         distric_source_failing{source="mqtt"} 1.0
+        distric_source_dropped_total{source="mqtt"} 4.0
         distric_messages_shed_total{limit="ingest.inflightMax"} 7.0
         """;
 
@@ -49,7 +50,8 @@ final class DiagnosisTest {
             "hint: 7 failed workflow instances can be retried",
             "hint: 1 webhooks cannot deliver their events",
             "hint: http://n1 has refused 7 messages since its start because of the limit"
-                + " ingest.inflightMax"),
+                + " ingest.inflightMax",
+            "hint: http://n1 has dropped MQTT messages with QoS 0"),
         found);
   }
 

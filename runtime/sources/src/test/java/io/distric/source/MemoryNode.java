@@ -1,28 +1,30 @@
-package io.distric.source.mqtt;
+package io.distric.source;
 
 import io.distric.protocol.Problem;
 import io.distric.protocol.ProblemCode;
 import io.distric.protocol.Receipt;
 import io.distric.protocol.RefusedRecord;
 import io.distric.protocol.Reply;
-import io.distric.source.SourceNode;
-import io.distric.source.SourceRecord;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A node that only remembers the messages, and the positions of sources. Thread-safe. */
-final class MemoryNode implements SourceNode {
+public final class MemoryNode implements SourceNode {
 
-  static final Reply ACCEPTED =
+  public static final Reply ACCEPTED =
       new Receipt("", true, false, 1, List.of(), List.of(), 0, "", List.of());
-  static final Problem FULL = ProblemCode.OVERLOADED.retry("the node is full", 1);
+  public static final Problem FULL = ProblemCode.OVERLOADED.retry("the node is full", 1);
 
   private final Map<String, Long> positions = new ConcurrentHashMap<>();
-  private final List<String> ids = new CopyOnWriteArrayList<>();
+  private final Map<String, Long> marks = new ConcurrentHashMap<>();
+  private final Queue<SourceRecord> taken = new ConcurrentLinkedQueue<>();
   private final List<RefusedRecord> refused = new CopyOnWriteArrayList<>();
 
   private volatile int bytesMax;
@@ -30,22 +32,37 @@ final class MemoryNode implements SourceNode {
   /** The reply to the next messages; null: they get none, as if the node crashed. */
   private volatile Reply reply = ACCEPTED;
 
-  void reply(Reply next) {
+  public void reply(Reply next) {
     reply = next;
   }
 
   /** Returns the ids of the messages that were taken or have no reply, in order. */
-  List<String> ids() {
-    return List.copyOf(ids);
+  public List<String> ids() {
+    return taken.stream().map(SourceRecord::id).toList();
+  }
+
+  /** Returns the content of the same messages. */
+  public List<String> contents() {
+    return taken.stream().map(it -> new String(it.content(), StandardCharsets.UTF_8)).toList();
+  }
+
+  /** Returns the highest position of all parts. */
+  public long positionMax() {
+    return positions.values().stream().max(Long::compare).orElse(-1L);
+  }
+
+  /** Moves all positions back, as if the node had crashed before it stored them. */
+  public void rewind(long position) {
+    positions.replaceAll((part, stored) -> position);
   }
 
   /** Returns the size of the largest message. */
-  int bytesMax() {
+  public int bytesMax() {
     return bytesMax;
   }
 
   /** Returns the error codes of the refused messages. */
-  List<String> refused() {
+  public List<String> refused() {
     return refused.stream().map(RefusedRecord::code).toList();
   }
 
@@ -65,11 +82,36 @@ final class MemoryNode implements SourceNode {
   }
 
   @Override
+  public long takenEnd(String part) {
+    return taken.stream()
+        .map(SourceRecord::place)
+        .filter(place -> place.part().equals(part))
+        .mapToLong(place -> place.offset() + 1)
+        .reduce(position(part), Math::max);
+  }
+
+  @Override
+  public long mark(String part, String name) {
+    return marks.getOrDefault(part + " " + name, -1L);
+  }
+
+  @Override
+  public CompletableFuture<Void> raiseMark(String part, String name, long value) {
+    marks.merge(part + " " + name, value, Math::max);
+    return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public boolean storesEpochs() {
+    return true;
+  }
+
+  @Override
   public CompletableFuture<List<Reply>> take(List<SourceRecord> records) {
     Reply next = reply;
     records.forEach(record -> bytesMax = Math.max(bytesMax, record.content().length));
     if (!FULL.equals(next)) {
-      records.forEach(record -> ids.add(record.id()));
+      taken.addAll(records);
     }
     return next == null
         ? new CompletableFuture<>()
