@@ -112,3 +112,20 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, source: mqtt}
             exp_annotations: {summary: "messages from mqtt cannot be read"}
+  - interval: 1m
+    input_series:
+      - {series: 'distric_source_lag{instance="a",source="kafka"}', values: '0 50x20'}
+      - {series: 'distric_source_lag{instance="b",source="kafka"}', values: '0x21'}
+      - {series: 'distric_source_lag{instance="a",source="mqtt"}', values: '90-1x21'}
+      - {series: 'distric_source_dropped_total{instance="a",source="mqtt"}', values: '0x15 7x5'}
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: DistricSourceBehind
+        exp_alerts:
+          - exp_labels: {severity: warning, source: kafka}
+            exp_annotations: {summary: "50 messages from kafka wait to be read"}
+      - eval_time: 20m
+        alertname: DistricSourceDropsMessages
+        exp_alerts:
+          - exp_labels: {severity: warning, source: mqtt}
+            exp_annotations: {summary: "messages from mqtt with QoS 0 were dropped"}

@@ -87,6 +87,19 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "messages from {{ $labels.source }} cannot be read"
+      - alert: DistricSourceBehind
+        # Many messages wait, or their number has not fallen for ten minutes.
+        expr: sum by (source) (distric_source_lag) > 10000 or sum by (source) (distric_source_lag > 0 and resets(distric_source_lag[10m]) == 0)
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} messages from {{ $labels.source }} wait to be read"
+      - alert: DistricSourceDropsMessages
+        expr: sum by (source) (increase(distric_source_dropped_total[10m])) > 0
+        for: 0m
+        labels: {severity: warning}
+        annotations:
+          summary: "messages from {{ $labels.source }} with QoS 0 were dropped"
       - alert: DistricLogOutputLost
         expr: increase(distric_log_dropped_total[10m]) > 0
         for: 0m

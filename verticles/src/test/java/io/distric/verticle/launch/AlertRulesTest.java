@@ -27,7 +27,12 @@ final class AlertRulesTest {
 
   /** Only nodes with a history database, TLS or a source of messages have these metrics. */
   private static final Set<String> OPTIONAL =
-      Set.of("distric_history_lag", "distric_certificate_expires", "distric_source_failing");
+      Set.of(
+          "distric_history_lag",
+          "distric_certificate_expires",
+          "distric_source_failing",
+          "distric_source_lag",
+          "distric_source_dropped_total");
 
   @TempDir private Path dir;
 
