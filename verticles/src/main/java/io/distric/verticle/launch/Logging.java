@@ -56,6 +56,7 @@ public final class Logging {
     boolean json = config.logFormat().equals("json");
     QueueAppender appender = new QueueAppender(queue, json ? json(context) : text(context), !json);
     appender.setContext(context);
+    appender.addFilter(new StopWarningFilter());
     appender.start();
     ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
     root.setLevel(Level.toLevel(config.logLevel(), Level.INFO));

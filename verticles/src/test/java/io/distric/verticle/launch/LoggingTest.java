@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 final class LoggingTest {
@@ -85,6 +86,24 @@ final class LoggingTest {
     // then
     assertEquals(
         "no task 'a\\u202eb'", new JsonObject(lines.getFirst()).getString("formattedMessage"));
+  }
+
+  @Test
+  void shouldDropOnlyTheWarningOfALogThatIsClosed() throws IOException {
+    // given
+    Path file = dir.resolve("node.log");
+    Logging.apply(new TelemetryConfig("warn", "text", file.toString()));
+    Logger writer =
+        LoggerFactory.getLogger("org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogWorker");
+
+    // when
+    writer.warn("{} got interrupted while still running", "closed-log");
+    writer.warn("{} cannot write", "broken-log");
+    Logging.flush();
+
+    // then
+    String log = Files.readString(file);
+    assertTrue(log.contains("broken-log") && !log.contains("closed-log"), log);
   }
 
   private List<String> log(String format, String message, Throwable thrown) throws IOException {
