@@ -39,13 +39,33 @@ enum ClusterFault {
   /** The certificates of all coordinators are replaced. */
   CERTIFICATES,
   /** One coordinator after the other is upgraded. */
-  UPGRADE;
+  UPGRADE,
+  /** The leader has higher limits than the others, and must refuse a message that needs them. */
+  ENTRY_LIMITS,
+  /**
+   * The data folder is replaced by an old copy, while another coordinator is stopped. The third one
+   * is killed when the cluster works again.
+   */
+  OLD_COPY,
+  /** The coordinator loses its data, and must not join with another number of partitions. */
+  OTHER_PARTITIONS,
+  /** A coordinator that no other node lists is added, leads all logs, and is removed. */
+  ADDED_COORDINATOR,
+  /** All coordinators are stopped while their disks are full to the last block. */
+  FULL_DISK_RESTART,
+  /** A backup is restored beside the cluster, and a client continues its stream at the copy. */
+  RESTORED_CURSOR,
+  /** A worker is suspended, and the leaderships are transferred again and again. */
+  PAUSED_WORKER;
 
   private static final int LOSS_PERCENT = 10;
 
   /** Whether the data folders have to be on a {@link LoopDisk}. */
   boolean needsDisk() {
-    return this == FULL_DISK || this == HANGING_DISK || this == POWER_FAILURE;
+    return this == FULL_DISK
+        || this == FULL_DISK_RESTART
+        || this == HANGING_DISK
+        || this == POWER_FAILURE;
   }
 
   /** Whether the coordinators need a {@link ShiftedClock}. */
@@ -54,6 +74,7 @@ enum ClusterFault {
   }
 
   void begin(ClusterProcesses cluster, int coordinator) throws IOException, InterruptedException {
+    ClusterScenarios scenarios = new ClusterScenarios(cluster);
     switch (this) {
       case KILL -> cluster.kill(List.of(coordinator));
       case KILL_TWO -> cluster.kill(List.of(coordinator, next(cluster, coordinator)));
@@ -91,10 +112,22 @@ enum ClusterFault {
           cluster.upgrade(each);
         }
       }
+      case ENTRY_LIMITS -> scenarios.sendTooLargeMessage(coordinator);
+      case OLD_COPY -> scenarios.putBackOldCopy(coordinator);
+      case OTHER_PARTITIONS -> scenarios.joinWithOtherPartitions(coordinator);
+      case ADDED_COORDINATOR -> scenarios.addLeader();
+      case FULL_DISK_RESTART -> {
+        for (int each : all(cluster)) {
+          LoopDisk.fillCompletely(cluster.data(each));
+        }
+      }
+      case RESTORED_CURSOR -> scenarios.resumeAtRestoredCopy(coordinator);
+      case PAUSED_WORKER -> scenarios.moveLeadersWithPausedWorker(coordinator);
     }
   }
 
   void end(ClusterProcesses cluster, int coordinator) throws IOException, InterruptedException {
+    ClusterScenarios scenarios = new ClusterScenarios(cluster);
     switch (this) {
       case KILL -> cluster.restart(coordinator);
       case KILL_TWO -> {
@@ -119,13 +152,28 @@ enum ClusterFault {
           cluster.restart(each);
         }
       }
-      case HANGING_DISK -> {
+      case HANGING_DISK, RESTORED_CURSOR -> {
         // It has ended.
       }
       case CERTIFICATES -> {
         // The new ones stay.
       }
       case UPGRADE -> cluster.finishUpgrade();
+      case ENTRY_LIMITS -> {
+        cluster.stop(List.of(coordinator));
+        cluster.restart(coordinator);
+      }
+      case OLD_COPY -> scenarios.startWithOldCopy(coordinator);
+      case OTHER_PARTITIONS -> cluster.restart(coordinator);
+      case ADDED_COORDINATOR -> scenarios.removeAdded();
+      case FULL_DISK_RESTART -> {
+        cluster.stop(all(cluster));
+        for (int each : all(cluster)) {
+          LoopDisk.free(cluster.data(each));
+          cluster.restart(each);
+        }
+      }
+      case PAUSED_WORKER -> scenarios.resumeWorker();
     }
   }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,13 +41,11 @@ final class ClusterFaultsIT {
       Stream.of(System.getProperty("distric.faults", "KILL,PAUSE,ISOLATION,DAMAGED_LOG").split(","))
           .map(ClusterFault::valueOf)
           .toList();
-  private static final int ROUNDS = Integer.getInteger("distric.fault.rounds", FAULTS.size());
 
   /** No round begins after this time. */
   private static final long MINUTES_MAX = Long.getLong("distric.fault.minutes", 120);
 
   private static final int RATE = Integer.getInteger("distric.fault.rate", 50);
-  private static final int SIZE = Integer.getInteger("distric.fault.coordinators", 3);
   private static final int CLIENTS = Math.max(64, RATE / 4);
   private static final int FAULT_MILLIS_MIN = 2000;
   private static final int FAULT_MILLIS_MAX = 3000;
@@ -84,19 +83,42 @@ final class ClusterFaultsIT {
 
   @Test
   void shouldLoseNothingAndRepeatNothingDespiteFaults() throws Exception {
-    System.out.println("seed " + seed);
-    if (FAULTS.stream().noneMatch(ClusterFault::needsDisk)) {
-      run();
-      return;
-    }
+    run(
+        ClusterShape.ofProperties(),
+        FAULTS,
+        Integer.getInteger("distric.fault.rounds", FAULTS.size()));
+  }
+
+  @Test
+  @Tag("long")
+  void shouldSurviveMistakesOfOperatorsWithGossipWorkersAndPartitions() throws Exception {
+    List<ClusterFault> faults =
+        List.of(
+            ClusterFault.ENTRY_LIMITS,
+            ClusterFault.OLD_COPY,
+            ClusterFault.OTHER_PARTITIONS,
+            ClusterFault.ADDED_COORDINATOR,
+            ClusterFault.RESTORED_CURSOR,
+            ClusterFault.PAUSED_WORKER,
+            ClusterFault.KILL,
+            ClusterFault.PAUSE,
+            ClusterFault.ISOLATION,
+            ClusterFault.DAMAGED_LOG);
+    run(new ClusterShape(3, 3, 2, true), faults, 2 * faults.size());
+  }
+
+  private void run(ClusterShape shape, List<ClusterFault> faults, int count)
+      throws IOException, InterruptedException {
+    System.out.println("seed " + seed + ", " + shape);
     List<Path> disks = new ArrayList<>();
     try {
-      for (int i = 0; i < SIZE; i++) {
+      boolean needsDisks = faults.stream().anyMatch(ClusterFault::needsDisk);
+      for (int i = 0; needsDisks && i < shape.coordinators(); i++) {
         Path data = dir.resolve(ClusterLinks.name(i));
         LoopDisk.create(data);
         disks.add(data);
       }
-      run();
+      runOnDisks(shape, faults, count);
     } finally {
       for (Path disk : disks) {
         LoopDisk.unmount(disk);
@@ -104,8 +126,9 @@ final class ClusterFaultsIT {
     }
   }
 
-  private void run() throws IOException, InterruptedException {
-    try (ClusterProcesses cluster = ClusterProcesses.start(dir, CATALOG, SIZE, FAULTS);
+  private void runOnDisks(ClusterShape shape, List<ClusterFault> faults, int count)
+      throws IOException, InterruptedException {
+    try (ClusterProcesses cluster = ClusterProcesses.start(dir, CATALOG, shape, faults);
         ClusterLoad load = new ClusterLoad(cluster.urls());
         CatalogClients catalog = new CatalogClients(cluster.urls())) {
       // given
@@ -117,8 +140,8 @@ final class ClusterFaultsIT {
 
       // when
       long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(MINUTES_MAX);
-      for (int i = 0; i < ROUNDS && System.nanoTime() - end < 0; i++) {
-        disturb(cluster, FAULTS.get(i % FAULTS.size()), i < FAULTS.size());
+      for (int i = 0; i < count && System.nanoTime() - end < 0; i++) {
+        disturb(cluster, faults.get(i % faults.size()), i < faults.size());
         awaitAccepted(load, rounds.getLast());
       }
       pause(PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX);
@@ -139,14 +162,14 @@ final class ClusterFaultsIT {
       throws IOException, InterruptedException {
     pause(PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX);
     int leader = cluster.leader();
-    int disturbed = disturbLeader ? leader : random.nextInt(SIZE);
+    int disturbed = disturbLeader ? leader : random.nextInt(cluster.size());
     fault.begin(cluster, disturbed);
     rounds.add(new Round(fault, disturbed == leader, System.nanoTime()));
     System.out.printf("%s round %d: %s%n", Instant.now(), rounds.size(), rounds.getLast());
     pause(FAULT_MILLIS_MIN, FAULT_MILLIS_MAX);
     long ended = System.nanoTime();
     fault.end(cluster, disturbed);
-    for (int i = 0; i < SIZE; i++) {
+    for (int i = 0; i < cluster.size(); i++) {
       cluster.awaitReady(i);
     }
     long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - ended);

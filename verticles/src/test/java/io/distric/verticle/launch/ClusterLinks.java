@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 /**
  * The network between the coordinators of a test cluster. Each coordinator knows the others by
@@ -81,6 +82,15 @@ final class ClusterLinks implements AutoCloseable {
       lines.add(address(coordinator, other) + " " + name(other));
     }
     return Files.write(dir.resolve(name(coordinator) + ".hosts"), lines);
+  }
+
+  /** Writes a file with addresses that have no faults, for workers. */
+  Path directHosts() throws IOException {
+    List<String> names = IntStream.range(0, ports.size()).mapToObj(ClusterLinks::name).toList();
+    String line =
+        "127.0.0.1 localhost %s %s"
+            .formatted(InetAddress.getLocalHost().getHostName(), String.join(" ", names));
+    return Files.write(Files.createTempFile(dir, "worker", ".hosts"), List.of(line));
   }
 
   /** Lets the others connect to a coordinator. */

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,13 +20,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Coordinators of one cluster in separate processes, started from the jar. They are connected by
- * {@link ClusterLinks}.
+ * The nodes of one cluster in separate processes, started from the jar. The coordinators are
+ * connected by {@link ClusterLinks}. The number after the last one is that of an added coordinator.
  */
 final class ClusterProcesses implements AutoCloseable {
 
@@ -45,16 +45,18 @@ final class ClusterProcesses implements AutoCloseable {
   private final boolean setsClocks;
   private final List<String> cacheOptions;
   private final @Nullable NodeCertificates certificates;
-  private final List<Integer> http;
-  private final List<Integer> grpc;
-  private final List<Integer> raft;
+  private final ClusterShape shape;
+  private final NodeLaunch nodes;
   private final List<String> jars;
   private final ClusterLinks links;
-  private final List<Process> processes = new ArrayList<>();
+  private final Map<Integer, Process> processes = new HashMap<>();
+  private final Map<String, Process> workers = new HashMap<>();
   private final HttpClient client;
 
-  private ClusterProcesses(Path dir, Path catalog, int size, List<ClusterFault> faults)
+  private ClusterProcesses(Path dir, Path catalog, ClusterShape shape, List<ClusterFault> faults)
       throws IOException, InterruptedException {
+    int size = shape.coordinators();
+    this.shape = shape;
     this.dir = dir;
     this.catalog = catalog;
     this.setsClocks = faults.stream().anyMatch(ClusterFault::needsClock);
@@ -63,17 +65,11 @@ final class ClusterProcesses implements AutoCloseable {
         faults.contains(ClusterFault.CERTIFICATES)
             ? NodeCertificates.create(dir.resolve("certificates"), size)
             : null;
-    this.jars = new ArrayList<>(Collections.nCopies(size, FIRST_JAR));
-    List<Integer> ports = FreePorts.find(3 * size);
-    this.http = ports.subList(0, size);
-    this.grpc = ports.subList(size, 2 * size);
-    this.raft = ports.subList(2 * size, 3 * size);
+    this.jars = new ArrayList<>(Collections.nCopies(size + 1, FIRST_JAR));
+    this.nodes = new NodeLaunch(dir, shape);
     // Clients that are created from here on trust the certificates.
     this.client = HttpClient.newHttpClient();
-    this.links =
-        new ClusterLinks(
-            dir,
-            IntStream.range(0, size).mapToObj(i -> List.of(grpc.get(i), raft.get(i))).toList());
+    this.links = new ClusterLinks(dir, nodes.linkPorts());
   }
 
   /**
@@ -81,15 +77,19 @@ final class ClusterProcesses implements AutoCloseable {
    *
    * @param faults the faults that the test can cause
    */
-  static ClusterProcesses start(Path dir, String rules, int size, List<ClusterFault> faults)
+  static ClusterProcesses start(
+      Path dir, String rules, ClusterShape shape, List<ClusterFault> faults)
       throws IOException, InterruptedException {
     Path catalog = Files.createDirectories(dir.resolve("catalog"));
     Files.writeString(catalog.resolve("rules.yaml"), rules);
-    ClusterProcesses cluster = new ClusterProcesses(dir, catalog, size, faults);
+    ClusterProcesses cluster = new ClusterProcesses(dir, catalog, shape, faults);
+    int size = shape.coordinators();
     try {
       for (int i = 0; i < size; i++) {
-        cluster.links.open(i);
-        cluster.processes.add(cluster.launch(i));
+        cluster.restart(i);
+      }
+      for (int i = 0; i < shape.workers(); i++) {
+        cluster.workers.put("w" + i, cluster.launchWorker("w" + i));
       }
       for (int i = 0; i < size; i++) {
         cluster.awaitReady(i);
@@ -102,16 +102,24 @@ final class ClusterProcesses implements AutoCloseable {
   }
 
   int size() {
-    return processes.size();
+    return shape.coordinators();
+  }
+
+  ClusterShape shape() {
+    return shape;
+  }
+
+  /** The folder with the rules. */
+  Path catalog() {
+    return catalog;
   }
 
   List<String> urls() {
-    String scheme = certificates == null ? "http" : "https";
-    return http.stream().map(port -> scheme + "://127.0.0.1:" + port).toList();
+    return IntStream.range(0, size()).mapToObj(this::url).toList();
   }
 
   String url(int i) {
-    return urls().get(i);
+    return (certificates == null ? "http" : "https") + "://127.0.0.1:" + nodes.httpPort(i);
   }
 
   /** The data folder of a coordinator. */
@@ -127,7 +135,7 @@ final class ClusterProcesses implements AutoCloseable {
   /** Replaces the certificates of all coordinators. */
   void renewCertificates() throws IOException, InterruptedException {
     for (int i = 0; i < size(); i++) {
-      Objects.requireNonNull(certificates).renew(i, http.get(i));
+      Objects.requireNonNull(certificates).renew(i, nodes.httpPort(i));
     }
   }
 
@@ -156,18 +164,40 @@ final class ClusterProcesses implements AutoCloseable {
 
   /** Starts a coordinator again on its data. */
   void restart(int i) throws IOException {
+    restart(i, Map.of());
+  }
+
+  /** Starts a coordinator with other settings, which last until its next start. */
+  void restart(int i, Map<String, String> changed) throws IOException {
     links.open(i);
-    processes.set(i, launch(i));
+    processes.put(i, launch(i, changed));
+  }
+
+  /** Same as {@code kill} for several coordinators at once. */
+  void stop(List<Integer> coordinators) throws IOException, InterruptedException {
+    coordinators.forEach(i -> processes.get(i).destroy());
+    for (int i : coordinators) {
+      if (!processes.get(i).waitFor(READY_MAX.toSeconds(), TimeUnit.SECONDS)) {
+        throw new AssertionError("coordinator " + i + " does not stop" + log(i));
+      }
+      links.close(i);
+    }
+  }
+
+  /** Sends a command about a coordinator, such as {@code drain}, to another one. */
+  void command(int i, String command) throws IOException, InterruptedException {
+    post(url((i + 1) % size()) + "/api/v1/cluster/nodes/" + ClusterLinks.name(i) + "/" + command);
+  }
+
+  /** Same as {@code kill -SIGNAL} for a worker. */
+  void signalWorker(String name, String signal) throws IOException, InterruptedException {
+    NodeProcess.signal(workers.get(name).pid(), signal);
   }
 
   /** Drains and stops a coordinator, and starts it again with the release under test. */
   void upgrade(int i) throws IOException, InterruptedException {
-    post(url((i + 1) % size()) + "/api/v1/cluster/nodes/" + ClusterLinks.name(i) + "/drain");
-    processes.get(i).destroy();
-    if (!processes.get(i).waitFor(READY_MAX.toSeconds(), TimeUnit.SECONDS)) {
-      throw new AssertionError("coordinator " + i + " does not stop" + log(i));
-    }
-    links.close(i);
+    command(i, "drain");
+    stop(List.of(i));
     jars.set(i, JAR);
     restart(i);
     awaitReady(i);
@@ -185,8 +215,15 @@ final class ClusterProcesses implements AutoCloseable {
             .timeout(READY_MAX)
             .POST(HttpRequest.BodyPublishers.noBody())
             .build();
-    LocalCluster.await(
-        url, () -> client.send(request, BodyHandlers.discarding()).statusCode() == 200);
+    long deadline = System.nanoTime() + READY_MAX.toNanos();
+    HttpResponse<String> answer = send(request);
+    while (answer == null || answer.statusCode() != 200) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new AssertionError(url + ": " + (answer == null ? "no answer" : answer.body()));
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+      answer = send(request);
+    }
   }
 
   /** Same as {@code kill -SIGNAL}. */
@@ -247,9 +284,17 @@ final class ClusterProcesses implements AutoCloseable {
     }
   }
 
+  /** The client for requests to the coordinators. */
+  HttpClient client() {
+    return client;
+  }
+
   private @Nullable HttpResponse<String> get(String url) throws InterruptedException {
+    return send(HttpRequest.newBuilder(URI.create(url)).timeout(ANSWER_MAX).build());
+  }
+
+  private @Nullable HttpResponse<String> send(HttpRequest request) throws InterruptedException {
     try {
-      HttpRequest request = HttpRequest.newBuilder(URI.create(url)).timeout(ANSWER_MAX).build();
       return client.send(request, BodyHandlers.ofString());
     } catch (IOException gone) {
       return null;
@@ -262,58 +307,14 @@ final class ClusterProcesses implements AutoCloseable {
     return List.of("-XX:AOTCache=" + cache);
   }
 
-  private Process launch(int i) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    if (jars.get(i).equals(JAR)) {
-      command.addAll(cacheOptions);
-    }
-    if (certificates == null) {
-      // Several processes share few cores, so a quick start matters more than peak speed. But only
-      // the second compiler makes encryption fast.
-      command.add("-XX:TieredStopAtLevel=1");
-    }
-    command.addAll(
-        List.of(
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow",
-            "-XX:+UseCompactObjectHeaders",
-            "-Xmx512m",
-            "-XX:+UseSerialGC",
-            "-Djdk.net.hosts.file=" + links.hosts(i),
-            "-Dvertx.disableDnsResolver=true",
-            "-jar",
-            jars.get(i),
-            "dev",
-            "--data",
-            data(i).toString(),
-            "--catalog",
-            catalog.toString(),
-            "--insecure",
-            "--http-port",
-            http.get(i).toString()));
-    ProcessBuilder process = new ProcessBuilder(command).redirectErrorStream(true);
-    process.redirectOutput(ProcessBuilder.Redirect.appendTo(logFile(i).toFile()));
-    String coordinators =
-        IntStream.range(0, http.size())
-            .mapToObj(other -> ClusterLinks.name(other) + ":" + grpc.get(other))
-            .collect(Collectors.joining(","));
-    process
-        .environment()
-        .putAll(
-            Map.of(
-                "DISTRIC_NODE_ID",
-                ClusterLinks.name(i),
-                "DISTRIC_CLUSTER_COORDINATORS",
-                coordinators,
-                "DISTRIC_PORTS_GRPC",
-                grpc.get(i).toString(),
-                "DISTRIC_REPLICA_PORT",
-                raft.get(i).toString(),
-                "DISTRIC_REPLICA_ADVERTISE",
-                ClusterLinks.name(i),
-                "DISTRIC_GOSSIP_ENABLED",
-                "false"));
+  private Process launch(int i, Map<String, String> changed) throws IOException {
+    List<String> arguments = jvmOptions(jars.get(i));
+    arguments.addAll(List.of("dev", "--data", data(i).toString(), "--catalog", catalog.toString()));
+    arguments.addAll(List.of("--insecure", "--http-port", Integer.toString(nodes.httpPort(i))));
+    Map<String, String> settings = nodes.coordinator(i);
+    settings.putAll(changed);
+    ProcessBuilder process =
+        nodes.process(ClusterLinks.name(i), links.hosts(i), arguments, settings);
     if (setsClocks) {
       process.environment().putAll(ShiftedClock.environment(clock(i)));
     }
@@ -323,24 +324,34 @@ final class ClusterProcesses implements AutoCloseable {
     return process.start();
   }
 
-  private Path logFile(int i) {
-    return dir.resolve(ClusterLinks.name(i) + ".log");
+  private Process launchWorker(String name) throws IOException {
+    List<String> arguments = jvmOptions(FIRST_JAR);
+    arguments.add("worker");
+    return nodes.process(name, links.directHosts(), arguments, nodes.worker(name)).start();
+  }
+
+  private List<String> jvmOptions(String jar) {
+    List<String> options = new ArrayList<>(jar.equals(JAR) ? cacheOptions : List.of());
+    if (certificates == null) {
+      // Several processes share few cores, so a quick start matters more than peak speed. But only
+      // the second compiler makes encryption fast.
+      options.add("-XX:TieredStopAtLevel=1");
+    }
+    options.addAll(List.of("-jar", jar));
+    return options;
   }
 
   /** The end of a coordinator's log, for the message of a failed test. */
   String log(int i) {
-    try {
-      String text = Files.readString(logFile(i));
-      return "\nn" + i + ":\n" + text.substring(Math.max(0, text.length() - 4000));
-    } catch (IOException unreadable) {
-      return "\nn" + i + " has no log";
-    }
+    return nodes.log(ClusterLinks.name(i));
   }
 
   @Override
   public void close() throws IOException {
-    processes.forEach(Process::destroyForcibly);
-    processes.forEach(process -> process.onExit().join());
+    List<Process> all = new ArrayList<>(processes.values());
+    all.addAll(workers.values());
+    all.forEach(Process::destroyForcibly);
+    all.forEach(process -> process.onExit().join());
     links.close();
     client.close();
   }

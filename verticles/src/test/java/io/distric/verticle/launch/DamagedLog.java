@@ -5,12 +5,13 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Damages or deletes the replicated logs of a coordinator that does not run. */
+/** Damages, copies or deletes the replicated logs of a coordinator that does not run. */
 final class DamagedLog {
 
   /** In the first entries of a segment, so that others follow. */
@@ -37,6 +38,14 @@ final class DamagedLog {
 
   private static boolean isOpenSegment(Path file) {
     return file.getFileName().toString().startsWith("log_inprogress_");
+  }
+
+  /** Copies the content of a data folder. */
+  static void copy(Path from, Path to) throws IOException {
+    Files.createDirectories(to);
+    for (Path file : find(from).filter(each -> !each.equals(from)).toList()) {
+      Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+    }
   }
 
   /** Deletes the content of a data folder. */

@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,6 +19,7 @@ import java.util.List;
 final class LoopDisk {
 
   private static final long BYTES = 2L << 30;
+  private static final int BLOCK_BYTES = 4096;
   private static final String FILLER = "filler";
 
   /** {@code EXT4_IOC_SHUTDOWN} without writing the journal, for all folders at once. */
@@ -51,6 +55,18 @@ final class LoopDisk {
   static void fill(Path dir) throws IOException {
     long free = Files.getFileStore(dir).getUsableSpace();
     run(List.of("fallocate", "-l", Long.toString(free), dir.resolve(FILLER).toString()));
+  }
+
+  /** Also takes the space that is reserved for root, so that no file can grow. */
+  static void fillCompletely(Path dir) throws IOException {
+    fill(dir);
+    try (FileChannel filler = FileChannel.open(dir.resolve(FILLER), StandardOpenOption.APPEND)) {
+      for (long written = 0; written < BYTES; ) {
+        written += filler.write(ByteBuffer.allocate(BLOCK_BYTES));
+      }
+    } catch (IOException full) {
+      assertEquals(0, Files.getFileStore(dir).getUsableSpace(), full::toString);
+    }
   }
 
   /** Ends {@link #fill}. */
