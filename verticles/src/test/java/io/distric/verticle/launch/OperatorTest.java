@@ -144,6 +144,7 @@ final class OperatorTest {
       String id = LocalNode.object(receipt).getJsonArray("instances").getString(0);
       String byId = "instances/" + id + "/signals";
       String byKey = "workflows/approve/signals?business_key=o7";
+      run(node, 0, "instance signal " + id + " ok -d 1 --idempotency-key a");
 
       // when
       List<Integer> statuses =

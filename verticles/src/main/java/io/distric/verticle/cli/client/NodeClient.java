@@ -114,6 +114,20 @@ public final class NodeClient {
     return send("POST", path, contentType, BodyPublishers.ofByteArray(body));
   }
 
+  /** Sends a POST request with JSON, and with an idempotency key unless it is null. */
+  HttpResponse<String> postOnce(String path, byte[] json, @Nullable String idempotencyKey)
+      throws CliException, InterruptedException {
+    HttpRequest.Builder request =
+        request("POST", path, "application/json", BodyPublishers.ofByteArray(json));
+    if (idempotencyKey != null) {
+      if (!idempotencyKey.matches("[ -~]+")) {
+        throw CliException.usage("the idempotency key must consist of printable ASCII characters");
+      }
+      request.header("Idempotency-Key", idempotencyKey);
+    }
+    return succeeded(request);
+  }
+
   public HttpResponse<String> delete(String path) throws CliException, InterruptedException {
     return send("DELETE", path, null, BodyPublishers.noBody());
   }
@@ -122,11 +136,21 @@ public final class NodeClient {
   public HttpResponse<String> send(
       String method, String path, @Nullable String contentType, BodyPublisher body)
       throws CliException, InterruptedException {
+    return succeeded(request(method, path, contentType, body));
+  }
+
+  private HttpRequest.Builder request(
+      String method, String path, @Nullable String contentType, BodyPublisher body) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(base + path)).timeout(timeout).method(method, body);
     if (contentType != null) {
       request.header("Content-Type", contentType);
     }
+    return request;
+  }
+
+  private HttpResponse<String> succeeded(HttpRequest.Builder request)
+      throws CliException, InterruptedException {
     HttpResponse<String> answer = send(request, HttpResponse.BodyHandlers.ofString());
     if (answer.statusCode() >= 400) {
       throw problem(answer, answer.body());

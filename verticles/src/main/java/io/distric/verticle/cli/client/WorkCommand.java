@@ -60,6 +60,12 @@ public final class WorkCommand implements CliCommand {
   @Mixin private final DataOption data = new DataOption();
 
   @Option(
+      names = "--idempotency-key",
+      paramLabel = "KEY",
+      description = "For signal: a repeated signal with the same key has no effect.")
+  private @Nullable String idempotencyKey;
+
+  @Option(
       names = "--from",
       paramLabel = "TASK",
       description = "For retry: also run this task again, and all tasks after it.")
@@ -189,7 +195,7 @@ public final class WorkCommand implements CliCommand {
     String body = "{\"name\":%s,\"payload\":%s}".formatted(Json.encode(name), data.read(terminal));
     JsonObject instance =
         NodeClient.json(
-            client.post(path, "application/json", body.getBytes(StandardCharsets.UTF_8)));
+            client.postOnce(path, body.getBytes(StandardCharsets.UTF_8), idempotencyKey));
     instance
         .getJsonArray("warnings", new JsonArray())
         .forEach(warning -> terminal.printError("warning: " + warning));
