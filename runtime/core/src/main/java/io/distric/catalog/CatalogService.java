@@ -97,6 +97,10 @@ public final class CatalogService implements AutoCloseable {
     this.language = language;
     this.registry = registry;
     this.reference = new CatalogReference(empty(language));
+    if (config.catalog().dir().isEmpty() && config.cluster().coordinators().isEmpty()) {
+      // No watched folder of this node or another one can still bring rules.
+      reference.setUsableFrom(0);
+    }
     this.loader =
         new CatalogLoader(
             machine, language, reference, clock, event -> onActivated(() -> news.accept(event)));

@@ -35,15 +35,33 @@ final class FirstRulesTest {
 
   @Test
   void shouldRefuseMessagesOnEachTransportUntilThereAreRules() throws Exception {
-    try (LocalNode node = LocalNode.start(dir, "", "catalog.dir", "", "ports.tcp", "0")) {
-      // given
+    // given
+    String grpc = FreePorts.find(1).getFirst().toString();
+    String[] cluster = {
+      "catalog.dir",
+      "",
+      "ports.tcp",
+      "0",
+      "ports.grpc",
+      grpc,
+      "cluster.coordinators",
+      "127.0.0.1:" + grpc,
+      "replica.port",
+      FreePorts.find(1).getFirst().toString(),
+      "gossip.enabled",
+      "false"
+    };
+    try (LocalNode node = LocalNode.start(dir, "", cluster)) {
       apply(node, "workflow note { task look: core.noop }");
 
       // when
       List<HttpResponse<String>> refused =
           List.of(
-              node.send(MESSAGE),
-              node.send("[" + MESSAGE + "," + MESSAGE + "]"),
+              post(node, "/api/v1/messages", "application/json"),
+              node.post(
+                  "/api/v1/messages",
+                  "application/json",
+                  "[{},{}]".getBytes(StandardCharsets.UTF_8)),
               post(node, "/api/v1/messages", "application/x-ndjson"),
               post(node, "/api/v1/messages?wait=result", "application/json"),
               post(node, "/api/v1/workflows/later/run", "application/json"));
@@ -56,6 +74,13 @@ final class FirstRulesTest {
       apply(node, RULE);
       assertEquals("accepted", LocalNode.object(node.send(MESSAGE)).getString("status"));
       assertEquals("No problems found.", doctor(node.node().url(), 0).strip());
+    }
+  }
+
+  @Test
+  void shouldNotWaitOnASingleNodeWithoutAWatchedFolder() throws Exception {
+    try (LocalNode node = LocalNode.start(dir, "", "catalog.dir", "")) {
+      assertEquals("unmatched", LocalNode.object(node.send(MESSAGE)).getString("status"));
     }
   }
 
