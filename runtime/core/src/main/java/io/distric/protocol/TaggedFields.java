@@ -39,6 +39,8 @@ public final class TaggedFields {
     PLANNED_TIME(9),
     /** The span of the message, see {@link TraceParent}. Only traced messages have it. */
     TRACE(20),
+    /** The {@link TraceContext} of the client, if the span of the message does not replace it. */
+    CLIENT_TRACE(21),
     /** How a message violates its schema, or the input of a child workflow its types. */
     VIOLATIONS(18),
     /** The record of a source that contained the message, see {@link SourceOffset}. */

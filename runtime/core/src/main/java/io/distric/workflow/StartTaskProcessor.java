@@ -4,6 +4,8 @@ import io.distric.protocol.Assignment;
 import io.distric.protocol.EngineFeature;
 import io.distric.protocol.KeyText;
 import io.distric.protocol.Status;
+import io.distric.protocol.TaggedFields;
+import io.distric.protocol.TraceContext;
 import java.util.Objects;
 import java.util.UUID;
 
@@ -49,7 +51,8 @@ final class StartTaskProcessor {
         UrlTemplate.input(work, instance.context).bind(instance.scope()),
         instance.header.policy(ordinal).exclusive(),
         Attempts.startsOnce(instance, ordinal),
-        instance.header.trace());
+        TraceContext.ofTasks(
+            instance.header.trace(), instance.header.fields.text(TaggedFields.Field.CLIENT_TRACE)));
   }
 
   /**

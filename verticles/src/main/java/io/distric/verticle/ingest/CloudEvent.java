@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.distric.access.Sha256;
 import io.distric.protocol.MessageContext;
-import io.distric.tracing.Tracing;
 import io.vertx.core.MultiMap;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +41,7 @@ final class CloudEvent {
             attributes.put(name.substring(PREFIX.length()), PercentText.decode(value));
           }
         });
-    return describe(attributes).withDefaultTrace(http.get(Tracing.HEADER));
+    return describe(attributes).withDefaultTrace(MessageHeaders.traceOf(http));
   }
 
   /** Reads an event in structured mode: a JSON object with the attributes and the data. */
@@ -136,7 +135,7 @@ final class CloudEvent {
             messageId(id, source), attributes.get("type"), attributes.get("partitionkey"), null)
         .identifiedBy(MessageHeaders.IdSource.EVENT)
         .with(new MessageContext(source, time, others))
-        .traced(attributes.get(Tracing.HEADER));
+        .traced(MessageHeaders.traceOf(attributes));
   }
 
   /** An event id is unique only within its source, which is a URI and cannot contain the '|'. */

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import io.distric.protocol.MessageContext;
-import io.distric.tracing.Tracing;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
@@ -63,7 +62,7 @@ final class Envelope {
   private MessageHeaders headers() {
     return MessageHeaders.of(messageId, type, key, source)
         .with(MessageContext.of(source, time, others))
-        .traced(others.get(Tracing.HEADER));
+        .traced(MessageHeaders.traceOf(others));
   }
 
   private void read(JsonParser parser) throws Refused, IOException {

@@ -143,7 +143,10 @@ final class MessageBatcher {
             offset,
             length,
             headers.workflow(),
-            headers.fields().with(fields(span)),
+            headers
+                .fields()
+                .with(fields(span))
+                .with(TaggedFields.Field.CLIENT_TRACE, Tracing.passedOn(headers.trace(), span)),
             headers.format(),
             headers.context(),
             headers.fixedId()));

@@ -6,6 +6,7 @@ import io.distric.protocol.MessageContext;
 import io.distric.protocol.Problem;
 import io.distric.protocol.ProblemCode;
 import io.distric.protocol.TaggedFields;
+import io.distric.protocol.TraceContext;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.Warnings;
 import io.netty.util.AsciiString;
@@ -27,8 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param start workflow that the request starts without a rule, or null
  * @param format format of the messages
  * @param context source, time and headers that rules can read, or null
- * @param trace refers to the span of the client, in the form of the header {@code traceparent}; or
- *     null
+ * @param trace the {@link TraceContext} of the client, or null
  */
 record MessageHeaders(
     @Nullable String idempotencyKey,
@@ -117,7 +117,20 @@ record MessageHeaders(
             headers.get(MESSAGE_KEY),
             source)
         .with(MessageContext.of(source, time, others(headers)))
-        .traced(headers.get(Tracing.HEADER));
+        .traced(traceOf(headers));
+  }
+
+  /** Returns the {@link TraceContext} of a request, or null. */
+  static @Nullable String traceOf(MultiMap headers) {
+    String parent = headers.get(Tracing.HEADER);
+    return parent == null
+        ? null
+        : TraceContext.of(parent, String.join(",", headers.getAll(Tracing.STATE_HEADER)));
+  }
+
+  /** Returns the {@link TraceContext} in the headers or attributes of a message, or null. */
+  static @Nullable String traceOf(Map<String, String> headers) {
+    return TraceContext.of(headers.get(Tracing.HEADER), headers.get(Tracing.STATE_HEADER));
   }
 
   /** Returns the headers that only rules and tasks read, with the rest of their names. */
@@ -201,11 +214,11 @@ record MessageHeaders(
   }
 
   /** Returns a copy with a reference to the span of the client, unless it is null. */
-  MessageHeaders traced(@Nullable String traceparent) {
-    return traceparent == null
+  MessageHeaders traced(@Nullable String client) {
+    return client == null
         ? this
         : new MessageHeaders(
-            idempotencyKey, idSource, type, key, source, start, format, context, traceparent);
+            idempotencyKey, idSource, type, key, source, start, format, context, client);
   }
 
   /** Returns a copy with the span that the request refers to, unless the message has its own. */

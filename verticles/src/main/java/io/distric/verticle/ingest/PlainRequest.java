@@ -1,5 +1,6 @@
 package io.distric.verticle.ingest;
 
+import io.distric.protocol.TraceContext;
 import io.distric.tracing.Tracing;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
@@ -43,7 +44,8 @@ record PlainRequest(
           "message-type",
           "message-key",
           "message-source",
-          Tracing.HEADER);
+          Tracing.HEADER,
+          Tracing.STATE_HEADER);
 
   /** Headers that only the normal path supports. Both ignore all others. */
   private static final List<String> SPECIAL =
@@ -92,7 +94,7 @@ record PlainRequest(
 
   private static MessageHeaders about(@Nullable CharSequence[] values) {
     return MessageHeaders.of(text(values[5]), text(values[6]), text(values[7]), text(values[8]))
-        .traced(text(values[9]));
+        .traced(TraceContext.of(text(values[9]), text(values[10])));
   }
 
   private static boolean isSpecial(CharSequence name) {

@@ -52,7 +52,7 @@ final class TracesTest {
 
   @TempDir private static Path dir;
 
-  /** The header {@code traceparent} of each request to the other system, by its body. */
+  /** The trace headers of each request to the other system, by its body. */
   private static final Map<String, String> CALLS = new ConcurrentHashMap<>();
 
   /** Ends the wait of orders with the name "held". */
@@ -73,7 +73,8 @@ final class TracesTest {
         exchange -> {
           String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
           String trace = exchange.getRequestHeaders().getFirst("traceparent");
-          CALLS.put(body, trace == null ? "" : trace);
+          String state = exchange.getRequestHeaders().getFirst("tracestate");
+          CALLS.put(body, trace == null ? "" : trace + " " + state);
           if (body.contains("held")) {
             await(HELD);
           }
@@ -137,7 +138,9 @@ final class TracesTest {
             "application/json",
             "{\"message_id\":\"m1\",\"amount\":5}".getBytes(UTF_8),
             "traceparent",
-            "00-" + TRACE + "-" + CLIENT + "-01");
+            "00-" + TRACE + "-" + CLIENT + "-01",
+            "tracestate",
+            "a=1");
 
     // then
     assertEquals(200, answer.statusCode(), answer::body);
@@ -161,7 +164,7 @@ final class TracesTest {
     assertEquals(id(task), parent(call));
     assertEquals(Span.SpanKind.SPAN_KIND_CLIENT, call.getKind());
     assertEquals("204", attribute(call, "http.response.status_code"));
-    assertEquals("00-" + TRACE + "-" + id(call) + "-01", CALLS.get("{\"order\":\"m1\"}"));
+    assertEquals("00-" + TRACE + "-" + id(call) + "-01 a=1", CALLS.get("{\"order\":\"m1\"}"));
     assertEquals("shop", collector.resource("service.name"));
   }
 
@@ -194,6 +197,7 @@ final class TracesTest {
       // Every fourth message has no trace: its header forbids one, or it has no header.
       String flags = i % 8 == 0 ? "00" : "01";
       String header = i % 8 == 4 ? "" : "traceparent: " + reference(i, flags);
+      header += header.isEmpty() ? "" : "\ntracestate: n=" + i;
       String message = "{\"message_id\":\"many-" + i + "\",\"amount\":1}";
       frames.writeBytes(FrameClient.frame(i, FrameClient.MESSAGES, header, message));
     }
@@ -221,7 +225,7 @@ final class TracesTest {
       String call = CALLS.getOrDefault("{\"order\":\"many-" + i + "\"}", "no call");
       List<Span> trace = traces.getOrDefault(TRACE_OF_MANY.formatted(i), List.of());
       if (i % 4 == 0) {
-        assertEquals("", call);
+        assertEquals(i % 8 == 0 ? reference(i, "00") + " n=" + i : "", call);
         assertEquals(List.of(), trace);
         continue;
       }
