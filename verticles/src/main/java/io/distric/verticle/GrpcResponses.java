@@ -5,12 +5,12 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Duration;
 import com.google.protobuf.UnknownFieldSet;
 import io.distric.protocol.Problem;
+import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.GrpcServerRequest;
 import io.vertx.grpc.server.GrpcServerResponse;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
 /**
@@ -22,6 +22,10 @@ public final class GrpcResponses {
   private static final String DETAILS = "grpc-status-details-bin";
   private static final String TYPES = "type.googleapis.com/google.rpc.";
   private static final int OK = 200;
+  private static final String MESSAGE = "grpc-message";
+
+  /** Clients refuse more than 8 KiB of metadata. */
+  private static final int MESSAGE_CHARS_MAX = 2000;
 
   private GrpcResponses() {}
 
@@ -30,21 +34,37 @@ public final class GrpcResponses {
     ifOpen(
         () -> {
           response.trailers().set(DETAILS, details(problem));
-          response.status(status(problem)).statusMessage(message(problem)).end();
+          end(response, status(problem), message(problem));
         });
   }
 
-  /** Refuses a request before its service handles it. */
+  /** Ends a call with a status and its message. */
+  public static void end(GrpcServerResponse<?, ?> response, GrpcStatus status, String message) {
+    // Vert.x would also encode punctuation, which some clients do not decode.
+    response.trailers().set(MESSAGE, HeaderText.encode(message, MESSAGE_CHARS_MAX));
+    response.status(status).end();
+  }
+
+  /** Refuses a request without its service. */
   public static void problem(HttpServerRequest request, Problem problem) {
-    String message = URLEncoder.encode(message(problem), StandardCharsets.UTF_8);
-    request
-        .response()
-        .setStatusCode(OK)
-        .putHeader("content-type", "application/grpc")
-        .putHeader("grpc-status", Integer.toString(status(problem).code))
-        .putHeader("grpc-message", message.replace("+", "%20"))
-        .putHeader(DETAILS, details(problem))
-        .end();
+    HttpServerResponse response = request.response();
+    if (response.ended() || response.closed()) {
+      return;
+    }
+    MultiMap fields =
+        response.headWritten()
+            ? response.trailers()
+            : response.setStatusCode(OK).headers().set("content-type", "application/grpc");
+    fields
+        .set("grpc-status", Integer.toString(status(problem).code))
+        .set(MESSAGE, HeaderText.encode(message(problem), MESSAGE_CHARS_MAX))
+        .set(DETAILS, details(problem));
+    response.end();
+  }
+
+  /** Tells the client that messages must not be compressed. Vert.x would offer gzip. */
+  public static void acceptOnlyPlain(HttpServerResponse response) {
+    response.headersEndHandler(end -> response.headers().set("grpc-accept-encoding", "identity"));
   }
 
   /**
@@ -56,11 +76,10 @@ public final class GrpcResponses {
     if (encoding == null || encoding.equals("identity")) {
       return true;
     }
-    request
-        .response()
-        .status(GrpcStatus.UNIMPLEMENTED)
-        .statusMessage("unsupported grpc-encoding '" + encoding + "'; send messages uncompressed")
-        .end();
+    end(
+        request.response(),
+        GrpcStatus.UNIMPLEMENTED,
+        "unsupported grpc-encoding '" + encoding + "'; send messages uncompressed");
     return false;
   }
 

@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 final class FastPath extends ChannelDuplexHandler implements PendingTable.Answer {
 
   // ENCODER and IDLE are the names that Vert.x gives to its handlers.
-  private static final String ENCODER = "httpEncoder";
-  private static final String IDLE = "idle";
+  static final String ENCODER = "httpEncoder";
+  static final String IDLE = "idle";
   private static final String NAME = "messages";
   private static final byte[] NONE = {};
 
@@ -52,6 +52,7 @@ final class FastPath extends ChannelDuplexHandler implements PendingTable.Answer
 
   private @Nullable ChannelHandlerContext context;
   private @Nullable ChannelHandlerContext encoder;
+  private @Nullable HalfClose halfClose;
   private @Nullable PlainRequest collecting;
 
   /** IP address of the client, or null if it is unknown. */
@@ -86,6 +87,7 @@ final class FastPath extends ChannelDuplexHandler implements PendingTable.Answer
   public void handlerAdded(ChannelHandlerContext added) {
     context = added;
     encoder = added.pipeline().context(ENCODER);
+    halfClose = added.pipeline().get(HalfClose.class);
     sender =
         added.channel().remoteAddress() instanceof InetSocketAddress remote
             ? remote.getAddress().getHostAddress()
@@ -186,6 +188,9 @@ final class FastPath extends ChannelDuplexHandler implements PendingTable.Answer
     ByteBuf answer = messages.encode(out.alloc(), client, reply);
     // Skips the encoder of Vert.x, because the answer is already encoded.
     var _ = out.writeAndFlush(answer, out.voidPromise());
+    if (halfClose != null) {
+      halfClose.answered();
+    }
     if (!held.isEmpty()) {
       in.executor().execute(() -> resume(in));
     }

@@ -26,6 +26,7 @@ final class FrameConnection implements FrameReader.Receiver {
   private final IngestParts parts;
   private final FrameReader reader;
   private final @Nullable String sender;
+  private final InputEnd input = new InputEnd(this::closeIfAnswered);
   private @Nullable String authorization;
   private @Nullable String apiKey;
   private Buffer answers = Buffer.buffer(ANSWER_BYTES);
@@ -49,6 +50,7 @@ final class FrameConnection implements FrameReader.Receiver {
     if (parts.gate().refusal(client()) == null) {
       reader.allow(port.bodyBytesMax());
     }
+    input.watch(socket);
     socket.handler(this::read);
     socket.drainHandler(
         drained -> {
@@ -89,12 +91,31 @@ final class FrameConnection implements FrameReader.Receiver {
     // Fails if the client has disconnected, which the close handler notices too.
     var _ = socket.write(written);
     pauseIfFull();
+    closeIfAnswered();
+  }
+
+  /** Closes the connection when the client has closed its side, and has all its answers. */
+  private void closeIfAnswered() {
+    if (ended || !input.isReached() || waitingBytes > 0 || answers.length() > 0) {
+      return;
+    }
+    if (reader.isWithinFrame()) {
+      fail(
+          WHOLE_CONNECTION,
+          ProblemCode.MALFORMED_REQUEST.problem(
+              "the connection was closed within a frame, which was not processed; send it again"));
+    } else {
+      ended = true;
+      socket.close();
+    }
   }
 
   private void read(Buffer chunk) {
     activeAt = System.nanoTime();
+    input.read(chunk.length());
     reader.read(chunk);
     pauseIfFull();
+    closeIfAnswered();
   }
 
   private void pauseIfFull() {

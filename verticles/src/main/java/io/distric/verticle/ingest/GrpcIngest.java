@@ -21,6 +21,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.grpc.common.GrpcMessageDecoder;
 import io.vertx.grpc.common.GrpcMessageEncoder;
@@ -56,6 +57,7 @@ public final class GrpcIngest {
   private final PendingTable pending;
   private final IngestLimits limits;
   private final MessageBatcher batcher;
+  private final GrpcUploads uploads;
   private boolean closing;
 
   /** Creates the service on the event loop of its server. */
@@ -77,6 +79,7 @@ public final class GrpcIngest {
     pending = new PendingTable(config.ingest().inflightMax(), gate.memory().addServer(evaluators));
     // The HTTP servers have the numbers from 0.
     meters.watch(pending, servers);
+    uploads = new GrpcUploads(pending.memory(), meters);
     limits = new IngestLimits(config.ingest(), gate.rates(), pending, meters);
     String address = Addresses.replies("grpc");
     batcher =
@@ -114,6 +117,11 @@ public final class GrpcIngest {
                 vertx.setPeriodic(KEY_CHECK_MILLIS, timer -> checkKey(stream, request, timer));
               }
             });
+  }
+
+  /** Returns a request for any service whose incomplete messages count as messages in flight. */
+  public HttpServerRequest limit(HttpServerRequest request) {
+    return uploads.limit(request);
   }
 
   /** Ends a quiet stream whose key has expired or was revoked. */

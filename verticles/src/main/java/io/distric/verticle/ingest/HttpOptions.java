@@ -1,6 +1,7 @@
 package io.distric.verticle.ingest;
 
 import io.distric.config.NodeConfig;
+import io.distric.verticle.Http2Limits;
 import io.distric.verticle.ServerTls;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;
@@ -36,7 +37,8 @@ final class HttpOptions {
             .setWebSocketClosingTimeout(2);
     if (config.http().tls()) {
       // Clients can use a key instead of a certificate.
-      ServerTls.use(options.setUseAlpn(true), gate.tls(), ClientAuth.REQUEST);
+      ServerTls.use(
+          Http2Limits.allowCancels(options).setUseAlpn(true), gate.tls(), ClientAuth.REQUEST);
     }
     return options;
   }

@@ -162,6 +162,7 @@ final class HttpPort {
     connections++;
     // Vert.x does not call the close handler of a connection that became a WebSocket.
     ((ConnectionBase) connection).closeFuture().onComplete(closed -> connections--);
+    HalfClose.allow(connection, config.http().idleTimeout());
     opened.handle(connection);
   }
 }

@@ -72,7 +72,7 @@ final class ClientServices implements Handler<HttpServerRequest> {
               "http.insecure allows calls without a key only from the machine of the node; remove"
                   + " the setting and send the key"));
     } else {
-      server.handle(request);
+      server.handle(ingest.limit(request));
     }
   }
 

@@ -53,11 +53,10 @@ final class Admission {
     } else if (hasClusterKey(request)) {
       serve.run();
     } else {
-      request
-          .response()
-          .status(GrpcStatus.UNAUTHENTICATED)
-          .statusMessage("the API keys differ; set the same http.key on all coordinators")
-          .end();
+      GrpcResponses.end(
+          request.response(),
+          GrpcStatus.UNAUTHENTICATED,
+          "the API keys differ; set the same http.key on all coordinators");
     }
   }
 
@@ -93,13 +92,11 @@ final class Admission {
 
   private static void refuse(
       GrpcServerRequest<?, ?> request, @Nullable SSLSession session, String setting) {
-    request
-        .response()
-        .status(GrpcStatus.PERMISSION_DENIED)
-        .statusMessage(
-            "the certificate has the names %s, but %s of the coordinator has none of them; add one"
-                .formatted(NodeTls.names(session), setting))
-        .end();
+    GrpcResponses.end(
+        request.response(),
+        GrpcStatus.PERMISSION_DENIED,
+        "the certificate has the names %s, but %s of the coordinator has none of them; add one"
+            .formatted(NodeTls.names(session), setting));
   }
 
   private boolean hasClusterKey(GrpcServerRequest<?, ?> request) {

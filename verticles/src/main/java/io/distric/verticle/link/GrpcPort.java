@@ -104,6 +104,7 @@ final class GrpcPort {
           .end("this port is only for gRPC; send HTTP requests to the port of http.port\n");
     } else if (clients != null) {
       if (connections.admits(request)) {
+        GrpcResponses.acceptOnlyPlain(request.response());
         clients.handle(request);
       }
     } else {

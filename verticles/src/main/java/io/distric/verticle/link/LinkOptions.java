@@ -1,9 +1,11 @@
 package io.distric.verticle.link;
 
 import io.distric.security.NodeTls;
+import io.distric.verticle.Http2Limits;
 import io.distric.verticle.ServerTls;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
+import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpVersion;
@@ -59,6 +61,8 @@ final class LinkOptions {
             .setHttp2ConnectionWindowSize(WINDOW_BYTES)
             // Otherwise the event stream of a client whose machine has disappeared stays open.
             .setTcpKeepAlive(true);
+    Http2Limits.allowCancels(options)
+        .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(Http2Limits.CALLS_MAX));
     if (tls != null) {
       ServerTls.use(options.setUseAlpn(true), tls, ClientAuth.REQUIRED);
     }

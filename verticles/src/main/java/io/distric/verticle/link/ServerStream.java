@@ -1,5 +1,6 @@
 package io.distric.verticle.link;
 
+import io.distric.verticle.GrpcResponses;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.GrpcServerRequest;
 
@@ -56,7 +57,7 @@ final class ServerStream<Q, A> {
   void refuse(GrpcStatus status, String why) {
     if (!closed) {
       close();
-      request.response().status(status).statusMessage(why).end();
+      GrpcResponses.end(request.response(), status, why);
     }
   }
 

@@ -148,6 +148,30 @@ final class ConnectionTest {
     }
   }
 
+  @Test
+  void shouldAnswerAllCompleteRequestsOfAClientThatHasClosedItsSide() throws Exception {
+    for (int last = 0; last < 5; last++) {
+      String requests =
+          request(1, "half-a" + last)
+              + request(0, "half-b" + last)
+              + request(last, "half-c" + last);
+      for (String rest : List.of("", post("", "", "{\"a\":1}").replace("1}", ""))) {
+        try (Socket socket = connect()) {
+          // when
+          socket.getOutputStream().write((requests + rest).getBytes(ISO_8859_1));
+          socket.shutdownOutput();
+
+          // then
+          assertEquals(
+              List.of("half-a" + last, "half-b" + last, "half-c" + last),
+              answers(socket.getInputStream().readAllBytes()).stream()
+                  .map(answer -> answer.body().replaceAll("(?s).*(half-\\w+).*", "$1"))
+                  .toList());
+        }
+      }
+    }
+  }
+
   private static String request(int kind, String id) {
     return switch (kind) {
       case 0 -> post("?wait=result", "", "{\"message_id\":\"" + id + "\",\"kind\":\"go\"}");

@@ -81,6 +81,11 @@ final class FrameClient implements AutoCloseable {
     socket.getOutputStream().write(bytes);
   }
 
+  /** Closes the side of the client. */
+  void endOutput() throws IOException {
+    socket.shutdownOutput();
+  }
+
   /** Sends a message and returns its answer. */
   Answer message(String body) throws IOException {
     return message("", body);

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests messages that clients send over TCP. */
 final class TcpMessagesTest {
@@ -54,6 +56,29 @@ final class TcpMessagesTest {
   @AfterAll
   static void stop() {
     node.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3, 3000})
+  void shouldAnswerAllFramesOfAClientThatHasClosedItsSide(int count) throws Exception {
+    try (FrameClient client = FrameClient.open(node.node())) {
+      // given: with many frames, the node pauses before it has read all
+      ByteArrayOutputStream frames = new ByteArrayOutputStream();
+      for (int id = 1; id <= count; id++) {
+        String message = id % 1000 == 3 ? "{\"amount\": 2000}" : "{}";
+        frames.write(FrameClient.frame(id, FrameClient.MESSAGES, "", message));
+      }
+
+      // when
+      client.write(frames.toByteArray());
+      client.endOutput();
+
+      // then
+      assertEquals(
+          count,
+          client.read(count).values().stream().filter(answer -> answer.status() == 202).count());
+      assertThrows(EOFException.class, client::read);
+    }
   }
 
   @Test
