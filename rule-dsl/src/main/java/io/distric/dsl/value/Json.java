@@ -24,6 +24,12 @@ public final class Json {
   /** Default for the maximum nesting depth. */
   public static final int DEPTH_MAX = 512;
 
+  /**
+   * Maximum nesting depth of JSON that was already validated: a message can have 1000 levels, and
+   * rules and workflows can put it inside other values.
+   */
+  public static final int TRUSTED_DEPTH_MAX = 1200;
+
   private final JsonScanner scanner = new JsonScanner();
   private final int depthMax;
 
@@ -65,7 +71,7 @@ public final class Json {
   /** Reads a range that was already validated. */
   public static Value trusted(byte[] bytes, int offset, int length) {
     try {
-      return parse(bytes, offset, length);
+      return parse(bytes, offset, length, TRUSTED_DEPTH_MAX);
     } catch (MalformedJson e) {
       throw new IllegalStateException(
           "internal error: JSON that was already validated is invalid", e);

@@ -124,6 +124,9 @@ public enum EngineFeature {
   /** Values in the URL of {@code http.request} are encoded. */
   URL_ENCODING_OF_REQUESTS(5),
 
+  /** Expressions read messages and results with more than 512 levels, instead of missing values. */
+  DEEP_VALUES(6),
+
   /** The catalog stores large tables and lists in several parts. */
   LARGE_CATALOG_ITEMS(6),
 

@@ -4,6 +4,9 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamWriteConstraints;
+import io.distric.dsl.value.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -18,7 +21,13 @@ import org.jspecify.annotations.Nullable;
 /** Converts JSON to maps, lists, strings, decimals, booleans and nulls, which task plugins use. */
 public final class PlainJson {
 
-  private static final JsonFactory FACTORY = new JsonFactory();
+  private static final JsonFactory FACTORY =
+      JsonFactory.builder()
+          .streamReadConstraints(
+              StreamReadConstraints.builder().maxNestingDepth(Json.TRUSTED_DEPTH_MAX).build())
+          .streamWriteConstraints(
+              StreamWriteConstraints.builder().maxNestingDepth(Json.TRUSTED_DEPTH_MAX).build())
+          .build();
   private static final byte[] EMPTY_OBJECT = {'{', '}'};
 
   private PlainJson() {}

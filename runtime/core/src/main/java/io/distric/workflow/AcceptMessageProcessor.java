@@ -139,7 +139,7 @@ final class AcceptMessageProcessor {
     List<WorkflowPlan> plans = new ArrayList<>(message.runs().size());
     for (Run run : message.runs()) {
       if (run.version() == Run.NO_VERSION) {
-        plans.add(unusable(decision, run, MISSING));
+        plans.add(unusable(run, MISSING));
         continue;
       }
       DefinitionTable.Use use = state.definitions.get(run.workflow(), run.version());
@@ -154,7 +154,7 @@ final class AcceptMessageProcessor {
         }
       }
       if (use.plan == null && decision.context.has(EngineFeature.INVALID_WORKFLOW_FAILS_INSTANCE)) {
-        plans.add(unusable(decision, run, "cannot be run: " + use.fault));
+        plans.add(unusable(run, "cannot be run: " + use.fault));
         continue;
       }
       if (use.plan == null) {
@@ -167,8 +167,8 @@ final class AcceptMessageProcessor {
     return plans;
   }
 
-  private static WorkflowPlan unusable(Decision decision, Run run, String fault) {
-    return WorkflowPlan.unusable(run.workflow(), run.version(), fault, decision.context.language());
+  private static WorkflowPlan unusable(Run run, String fault) {
+    return WorkflowPlan.unusable(run.workflow(), run.version(), fault);
   }
 
   private List<UUID> ids(EntryContext context, AcceptMessage message, int position) {
@@ -221,7 +221,7 @@ final class AcceptMessageProcessor {
         plan,
         message.messageId(),
         run.ruleId(),
-        plan.inputDefaults.complete(run.input()),
+        plan.inputDefaults.complete(run.input(), context.language()),
         message.payload(),
         run.options().withIdempotencyKey(Optional.empty()), // the next argument replaces it
         key == null ? scheduledKey(context, message, ordinal) : key,

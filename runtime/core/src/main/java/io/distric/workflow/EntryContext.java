@@ -22,6 +22,12 @@ record EntryContext(
     EngineLimits limits,
     WorkflowLanguage language) {
 
+  EntryContext {
+    if (EngineFeature.DEEP_VALUES.isIn(level)) {
+      language = new DeepValues(language);
+    }
+  }
+
   /** Returns whether the engine level has a feature. */
   boolean has(EngineFeature feature) {
     return feature.isIn(level);

@@ -10,13 +10,11 @@ import java.util.List;
  *
  * @param names names of the inputs that have a default value
  * @param values one expression for each name
- * @param language reads and writes JSON
  */
-record InputDefaults(
-    List<String> names, List<CompiledExpression> values, WorkflowLanguage language) {
+record InputDefaults(List<String> names, List<CompiledExpression> values) {
 
   /** Adds default values for the inputs that the rule has not set. */
-  byte[] complete(byte[] input) {
+  byte[] complete(byte[] input, WorkflowLanguage language) {
     if (names.isEmpty() || !(language.parse(input) instanceof Value.Fields(var given))) {
       return input;
     }

@@ -124,7 +124,7 @@ final class InstanceScope implements Scope {
     return nesting != null
             && outer != null
             && outer.draft.plan.node(nesting.ordinal()).work() instanceof PlanNode.RunWorkflow child
-        ? child.input(draft.plan, outer)
+        ? child.input(draft.plan, outer, draft.context.language())
         : draft.header.input;
   }
 

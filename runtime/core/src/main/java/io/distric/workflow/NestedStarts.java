@@ -95,7 +95,12 @@ final class NestedStarts {
         WorkflowPlan plan = use == null ? null : use.plan;
         yield plan == null
             ? null
-            : header(outer, id, nesting, plan, child.input(plan, outer.scope()));
+            : header(
+                outer,
+                id,
+                nesting,
+                plan,
+                child.input(plan, outer.scope(), outer.context.language()));
       }
     };
   }

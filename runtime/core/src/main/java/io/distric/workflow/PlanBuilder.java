@@ -120,7 +120,7 @@ final class PlanBuilder {
         new PlanEdges(workflow.id(), drafts).resolve(),
         false,
         null,
-        new InputDefaults(List.of(), List.of(), language),
+        new InputDefaults(List.of(), List.of()),
         configuration(),
         new WorkflowPlan.Body(item, condition.map(Supplier::get).orElse(null)),
         "");
@@ -311,7 +311,7 @@ final class PlanBuilder {
     List<String> names = withDefault.stream().map(Schema.Field::name).toList();
     List<Supplier<CompiledExpression>> values =
         withDefault.stream().map(input -> expressions.add(input.fallback().orElseThrow())).toList();
-    return () -> new InputDefaults(names, values.stream().map(Supplier::get).toList(), language);
+    return () -> new InputDefaults(names, values.stream().map(Supplier::get).toList());
   }
 
   private PlanDraft draft(Step step, Part part, @Nullable Guard guard) {

@@ -146,8 +146,8 @@ record PlanNode(
     }
 
     /** Returns the input of the other workflow, with its defaults. */
-    byte[] input(WorkflowPlan child, Scope scope) {
-      return child.inputDefaults.complete(input.bind(scope));
+    byte[] input(WorkflowPlan child, Scope scope, WorkflowLanguage language) {
+      return child.inputDefaults.complete(input.bind(scope), language);
     }
   }
 }

@@ -99,8 +99,7 @@ final class WorkflowPlan {
   }
 
   /** Creates a plan without steps for a workflow that cannot run. */
-  static WorkflowPlan unusable(
-      String workflow, long version, String fault, WorkflowLanguage language) {
+  static WorkflowPlan unusable(String workflow, long version, String fault) {
     Workflow nothing =
         new Workflow(
             workflow,
@@ -117,7 +116,7 @@ final class WorkflowPlan {
         new PlanNode[0],
         false,
         null,
-        new InputDefaults(List.of(), List.of(), language),
+        new InputDefaults(List.of(), List.of()),
         null,
         null,
         fault);
