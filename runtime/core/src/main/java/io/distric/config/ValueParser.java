@@ -112,8 +112,8 @@ public final class ValueParser {
 
   private static boolean truth(String text) {
     return switch (text) {
-      case "true" -> true;
-      case "false" -> false;
+      case "true", "True", "TRUE" -> true;
+      case "false", "False", "FALSE" -> false;
       default -> throw new IllegalArgumentException("must be true or false");
     };
   }

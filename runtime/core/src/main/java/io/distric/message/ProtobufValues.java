@@ -5,11 +5,11 @@ import static io.distric.message.ProtobufParts.NONE;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.MalformedMessage.Kind;
+import io.distric.dsl.match.message.BinaryNumbers;
 import io.distric.dsl.value.JsonWriter;
 import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
 import io.distric.message.ProtobufType.Field;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -28,6 +28,7 @@ final class ProtobufValues {
   private static final int SECONDS = 0;
 
   private static final int NANOS = 1;
+  private static final int NANOS_MAX = 999_999_999;
 
   private final ProtobufParts parts;
   private final ProtobufReader in;
@@ -67,11 +68,13 @@ final class ProtobufValues {
       case BYTES -> json.base64(in.bytes(), parts.from(part), end);
       case DOUBLE -> {
         double value = Double.longBitsToDouble(in.fixed(Double.BYTES, end));
-        decimal(Double.isFinite(value), Double.toString(value), part);
+        requireFinite(value, part);
+        json.value(new Value.Num(BinaryNumbers.ofDouble(value)));
       }
       case FLOAT -> {
         float value = Float.intBitsToFloat((int) in.fixed(Float.BYTES, end));
-        decimal(Float.isFinite(value), Float.toString(value), part);
+        requireFinite(value, part);
+        json.value(new Value.Num(BinaryNumbers.ofFloat(value)));
       }
       case BOOL ->
           json.value(in.whole(field.kind(), end) == 0 ? Value.Bool.FALSE : Value.Bool.TRUE);
@@ -92,12 +95,10 @@ final class ProtobufValues {
     }
   }
 
-  /** Writes the shortest decimal that has the nearest binary number, so that 0.1 stays 0.1. */
-  private void decimal(boolean finite, String shortest, int part) throws MalformedMessage {
-    if (!finite) {
-      throw in.faultIn(part, Kind.NUMBER_RANGE, shortest + " is not a number that rules can read");
+  private void requireFinite(double value, int part) throws MalformedMessage {
+    if (!Double.isFinite(value)) {
+      throw in.faultIn(part, Kind.NUMBER_RANGE, value + " is not a number that rules can read");
     }
-    json.value(new Value.Num(new BigDecimal(shortest)));
   }
 
   /** Returns a {@code google.protobuf.Timestamp} in ISO 8601. */
@@ -106,7 +107,14 @@ final class ProtobufValues {
     if (seconds < TIME_MIN || seconds > TIME_MAX) {
       throw in.faultIn(part, Kind.NUMBER_RANGE, "the timestamp is not in the years 1 to 9999");
     }
-    return Instant.ofEpochSecond(seconds, whole(type, frame, NANOS)).toString();
+    long nanos = whole(type, frame, NANOS);
+    if (nanos < 0 || nanos > NANOS_MAX) {
+      throw in.faultIn(
+          part,
+          Kind.NUMBER_RANGE,
+          "the timestamp has " + nanos + " nanoseconds, but only 0 to " + NANOS_MAX + " are valid");
+    }
+    return Instant.ofEpochSecond(seconds, nanos).toString();
   }
 
   /** Returns a {@code google.protobuf.Duration} as rules read it, such as {@code 90s}. */

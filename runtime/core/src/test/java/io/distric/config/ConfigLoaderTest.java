@@ -23,6 +23,17 @@ class ConfigLoaderTest {
   @TempDir Path folder;
 
   @Test
+  void shouldReadTrueAndFalseInEachSpellingOfYaml() {
+    // when
+    NodeConfig config =
+        ConfigLoader.with(Map.of("http.insecure", "True", "journal.messages", "FALSE"));
+
+    // then
+    assertTrue(config.http().insecure());
+    assertFalse(config.journal().messages());
+  }
+
+  @Test
   void shouldPreferFlagsToEnvironmentToFileToDefaults() throws Exception {
     // given
     Path file = file("http:\n  host: a\n  port: 1\n  bodyBytesMax: 2Mi\n");

@@ -34,6 +34,8 @@ import io.distric.dsl.match.MalformedMessage.Kind;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ProtobufDecoderTest {
 
@@ -248,6 +250,42 @@ final class ProtobufDecoderTest {
     assertThrows(
         InvalidDescriptorsException.class, () -> ProtobufTypes.names("syntax".getBytes(UTF_8)));
     assertThrows(InvalidDescriptorsException.class, () -> ProtobufTypes.names(new byte[0]));
+  }
+
+  @Test
+  void shouldRefuseATimestampWithMoreNanosecondsThanASecond() {
+    // then
+    assertRefused(Kind.NUMBER_RANGE, "/sent_at", "shop.v1.Order", "1a 06 10 8094ebdc03");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"EDITION_2023", "EDITION_2024"})
+  void shouldLeaveOutUnsetFieldsOfEditionsUnlessTheirPresenceIsImplicit(String edition)
+      throws Exception {
+    // given
+    String text =
+        """
+        name: "new.proto" syntax: "editions" edition: %s
+        message_type {
+          name: "Order"
+          field { name: "paid" number: 1 type: TYPE_BOOL label: LABEL_OPTIONAL }
+          field { name: "sent" number: 2 type: TYPE_BOOL label: LABEL_OPTIONAL
+                  options { features { field_presence: IMPLICIT } } }
+        }
+        """
+            .formatted(edition);
+    FileDescriptorSet set =
+        FileDescriptorSet.newBuilder()
+            .addFile(TextFormat.parse(text, FileDescriptorProto.class))
+            .build();
+    ProtobufTypes edited = ProtobufTypes.of(List.of(set.toByteArray()));
+    ProtobufDecoder decoder = new ProtobufDecoder(edited, 10_000, 64, true);
+
+    // when
+    int size = decoder.read(edited.find("Order"), new byte[0], 0, 0);
+
+    // then
+    assertEquals("{\"sent\":false}", new String(decoder.json(), 0, size, UTF_8));
   }
 
   @Test

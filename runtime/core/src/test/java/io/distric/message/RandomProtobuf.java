@@ -18,6 +18,7 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.distric.dsl.match.message.BinaryNumbers;
 import io.distric.dsl.value.Value;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -221,6 +222,8 @@ final class RandomProtobuf {
       case EnumValueDescriptor word -> new Value.Text(word.getName());
       // Only in an entry of a map that a later one replaces. The decoder refuses all others.
       case Number number when !Double.isFinite(number.doubleValue()) -> Value.Null.NULL;
+      case Float number -> new Value.Num(BinaryNumbers.ofFloat(number));
+      case Double number -> new Value.Num(BinaryNumbers.ofDouble(number));
       case Number number -> {
         String digits =
             switch (field.getType()) {

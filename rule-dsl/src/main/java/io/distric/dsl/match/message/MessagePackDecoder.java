@@ -5,7 +5,6 @@ import io.distric.dsl.match.MalformedMessage.Kind;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.JsonWriter;
 import io.distric.dsl.value.Value;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -21,6 +20,8 @@ public final class MessagePackDecoder {
 
   /** Timestamps of 8 bytes have the seconds in the lower bits, and the nanoseconds above them. */
   private static final int SECONDS_BITS = 34;
+
+  private static final int NANOS_MAX = 999_999_999;
 
   /** The largest limit that the {@link JsonDecoder} can have. It checks the actual one. */
   private static final int DEPTH_MAX = 1000;
@@ -71,11 +72,13 @@ public final class MessagePackDecoder {
       }
       case FLOAT -> {
         float value = Float.intBitsToFloat((int) number(Float.BYTES));
-        decimal(Float.isFinite(value), Float.toString(value), from);
+        requireFinite(value, from);
+        json.value(new Value.Num(BinaryNumbers.ofFloat(value)));
       }
       case DOUBLE -> {
         double value = Double.longBitsToDouble(number(Double.BYTES));
-        decimal(Double.isFinite(value), Double.toString(value), from);
+        requireFinite(value, from);
+        json.value(new Value.Num(BinaryNumbers.ofDouble(value)));
       }
       case TEXT -> text(size(type));
       case BINARY -> {
@@ -151,12 +154,10 @@ public final class MessagePackDecoder {
     json.text(bytes, from, at);
   }
 
-  /** Writes a binary number as the shortest decimal that identifies it, so that 0.1 stays 0.1. */
-  private void decimal(boolean finite, String shortest, int from) throws MalformedMessage {
-    if (!finite) {
-      throw fault(Kind.NUMBER_RANGE, shortest + " is not a number that rules can read", from);
+  private void requireFinite(double value, int from) throws MalformedMessage {
+    if (!Double.isFinite(value)) {
+      throw fault(Kind.NUMBER_RANGE, value + " is not a number that rules can read", from);
     }
-    json.value(new Value.Num(new BigDecimal(shortest)));
   }
 
   private void extension(int length, int from) throws MalformedMessage {
@@ -173,6 +174,12 @@ public final class MessagePackDecoder {
     if (length == 8) {
       nanos = seconds >>> SECONDS_BITS;
       seconds &= (1L << SECONDS_BITS) - 1;
+    }
+    if (nanos > NANOS_MAX) {
+      throw fault(
+          Kind.NUMBER_RANGE,
+          "the timestamp has " + nanos + " nanoseconds, but at most " + NANOS_MAX + " are valid",
+          from);
     }
     try {
       json.text(Instant.ofEpochSecond(seconds, nanos).toString());
