@@ -3,24 +3,31 @@ package io.distric.replica;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import org.apache.ratis.server.RaftServer;
 
 /**
  * Notices that Ratis could not write the term or the members of a log. Ratis only logs this and
- * continues: a candidate then never stands again, and a restart would find an empty file.
+ * continues: a candidate then never stands again, and a restart would find an empty file. Confined
+ * to one thread.
  */
 final class MetadataCheck {
 
-  private MetadataCheck() {}
+  /** Ratis changes the term before it writes it, and the write can take seconds. */
+  private static final int MISSES_MAX = 10;
 
-  /** Stops the log if a write has failed, so that it is repaired and opened again. Can block. */
-  static void run(RatisGroup group) {
+  /** For each log, the number of successive checks at which its term was not on disk. */
+  private final Map<String, Integer> misses = new HashMap<>();
+
+  /** Stops the log if a write has failed, so that it is repaired. Call it twice a second. */
+  void run(RatisGroup group) {
     RaftServer.Division division = group.division();
     if (division == null || !division.getInfo().isAlive()) {
       return;
     }
     try {
-      requireTerm(division, group.machine().term());
+      requireTerm(group, division.getInfo().getCurrentTerm());
       if (isEmpty(membersFile(division.getRaftStorage().getStorageDir().getRoot().toPath()))) {
         throw new IOException("its members were not stored");
       }
@@ -29,15 +36,11 @@ final class MetadataCheck {
     }
   }
 
-  private static void requireTerm(RaftServer.Division division, TermCopy term) throws IOException {
-    if (term.stored() == division.getInfo().getCurrentTerm()) {
-      return;
-    }
-    // Ratis holds this lock from a change of the term until it has written it.
-    synchronized (division) {
-      if (term.stored() != division.getInfo().getCurrentTerm()) {
-        throw new IOException("its term was not stored");
-      }
+  private void requireTerm(RatisGroup group, long current) throws IOException {
+    if (group.machine().term().stored() >= current) {
+      misses.remove(group.name());
+    } else if (misses.merge(group.name(), 1, Integer::sum) >= MISSES_MAX) {
+      throw new IOException("its term was not stored");
     }
   }
 

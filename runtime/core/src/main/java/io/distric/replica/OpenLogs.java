@@ -57,6 +57,7 @@ final class OpenLogs {
   private final ExecutorService snapshots;
   private final Relay relay;
   private final PeerGuard guard;
+  private final MetadataCheck metadata = new MetadataCheck();
   private final GroupFolders folders;
   private final ClientId client = ClientId.randomId();
   private final Map<String, RatisGroup> groups = new LinkedHashMap<>();
@@ -227,7 +228,7 @@ final class OpenLogs {
   void tick() {
     for (RatisGroup group : groups.values()) {
       try {
-        MetadataCheck.run(group);
+        metadata.run(group);
         group.tick();
       } catch (RuntimeException | Error bug) {
         LOG.error(

@@ -22,6 +22,7 @@ final class LedgerMachine implements LogMachine {
   private boolean snapshotsFail;
   private boolean resetFails;
   private volatile Consumer<String> beforeApply = text -> {};
+  private volatile Runnable beforeReset = () -> {};
   private volatile CountDownLatch gate = new CountDownLatch(0);
 
   /** The result of {@code apply}. Tests check that it is passed by reference. */
@@ -29,10 +30,16 @@ final class LedgerMachine implements LogMachine {
 
   @Override
   public synchronized void reset() throws IOException {
+    beforeReset.run();
     if (resetFails) {
       throw new IOException("planted");
     }
     texts.clear();
+  }
+
+  /** Sets an action that runs while the log opens. */
+  void beforeReset(Runnable hook) {
+    beforeReset = hook;
   }
 
   synchronized void failReset(boolean fail) {

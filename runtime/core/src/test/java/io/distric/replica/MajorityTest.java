@@ -1,10 +1,14 @@
 package io.distric.replica;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** An acknowledged entry stays on a majority of three members, whatever their disks do. */
 @Tag("system")
@@ -128,6 +133,45 @@ class MajorityTest implements Peers {
   }
 
   @Test
+  void shouldOpenTheLogAgainIfItsTermCannotBeWritten() throws IOException {
+    // given: Ratis cannot create its temporary file
+    Path obstacle = Files.createDirectory(folder(1).resolve("current/raft-meta.tmp"));
+
+    // when
+    log(0).transferLeadership("m2").join();
+
+    // then
+    Waiting.until("the fault", () -> replicas[1].recentFault().contains("term was not stored"));
+    Files.deleteIfExists(obstacle);
+    Waiting.until("the member follows", () -> !log(1).status().leader().isEmpty());
+  }
+
+  @Test
+  void shouldLogNoErrorForRequestsThatArriveWhileAMemberOpensItsLog() throws IOException {
+    // given
+    replicas[1].close();
+    Logger ratis = (Logger) LoggerFactory.getLogger("org.apache.ratis");
+    ListAppender<ILoggingEvent> errors = new ListAppender<>();
+    errors.start();
+    ratis.addAppender(errors);
+    LocalMember local = member(1);
+    try (ScriptedLeader leader = new ScriptedLeader(local, "127.0.0.1:" + ports[1])) {
+      LedgerMachine slow = new LedgerMachine();
+      slow.beforeReset(
+          () -> assertThrows(CompletionException.class, leader.repeatFirstEntry(1)::join));
+
+      // when
+      start(1, slow);
+    } finally {
+      ratis.detachAppender(errors);
+    }
+
+    // then
+    assertEquals(List.of(), errors.list);
+    awaitEverywhere("first");
+  }
+
+  @Test
   void shouldElectNoMemberThatLacksEntriesWhichAnotherOneHasApplied() throws IOException {
     // given
     LogProgress own = log(1).progress().orElseThrow();
@@ -173,16 +217,24 @@ class MajorityTest implements Peers {
   }
 
   private void start(int i) throws IOException {
-    machines[i] = new LedgerMachine();
-    LocalMember.Start start = i == 0 ? LocalMember.Start.FOUNDER : LocalMember.Start.JOIN;
+    start(i, new LedgerMachine());
+  }
+
+  private void start(int i, LedgerMachine machine) throws IOException {
+    machines[i] = machine;
     replicas[i] =
         Replicas.open(
             TestReplicas.member(ports[i], i == 0 ? 1 << 20 : SMALL),
-            new LocalMember(dir.resolve("m" + i), "test", "m" + i, start, null),
+            member(i),
             List.of(new GroupSpec("ledger", machines[i])),
             TestReplicas.PROPOSAL_TIMEOUT,
             () -> "",
             this);
+  }
+
+  private LocalMember member(int i) {
+    LocalMember.Start start = i == 0 ? LocalMember.Start.FOUNDER : LocalMember.Start.JOIN;
+    return new LocalMember(dir.resolve("m" + i), "test", "m" + i, start, null);
   }
 
   private SupervisedGroup log(int i) {
