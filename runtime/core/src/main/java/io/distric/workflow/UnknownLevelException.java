@@ -13,7 +13,8 @@ public final class UnknownLevelException extends RuntimeException {
     super(message(level, levelMax));
   }
 
-  static String message(int level, int levelMax) {
+  /** Returns the message for operators. */
+  public static String message(int level, int levelMax) {
     String supported = "this release supports only levels up to " + levelMax;
     return "the data needs engine level " + level + ", but " + supported + "; use a newer release";
   }

@@ -21,12 +21,18 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP server of a worker. It has only the health checks and the metrics. */
+/**
+ * The HTTP server of a worker, which has only the health checks and the metrics, or of a
+ * coordinator that cannot start yet, which has only the health checks.
+ */
 public final class MonitoringVerticle extends VerticleBase {
+
+  private static final int RETRY_SECONDS = 5;
 
   private final ServerConfig config;
   private final @Nullable NodeTls tls;
   private final MonitoringRoutes routes;
+  private final boolean starting;
   private int connections;
   private volatile int port;
 
@@ -37,7 +43,29 @@ public final class MonitoringVerticle extends VerticleBase {
    */
   public MonitoringVerticle(
       NodeConfig config, @Nullable NodeTls tls, Health health, PrometheusMeterRegistry registry) {
+    this(config, config.http().port(), false, tls, health, registry);
+  }
+
+  /** Creates the server for a port of a coordinator that waits for free disk space. */
+  public static MonitoringVerticle ofStartingNode(
+      NodeConfig config,
+      int port,
+      @Nullable NodeTls tls,
+      Health health,
+      PrometheusMeterRegistry registry) {
+    return new MonitoringVerticle(config, port, true, tls, health, registry);
+  }
+
+  private MonitoringVerticle(
+      NodeConfig config,
+      int port,
+      boolean starting,
+      @Nullable NodeTls tls,
+      Health health,
+      PrometheusMeterRegistry registry) {
     this.config = config.http();
+    this.port = port;
+    this.starting = starting;
     this.tls = tls;
     this.routes =
         new MonitoringRoutes(
@@ -51,16 +79,19 @@ public final class MonitoringVerticle extends VerticleBase {
   public Future<?> start() {
     Router router = Router.router(vertx);
     routes.mountHealth(router);
-    router.get("/metrics").handler(routes::metrics);
+    if (!starting) {
+      router.get("/metrics").handler(routes::metrics);
+    }
     for (Route route : router.getRoutes()) {
       route.method(HttpMethod.HEAD);
     }
-    router.errorHandler(404, MonitoringVerticle::notFound);
+    router.errorHandler(
+        404, starting ? MonitoringVerticle::notReady : MonitoringVerticle::notFound);
     return vertx
         .createHttpServer(options())
         .connectionHandler(this::onConnection)
         .requestHandler(router)
-        .listen(config.port(), config.host())
+        .listen(port, config.host())
         .onSuccess(server -> port = server.actualPort());
   }
 
@@ -90,6 +121,14 @@ public final class MonitoringVerticle extends VerticleBase {
     }
     connections++;
     connection.closeHandler(closed -> connections--);
+  }
+
+  private static void notReady(RoutingContext context) {
+    HttpResponses.problem(
+        context.request(),
+        ProblemCode.NOT_READY.retry(
+            "this node does not start before its disk has enough space; see /health/ready",
+            RETRY_SECONDS));
   }
 
   private static void notFound(RoutingContext context) {

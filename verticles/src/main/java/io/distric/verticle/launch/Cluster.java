@@ -39,6 +39,7 @@ final class Cluster {
   private final @Nullable NodeTls tls;
   private final ClusterMember member;
   private final LinkVerticle link;
+  private final OtherReplicas others;
   private final AutoCloseable deployed;
   private final MissingEvents missingEvents;
 
@@ -79,16 +80,20 @@ final class Cluster {
             InstantSource.system(),
             member);
     member.follow(link::peers);
+    this.others = new OtherReplicas(folder, link::peers, link);
     this.deployed = loops.deploy(link);
     this.missingEvents = new MissingEvents(new OtherJournals(link, folder), member::avoidsWriting);
   }
 
-  /** Opens the replicated logs, after the cluster has a member that creates them. */
-  Replicas openLogs(Partitions partitions, CatalogMachine catalog)
-      throws IOException, InterruptedException {
-    LocalMember.Start start =
-        new ClusterStart(config.cluster(), folder, link, Partitions.groups(config)).decide();
-    Replicas replicas = partitions.openLogs(folder, config, catalog, start, tls, link);
+  /** Waits until it is clear how this node opens its logs, see {@link ClusterStart}. */
+  LocalMember.Start decideStart() throws IOException, InterruptedException {
+    return new ClusterStart(config, folder, link, member, others).decide();
+  }
+
+  /** Opens the replicated logs. */
+  Replicas openLogs(LocalMember.Start start, Partitions partitions, CatalogMachine catalog)
+      throws IOException {
+    Replicas replicas = partitions.openLogs(folder, config, catalog, start, tls, others);
     member.use(replicas, partitions);
     if (config.cluster().enabled()) {
       missingEvents.start(partitions);
@@ -113,9 +118,11 @@ final class Cluster {
     }
     ClusterWatch watch =
         new ClusterWatch(
-            config.cluster().addresses().size(), folder, view(replicas), member, catalog);
+            config.cluster().addresses().size(), folder, view(replicas), member, catalog, others);
     if (config.cluster().enabled()) {
       watch.start(health);
+    } else {
+      ReplicaComparison.registerAlone(health, folder.identity().nodeId(), member::replicaReport);
     }
     return watch;
   }

@@ -8,6 +8,7 @@ import io.distric.protocol.ProblemCode;
 import io.distric.replica.ReplicaGroup;
 import io.distric.verticle.FailureText;
 import io.distric.verticle.admin.MemberRoutes;
+import io.distric.verticle.link.PeerStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -50,7 +51,8 @@ final class ClusterCommands implements MemberRoutes.Commands {
       return ProblemCode.COORDINATOR_NOT_FOUND.problem(
           "there is no connection to a coordinator '%s'; start it with the addresses of this cluster"
                   .formatted(node)
-              + " in cluster.coordinators");
+              + " in cluster.coordinators, and with the same coordinate.partitions. If it has"
+              + " stopped, its log gives the reason");
     }
     return switch (action) {
       case ADD -> add(node);
@@ -61,6 +63,14 @@ final class ClusterCommands implements MemberRoutes.Commands {
   }
 
   private @Nullable Problem add(String node) throws InterruptedException {
+    for (PeerStatus peer : cluster.link().peers()) {
+      if (peer.node().equals(node) && self.settings().hasOtherPartitions(peer)) {
+        return ProblemCode.MEMBER_CHANGE_REFUSED.problem(
+            ("coordinate.partitions is %d on '%s', but %d in the cluster. Set the number of the"
+                 + " cluster there, and start the node with an empty data folder")
+                .formatted(SharedSettings.partitions(peer), node, self.partitions()));
+      }
+    }
     allow(node);
     // The leaders add the node themselves, see MemberChanges.
     return repeat(

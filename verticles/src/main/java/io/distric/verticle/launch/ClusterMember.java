@@ -12,6 +12,7 @@ import io.distric.replica.SupervisedGroup;
 import io.distric.verticle.ResourceSampler;
 import io.distric.verticle.link.LocalCoordinator;
 import io.distric.verticle.link.PeerStatus;
+import io.distric.verticle.link.ReplicaReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,8 +44,9 @@ final class ClusterMember implements LocalCoordinator {
    * Whether the node had replicated logs when it started. If not, it has no data until they are
    * open.
    */
-  private final boolean hadLogs;
+  private volatile boolean hadLogs;
 
+  private final SharedSettings settings;
   private final OtherClocks clocks = new OtherClocks();
   private final ResourceSampler resources = new ResourceSampler();
 
@@ -77,12 +79,22 @@ final class ClusterMember implements LocalCoordinator {
     this.diskIsFull = diskIsFull;
     this.engineLevelMax = engineLevelMax;
     this.onDrain = onDrain;
+    this.settings = new SharedSettings(config);
     this.hadLogs = folder.hasLogs();
   }
 
   /** Sets a function that returns the status of the other coordinators. */
   void follow(Supplier<List<PeerStatus>> coordinators) {
     others = coordinators;
+  }
+
+  /** The logs with which the node has started are not used. */
+  void forgetLogs() {
+    hadLogs = false;
+  }
+
+  SharedSettings settings() {
+    return settings;
   }
 
   /** The replicated logs are open. */
@@ -108,7 +120,17 @@ final class ClusterMember implements LocalCoordinator {
         System.currentTimeMillis(),
         pausedWorkers(),
         open == null ? Map.of() : lastEntries(open),
-        resources.sample());
+        resources.sample(),
+        replicaReport());
+  }
+
+  /** The settings and replicas of this coordinator. */
+  ReplicaReport replicaReport() {
+    Replicas open = replicas;
+    Partitions all = partitions;
+    return open == null || all == null
+        ? new ReplicaReport(settings.values(), Map.of(), "")
+        : new ReplicaReport(settings.values(), all.replicas(open), open.recentFault());
   }
 
   private static Map<String, Long> lastEntries(Replicas open) {
@@ -225,9 +247,13 @@ final class ClusterMember implements LocalCoordinator {
     return hangs;
   }
 
-  /** Whether a coordinator may join: the configuration lists it, or somebody has asked for it. */
+  /**
+   * Whether a coordinator may join: it has the same partitions, and the configuration lists it or
+   * somebody has asked for it.
+   */
   boolean mayJoin(PeerStatus peer) {
-    return config.cluster().addresses().contains(peer.address()) || allowed.contains(peer.node());
+    return !settings.hasOtherPartitions(peer)
+        && (config.cluster().addresses().contains(peer.address()) || allowed.contains(peer.node()));
   }
 
   @Override

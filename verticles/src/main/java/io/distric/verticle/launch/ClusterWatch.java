@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Does the regular work of a coordinator in a cluster, on a separate thread: notices when the
  * cluster has accepted or removed this node, adds members, transfers leaderships, replaces stopped
- * leaders and dead connections, loads the newest catalog, and checks the clock.
+ * leaders and dead connections, loads the newest catalog, and checks the clock and the replicas.
  */
 final class ClusterWatch implements AutoCloseable {
 
@@ -39,6 +39,7 @@ final class ClusterWatch implements AutoCloseable {
   private final Leaderships leaderships;
   private final StoppedLeaders stoppedLeaders;
   private final RemovedMember removedMember;
+  private final ReplicaComparison comparison;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("cluster-watch").daemon().factory());
@@ -53,7 +54,8 @@ final class ClusterWatch implements AutoCloseable {
       DataFolder folder,
       ClusterView cluster,
       ClusterMember self,
-      CatalogService catalog) {
+      CatalogService catalog,
+      OtherReplicas others) {
     this.coordinators = coordinators;
     this.folder = folder;
     this.cluster = cluster;
@@ -62,11 +64,13 @@ final class ClusterWatch implements AutoCloseable {
     this.changes = new MemberChanges(cluster, folder.identity().clusterId(), self, thread);
     this.leaderships = new Leaderships(cluster, self);
     this.stoppedLeaders = new StoppedLeaders(cluster);
+    this.comparison = new ReplicaComparison(cluster, self.settings(), others, self::replicaReport);
     this.removedMember = new RemovedMember(folder, cluster);
   }
 
   void start(Health health) {
     health.register("cluster", this::health);
+    comparison.register(health);
     var _ =
         thread.scheduleWithFixedDelay(
             this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
@@ -123,6 +127,7 @@ final class ClusterWatch implements AutoCloseable {
       clocks.compare(cluster.link().peers(), System.currentTimeMillis());
       cluster.replicas().reconnect(cluster.others(), SILENCE_MAX);
       removedMember.check();
+      comparison.check();
       DataFolder.Identity identity = folder.identity();
       if (identity.membership() == DataFolder.Membership.JOINING && isMember()) {
         folder.setCluster(identity.clusterId(), DataFolder.Membership.JOINED);

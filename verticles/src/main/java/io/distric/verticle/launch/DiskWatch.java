@@ -111,7 +111,8 @@ final class DiskWatch implements BooleanSupplier {
     return full;
   }
 
-  private boolean check() throws IOException {
+  /** Measures the free space. Returns whether the disk is nearly full. */
+  boolean check() throws IOException {
     free = Files.getFileStore(dir).getUsableSpace();
     boolean nowFull = free < freeSpaceMin;
     if (nowFull && !full) {

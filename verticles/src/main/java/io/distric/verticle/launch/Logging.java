@@ -65,6 +65,10 @@ public final class Logging {
     context.getLogger("org.apache.ratis").setLevel(Level.WARN);
     // Warns of each late heartbeat, several times a second. Health checks name silent members.
     context.getLogger("org.apache.ratis.grpc.server.GrpcLogAppender").setLevel(Level.ERROR);
+    // Warns of each stream that a stopping member ends. Other loggers report failed requests.
+    context
+        .getLogger("org.apache.ratis.grpc.server.GrpcServerProtocolService")
+        .setLevel(Level.ERROR);
     context.getLogger("io.netty").setLevel(Level.WARN);
     context.getLogger("io.vertx").setLevel(Level.WARN);
     // The source reports the errors of this client, whose debug output contains passwords.

@@ -7,6 +7,7 @@ import io.distric.config.HostPort;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.Evaluator;
 import io.distric.protocol.WorkerHello;
+import io.distric.replica.LocalMember;
 import io.distric.replica.Replicas;
 import io.distric.task.PlacementPlugins;
 import io.distric.task.TaskRegistry;
@@ -77,7 +78,7 @@ public final class Node implements RunningNode {
     this.nodeNews =
         new NodeNews(config.coordinate().leaseDuration(), config.execute().silenceMax());
     this.registry = Exemplars.registry(config.tracing());
-    // Event loops start slowly, so the logs are opened at the same time.
+    // Event loops start slowly, so the data folder is checked at the same time.
     this.starting =
         CompletableFuture.supplyAsync(
             () -> EventLoops.start(config.node().eventLoops(), config.http().connectionsMax()),
@@ -162,22 +163,19 @@ public final class Node implements RunningNode {
 
   private void run() throws IOException, InterruptedException {
     long startedAt = System.currentTimeMillis();
-    folder = DataFolder.open(config.node().data());
-    resources.add("data folder", folder);
-    DiskWatch disk = new DiskWatch(folder.dir(), config.replica().freeSpaceMin());
-    disk.awaitSpace(FAULT_TIMEOUT, missing -> Partitions.makeRoom(folder, config, missing));
+    DiskWatch disk = openFolder();
     identify();
     TaskRegistry tasks = TaskRegistry.load(config.execute());
     tasks.problems().forEach(LOG::warn);
+    // The journals close last, but open after the decision whether the data is used.
+    OpenResources journals = new OpenResources();
+    resources.add("journals", journals::close);
+    Cluster cluster = connect(disk);
+    LocalMember.Start start = cluster.decideStart();
     Partitions partitions = Partitions.open(folder, config, engineLevelMax, health, registry);
-    resources.add("journals", partitions);
+    journals.add("journals", partitions);
     CatalogMachine catalogMachine = new CatalogMachine();
-    loops = starting.join();
-    resources.add("event loops", loops::close);
-    Cluster cluster =
-        new Cluster(config, folder, disk, loops, session, key.orElse(""), engineLevelMax);
-    resources.add("connections to other nodes", cluster::close);
-    Replicas replicas = cluster.openLogs(partitions, catalogMachine);
+    Replicas replicas = cluster.openLogs(start, partitions, catalogMachine);
     resources.add("replicated logs", replicas);
     // The node may have joined another cluster when its logs were opened.
     identity = folder.identity();
@@ -219,6 +217,27 @@ public final class Node implements RunningNode {
     servers.startSources(this::giveUp);
     writeNodeFile(startedAt, replicas, cluster.port(), gossip);
     awaitReady(readiness);
+  }
+
+  /** Locks and checks the data folder, and waits until its disk has enough space. */
+  private DiskWatch openFolder() throws IOException, InterruptedException {
+    folder = DataFolder.open(config.node().data());
+    resources.add("data folder", folder);
+    StoredData.check(folder, config, engineLevelMax);
+    DiskWatch disk = new DiskWatch(folder.dir(), config.replica().freeSpaceMin());
+    new DiskWait(config, starting::join, registry)
+        .await(disk, FAULT_TIMEOUT, missing -> Partitions.makeRoom(folder, config, missing));
+    return disk;
+  }
+
+  /** Waits for the event loops, and connects to the other coordinators. */
+  private Cluster connect(DiskWatch disk) throws IOException, InterruptedException {
+    loops = starting.join();
+    resources.add("event loops", loops::close);
+    Cluster cluster =
+        new Cluster(config, folder, disk, loops, session, key.orElse(""), engineLevelMax);
+    resources.add("connections to other nodes", cluster::close);
+    return cluster;
   }
 
   /** Reports faults of the logs and event loops. */

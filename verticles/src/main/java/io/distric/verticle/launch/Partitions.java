@@ -9,7 +9,8 @@ import io.distric.protocol.ClusterCursors;
 import io.distric.protocol.Hold;
 import io.distric.replica.GroupSpec;
 import io.distric.replica.LocalMember;
-import io.distric.replica.Relay;
+import io.distric.replica.LogProgress;
+import io.distric.replica.Peers;
 import io.distric.replica.Replicas;
 import io.distric.security.NodeTls;
 import io.distric.storage.DatabaseHistory;
@@ -22,6 +23,8 @@ import io.distric.storage.HistoryProvider;
 import io.distric.storage.HistoryStore;
 import io.distric.telemetry.Health;
 import io.distric.telemetry.Metrics;
+import io.distric.verticle.link.ReplicaReport;
+import io.distric.workflow.EngineGauges;
 import io.distric.workflow.PartitionEngine;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -34,7 +37,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,11 +55,14 @@ final class Partitions implements AutoCloseable {
   private final List<FileJournal> journals = new ArrayList<>();
   private final List<PartitionMachine> machines = new ArrayList<>();
 
+  private final AtomicBoolean noting = new AtomicBoolean();
+  private final DataFolder data;
   private final int listScanMax;
   private final int engineLevelMax;
   private @Nullable DatabaseHistory database;
 
-  private Partitions(int listScanMax, int engineLevelMax) {
+  private Partitions(DataFolder data, int listScanMax, int engineLevelMax) {
+    this.data = data;
     this.listScanMax = listScanMax;
     this.engineLevelMax = engineLevelMax;
   }
@@ -71,7 +80,7 @@ final class Partitions implements AutoCloseable {
       Health health,
       MeterRegistry registry)
       throws IOException {
-    Partitions partitions = new Partitions(config.journal().listScanMax(), engineLevelMax);
+    Partitions partitions = new Partitions(folder, config.journal().listScanMax(), engineLevelMax);
     for (int p = 0; p < config.coordinate().partitions(); p++) {
       PartitionEngine engine = new PartitionEngine(p, DefinitionReader::read, engineLevelMax);
       // Unlike the wall clock, engine time does not jump when somebody sets a wrong time.
@@ -107,13 +116,26 @@ final class Partitions implements AutoCloseable {
   }
 
   /**
-   * Deletes old segments of the journals.
+   * Deletes old segments of the journals, and notes the engine level. Call it regularly.
    *
    * @param missing number of bytes to free; 0 if the disk has enough space
    */
   void retain(DataFolder folder, long missing) throws IOException {
     for (FileJournal journal : journals) {
       journal.retain(bytesMax(folder.dir(), size(), journal.bytes(), missing));
+    }
+    noteLevel();
+  }
+
+  private void noteLevel() throws IOException {
+    // The last regular call can overlap with the call at the end.
+    if (noting.compareAndSet(false, true)) {
+      try {
+        int level = machines.stream().mapToInt(it -> it.gauges().level()).max().orElse(0);
+        StoredData.noteLevel(data, level);
+      } finally {
+        noting.set(false);
+      }
     }
   }
 
@@ -161,7 +183,7 @@ final class Partitions implements AutoCloseable {
       CatalogMachine catalog,
       LocalMember.Start start,
       @Nullable NodeTls tls,
-      Relay relay)
+      Peers peers)
       throws IOException {
     List<GroupSpec> groups = new ArrayList<>();
     groups.add(new GroupSpec("catalog", catalog));
@@ -173,10 +195,29 @@ final class Partitions implements AutoCloseable {
         new LocalMember(folder.raft(), identity.clusterId(), identity.nodeId(), start, tls);
     Duration timeout = config.coordinate().proposalTimeout();
     Replicas replicas =
-        Replicas.open(config.replica(), local, groups, timeout, folder::fault, relay::send);
+        Replicas.open(config.replica(), local, groups, timeout, folder::fault, peers);
     folder.watch(folder.raft());
     folder.watch(folder.journal());
     return replicas;
+  }
+
+  /** The progress of each log that runs, with the hash of the state if it is a partition. */
+  Map<String, ReplicaReport.Replica> replicas(Replicas open) {
+    Map<String, ReplicaReport.Replica> all = new HashMap<>();
+    open.group("catalog")
+        .progress()
+        .ifPresent(it -> all.put("catalog", new ReplicaReport.Replica(it, 0, 0)));
+    for (int p = 0; p < size(); p++) {
+      LogProgress progress = open.group(group(p)).progress().orElse(null);
+      if (progress != null) {
+        // The state is read second, so it includes all entries of the progress.
+        EngineGauges state = machine(p).gauges();
+        long index = Math.max(progress.index(), state.index());
+        all.put(
+            group(p), new ReplicaReport.Replica(progress, index, state.hash() + state.entries()));
+      }
+    }
+    return all;
   }
 
   /** The highest engine level that this node supports. */
@@ -261,6 +302,7 @@ final class Partitions implements AutoCloseable {
     for (FileJournal journal : journals) {
       journal.close();
     }
+    noteLevel();
   }
 
   private static Health.Result health(FileJournal journal) {

@@ -106,7 +106,12 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     this.peerStreams = new PeerStreams(node, config.addresses());
     this.clusterWorkers = new ClusterWorkers(node, lease);
     this.coordinators =
-        new Coordinators(List.of(), config.addresses(), Set.of(), config.addresses().size());
+        new Coordinators(
+            List.of(),
+            config.addresses(),
+            Set.of(),
+            config.addresses().size(),
+            config.addresses().size());
   }
 
   /**
@@ -116,9 +121,14 @@ public final class LinkVerticle extends VerticleBase implements Relay {
    * @param unanswered addresses of those that have not answered
    * @param stopped node ids of those whose process has stopped: their machine refuses connections
    * @param addresses number of addresses that have or have not answered
+   * @param awaited number of addresses that have neither answered nor refused the connection
    */
   public record Coordinators(
-      List<PeerStatus> peers, List<String> unanswered, Set<String> stopped, int addresses) {}
+      List<PeerStatus> peers,
+      List<String> unanswered,
+      Set<String> stopped,
+      int addresses,
+      int awaited) {}
 
   @Override
   public Future<?> start() {

@@ -102,6 +102,11 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
     return stream.isConnected() ? status : null;
   }
 
+  /** Whether the coordinator has neither answered nor refused the connection. */
+  boolean isAwaited() {
+    return status() == null && !stream.isRefused();
+  }
+
   /** The coordinator whose process has stopped since it was connected, or an empty text. */
   String stopped() {
     return stream.isRefused() && status != null ? status.node() : "";

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param pausedWorkers workers that get no new tasks from it, with the reason
  * @param lastEntries index of the last entry of each of its replicated logs
  * @param resources its CPU and memory; null if it does not report them
+ * @param replicas its settings and replicas
  */
 public record PeerStatus(
     String node,
@@ -42,7 +43,8 @@ public record PeerStatus(
     long millis,
     Map<String, String> pausedWorkers,
     Map<String, Long> lastEntries,
-    @Nullable NodeResources resources) {
+    @Nullable NodeResources resources,
+    ReplicaReport replicas) {
 
   public PeerStatus {
     joining = List.copyOf(joining);
@@ -51,7 +53,7 @@ public record PeerStatus(
     lastEntries = Map.copyOf(lastEntries);
   }
 
-  /** Creates the status of a coordinator that does not report its CPU and memory. */
+  /** Creates the status of a coordinator that reports no resources and no replicas. */
   public PeerStatus(
       String node,
       String cluster,
@@ -78,7 +80,8 @@ public record PeerStatus(
         millis,
         pausedWorkers,
         lastEntries,
-        null);
+        null,
+        ReplicaReport.NONE);
   }
 
   /** Whether this coordinator leads a log of which a node is not a member. */
@@ -108,6 +111,7 @@ public record PeerStatus(
         .setMillis(millis)
         .putAllPausedWorkers(pausedWorkers)
         .putAllLastEntries(lastEntries)
+        .setReplicas(replicas.encode())
         .build();
   }
 
@@ -126,6 +130,7 @@ public record PeerStatus(
         status.getMillis(),
         status.getPausedWorkersMap(),
         status.getLastEntriesMap(),
-        status.hasResources() ? WorkerMessages.decode(status.getResources()) : null);
+        status.hasResources() ? WorkerMessages.decode(status.getResources()) : null,
+        ReplicaReport.decode(status.getReplicas()));
   }
 }

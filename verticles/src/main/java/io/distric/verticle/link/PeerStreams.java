@@ -119,7 +119,8 @@ final class PeerStreams {
             .map(PeerClient::stopped)
             .filter(stopped -> !stopped.isEmpty() && !connected.contains(stopped))
             .collect(Collectors.toUnmodifiableSet()),
-        listed.size());
+        listed.size(),
+        (int) clients.values().stream().filter(PeerClient::isAwaited).count());
   }
 
   private boolean isUnanswered(String address) {

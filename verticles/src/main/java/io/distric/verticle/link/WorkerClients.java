@@ -129,7 +129,8 @@ final class WorkerClients {
     Set<String> all = new LinkedHashSet<>(addresses);
     all.addAll(clients.keySet());
     List<String> unanswered = all.stream().filter(address -> !hasAnswered(address)).toList();
-    return new LinkVerticle.Coordinators(List.of(), unanswered, Set.of(), all.size());
+    return new LinkVerticle.Coordinators(
+        List.of(), unanswered, Set.of(), all.size(), unanswered.size());
   }
 
   private boolean hasAnswered(String address) {

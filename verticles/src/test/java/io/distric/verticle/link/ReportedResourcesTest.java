@@ -20,7 +20,20 @@ final class ReportedResourcesTest {
     NodeResources resources = new NodeResources(4, 350, 8L << 30, 5L << 30);
     PeerStatus status =
         new PeerStatus(
-            "n1", "", "", "", List.of(), Map.of(), false, "", 1, 0, Map.of(), Map.of(), resources);
+            "n1",
+            "",
+            "",
+            "",
+            List.of(),
+            Map.of(),
+            false,
+            "",
+            1,
+            0,
+            Map.of(),
+            Map.of(),
+            resources,
+            ReplicaReport.NONE);
 
     // when, then
     assertEquals(resources, PeerStatus.decode(status.encode()).resources());

@@ -11,6 +11,7 @@ import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,6 +48,11 @@ public final class DoctorCommand implements CliCommand {
     }
     if (!reports.isEmpty()) {
       findings.addAll(Diagnosis.of(reports));
+      reports.stream()
+          .flatMap(it -> ReplicaFindings.of(it.health()).stream())
+          .distinct()
+          .forEach(findings::add);
+      findings.sort(Comparator.comparing(finding -> !finding.problem()));
     }
     findings.addAll(hints);
     findings.forEach(finding -> print(terminal, finding));

@@ -1,0 +1,54 @@
+package io.distric.verticle.cli.doctor;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Finds the warnings of the health checks in which a coordinator compares itself with others. */
+final class ReplicaFindings {
+
+  /** By the name of the check. */
+  private static final Map<String, Advice> ADVICE =
+      Map.of(
+          "equal-settings",
+          new Advice(true, "set the same value on all coordinators, and restart the changed ones"),
+          "equal-replicas",
+          new Advice(
+              true,
+              "acknowledged messages may be lost; see 'Replicas that differ' in"
+                  + " docs/operations.md"),
+          "complete-logs",
+          new Advice(
+              false,
+              "it copies the data while a majority of the coordinators runs without it; see 'An old"
+                  + " copy of a data folder' in docs/operations.md"),
+          "log-writes",
+          new Advice(false, "check the disk and the log of this coordinator"));
+
+  private record Advice(boolean problem, String text) {}
+
+  private ReplicaFindings() {}
+
+  /**
+   * Returns the findings of one coordinator.
+   *
+   * @param health response of {@code /health/ready}
+   */
+  static List<Finding> of(JsonObject health) {
+    List<Finding> findings = new ArrayList<>();
+    for (Object element : health.getJsonArray("checks", new JsonArray())) {
+      JsonObject check = (JsonObject) element;
+      Advice advice = ADVICE.get(check.getString("name", ""));
+      String detail = check.getString("detail", "");
+      // A check that is down is a finding already.
+      if (advice != null && !detail.isEmpty() && "up".equals(check.getString("status"))) {
+        for (String what : detail.split("; ", -1)) {
+          findings.add(new Finding(advice.problem(), what, advice.text()));
+        }
+      }
+    }
+    return findings;
+  }
+}
