@@ -10,6 +10,7 @@ import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.SynchronizedTree;
 import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreePath;
@@ -21,6 +22,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import javax.lang.model.element.Modifier;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parts of a Java file that {@link TidyTest} checks. The JDK's parser finds them.
  *
+ * @param constants number of enum constants and static final fields
  * @param undocumented public types without Javadoc
  * @param uses calls as {@code Thread.sleep(10)}, creations as {@code new Thread(}, fields of other
  *     types as {@code System.out}, and {@code synchronized}
@@ -38,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 record JavaText(
     String path,
     long lines,
+    int constants,
     List<Part> types,
     List<Part> undocumented,
     List<Method> methods,
@@ -73,7 +77,13 @@ record JavaText(
     Collector collector = new Collector(unit, trees);
     collector.scan(new TreePath(unit), null);
     return new JavaText(
-        path, lines, collector.types, collector.undocumented, collector.methods, collector.uses);
+        path,
+        lines,
+        collector.constants,
+        collector.types,
+        collector.undocumented,
+        collector.methods,
+        collector.uses);
   }
 
   private static final class Collector extends TreePathScanner<@Nullable Void, @Nullable Void> {
@@ -84,6 +94,7 @@ record JavaText(
     private final List<Part> undocumented = new ArrayList<>();
     private final List<Method> methods = new ArrayList<>();
     private final List<Part> uses = new ArrayList<>();
+    private int constants;
 
     Collector(CompilationUnitTree unit, Trees trees) {
       this.unit = unit;
@@ -127,6 +138,14 @@ record JavaText(
         methods.add(new Method(name, first, lastLine(method.getBody()) - first + 1));
       }
       return super.visitMethod(method, null);
+    }
+
+    @Override
+    public @Nullable Void visitVariable(VariableTree variable, @Nullable Void unused) {
+      if (variable.getModifiers().getFlags().containsAll(Set.of(Modifier.STATIC, Modifier.FINAL))) {
+        constants++;
+      }
+      return super.visitVariable(variable, null);
     }
 
     @Override

@@ -102,11 +102,21 @@ final class TidyRulesTest {
   void shouldFindLongFilesAndMethods() {
     // given
     String longMethod = method("tooLong", "run();\n".repeat(61));
-    String longFile = "class A {}\n" + "\n".repeat(400);
+    String longFile = "class A {}\n" + "\n".repeat(500);
 
     // then
     assertProblem("method tooLong has 63 lines, 60 are allowed", longMethod);
-    assertProblem("file has 401 lines, 400 are allowed", longFile);
+    assertProblem("file has 501 lines, 500 are allowed", longFile);
+  }
+
+  @Test
+  void shouldAllowALongTableOfConstantsWithoutMuchCode() {
+    // given
+    String table = "enum A {\n" + "CONSTANT,\n".repeat(600) + ";";
+
+    // then
+    assertEquals(List.of(), LengthLimits.check(parse(MAIN, table + "void run() {} }")));
+    assertProblem("file has 703 lines", table + "void run() {}\n".repeat(101) + "}");
   }
 
   @Test
