@@ -14,7 +14,31 @@ import java.util.Optional;
  */
 final class Conditions {
 
+  /**
+   * Maximum number of conditions that one expression can join, because of the limit of operators.
+   */
+  private static final int JOINED_MAX = 1_001;
+
   private Conditions() {}
+
+  /** Converts conditions that are too many for one expression to a list; otherwise empty. */
+  static Optional<Value> longList(Expr expr) {
+    if (!(expr instanceof Expr.Binary joined)
+        || (joined.operator() != Expr.BinaryOperator.AND
+            && joined.operator() != Expr.BinaryOperator.OR)) {
+      return Optional.empty();
+    }
+    List<Expr> operands = joined.operands();
+    if (operands.size() <= JOINED_MAX) {
+      return Optional.empty();
+    }
+    List<Value> conditions =
+        operands.stream()
+            .map(one -> comparison(one).orElseGet(() -> Parameters.expression(one)))
+            .toList();
+    String key = joined.operator() == Expr.BinaryOperator.AND ? "all" : "any";
+    return Optional.of(new MapBuilder().put(key, new Value.Items(conditions)).done());
+  }
 
   /** Converts comparisons that are joined with {@code and}; empty for other expressions. */
   static Optional<List<Value>> conjunction(Expr expr) {

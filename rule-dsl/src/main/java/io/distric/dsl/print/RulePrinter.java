@@ -64,7 +64,7 @@ final class RulePrinter {
     if (conditions.isPresent()) {
       builder.put("conditions", new Value.Items(conditions.get()));
     } else {
-      builder.put("when", Parameters.expression(when));
+      builder.put("when", Conditions.longList(when).orElseGet(() -> Parameters.expression(when)));
     }
   }
 

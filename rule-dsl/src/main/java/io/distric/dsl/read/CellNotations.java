@@ -75,11 +75,14 @@ final class CellNotations {
     return (first == '-' || (first >= '0' && first <= '9')) && JSON_NUMBER.matcher(cell).matches();
   }
 
-  /** Returns a hint if a key was probably damaged by a spreadsheet; otherwise an empty text. */
+  /** Returns a hint if a key is probably not the intended one; otherwise an empty text. */
   static String ofKey(String cell) {
+    if (cell.startsWith("```")) {
+      return "this line is Markdown; remove it";
+    }
     if (cell.indexOf('+') > 0 && ROUNDED.matcher(cell).matches()) {
       return "a spreadsheet has rounded this key; format the column as text, and enter its cells"
-                 + " again";
+          + " again";
     }
     return invisible(cell);
   }

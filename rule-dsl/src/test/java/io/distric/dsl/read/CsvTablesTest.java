@@ -115,7 +115,8 @@ final class CsvTablesTest {
   }
 
   @Test
-  void shouldNameATextAmongBooleansAndARoundedKey() {
+  void shouldNameATextAmongBooleansAndUnlikelyKeys() {
+    assertWarnsOf("```", read("country,open\nDE,true\n```\n"));
     assertWarnsOf("yes", read("country,open\nDE,true\nFR,yes\n"));
     assertWarnsOf("4.11111E+15", read("country,open\nDE,true\n4.11111E+15,true\n"));
   }

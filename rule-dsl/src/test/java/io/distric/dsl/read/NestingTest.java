@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.ast.Dialects;
+import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.check.Checker;
 import io.distric.dsl.check.Sources;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that no nesting overflows the stack: it is either refused, or works in all later steps. */
 final class NestingTest {
@@ -162,5 +164,26 @@ final class NestingTest {
     // then
     assertEquals(List.of(), deep.diagnostics());
     assertEquals(List.of("R104"), deeper.diagnostics().stream().map(Diagnostic::code).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"all", "any"})
+  void shouldPrintALongListOfConditionsSoThatItCanBeReadAgain(String key) {
+    // given
+    String yaml =
+        "rules: [{id: r, actions: [{emit: e}], when: {%s: [%s]}}]"
+            .formatted(key, repeated(3_000, i -> "a != " + i, ", "));
+    Model model = new SourceReader().read(new SourceText("a.yaml", yaml)).model();
+
+    // when
+    String printed = Json.text(ModelPrinter.model(model));
+    ReadResult again = new SourceReader().read(new SourceText("a.json", printed));
+
+    // then
+    assertEquals(List.of(), again.diagnostics());
+    assertEquals(
+        3_000,
+        ((Expr.Binary) again.model().rules().getFirst().when().orElseThrow()).operands().size());
+    assertEquals(printed, Json.text(ModelPrinter.model(again.model())));
   }
 }

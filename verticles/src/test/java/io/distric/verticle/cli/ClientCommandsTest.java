@@ -168,6 +168,21 @@ final class ClientCommandsTest {
   }
 
   @Test
+  void shouldSendAFileInUtf16AsUtf8() throws IOException {
+    // given
+    Path file =
+        Files.writeString(data.resolve("m.json"), "\uFEFF{\"a\":1}", StandardCharsets.UTF_16LE);
+    node.answers("POST /api/v1/messages", "{}");
+
+    // when
+    int exit = run("message send -f " + file);
+
+    // then
+    assertEquals(0, exit, console.err());
+    assertEquals(List.of("POST /api/v1/messages dk_1 {\"a\":1}"), node.seen);
+  }
+
+  @Test
   void shouldReadUtf16FromStandardInput() {
     // given
     node.answers("POST /api/v1/workflows/w/run", "{\"instances\":[\"i1\"]}");

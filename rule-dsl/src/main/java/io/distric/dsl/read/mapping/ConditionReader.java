@@ -24,7 +24,8 @@ record ConditionReader(ReadContext context, ParameterReader parameters) {
   /** Lists of conditions up to this length cannot make an expression too deep. */
   private static final int SHORT_LIST = 8;
 
-  private static final int LONG_LIST = 1_000;
+  /** The most conditions that an expression can join, which it does from left to right. */
+  private static final int LONG_LIST = 1_001;
 
   private static final Set<String> COMPARISON = Keys.of("field", "operator", "value");
   private static final Set<String> FORMS = Keys.of("all", "any", "not", "expr", "ref", "field");

@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.dsl.source.TextFiles;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -8,6 +9,7 @@ import io.distric.verticle.cli.session.Terminal;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,7 +125,7 @@ public final class MessageCommand implements CliCommand {
 
   private byte[] body(Terminal terminal) throws IOException, CliException {
     if (file != null && !file.toString().equals("-")) {
-      return Files.readAllBytes(file);
+      return utf8(Files.readAllBytes(file), file.toString());
     }
     if (text != null) {
       return text.getBytes(StandardCharsets.UTF_8);
@@ -132,7 +134,15 @@ public final class MessageCommand implements CliCommand {
       throw CliException.usage(
           "give the message: distric message send JSON, or distric message send -f FILE");
     }
-    return terminal.in().readAllBytes();
+    return utf8(terminal.in().readAllBytes(), "standard input");
+  }
+
+  /** Converts UTF-16, which PowerShell writes. The node reports other faults for each message. */
+  private static byte[] utf8(byte[] bytes, String name) throws IOException {
+    int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
+    return mark == 0xFEFF || mark == 0xFFFE
+        ? TextFiles.decode(bytes, name).getBytes(StandardCharsets.UTF_8)
+        : bytes;
   }
 
   private JsonObject subscription() {
