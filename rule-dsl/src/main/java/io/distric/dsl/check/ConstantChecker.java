@@ -28,6 +28,8 @@ final class ConstantChecker {
   /** Names that are evaluated before the current one. The matcher uses the same order. */
   private final Set<String> before = new HashSet<>();
 
+  private final ValueDepths depths = new ValueDepths();
+
   private ConstantChecker(
       DeclaredNames declared, BiFunction<Sources.Part, String, ItemDiagnostics> diagnostics) {
     this.declared = declared;
@@ -67,6 +69,7 @@ final class ConstantChecker {
   private void checkNames(Sources.Part part, List<Expr.Entry> entries) {
     for (Expr.Entry entry : entries) {
       checkNames(part, entry);
+      depths.check(entry, diagnostics.apply(part, entry.key()));
       before.add(entry.key());
     }
   }

@@ -20,7 +20,9 @@ record RuleChecker(DeclaredNames declared) {
     RuleScope scope = new RuleScope(declared, rule.on().flatMap(declared::schema));
     ExpressionChecker expressions = new ExpressionChecker(scope, diagnostics);
     checkLetOrder(rule, diagnostics);
+    ValueDepths depths = new ValueDepths();
     for (Expr.Entry let : rule.lets()) {
+      depths.check(let, diagnostics);
       scope.let(let.key(), expressions.kind(let.value()));
     }
     rule.when().ifPresent(expressions::checkCondition);

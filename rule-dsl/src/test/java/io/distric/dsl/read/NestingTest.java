@@ -107,6 +107,19 @@ final class NestingTest {
         "rule r { let a0 = a\n"
             + repeated(n, i -> "let a%d = a%d\n".formatted(i + 1, i), "")
             + "when a%d emit \"e\" }".formatted(n));
+    files.put(
+        "constants.distric",
+        "const A0 = 1\n"
+            + repeated(n, i -> "const A%d = [A%d]\n".formatted(i + 1, i), "")
+            + "rule r { emit \"e\" { a: A%d } }".formatted(n));
+    files.put(
+        "nested-lets.distric",
+        "rule r { let a0 = a\n"
+            + repeated(n, i -> "let a%d = [a%d]\n".formatted(i + 1, i), "")
+            + "emit \"e\" { a: a%d } }".formatted(n));
+    files.put(
+        "deep-type.distric",
+        "schema S match a is present { a: " + type(n) + " } rule r { on S emit \"e\" }");
     return files;
   }
 
