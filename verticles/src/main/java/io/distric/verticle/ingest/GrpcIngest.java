@@ -190,8 +190,8 @@ public final class GrpcIngest {
       Refused.ifPresent(refusal(client, payload.length));
       MessageHeaders headers =
           headers(message)
-              .traced(request.headers().get(Tracing.HEADER))
-              .traced(message.getHeadersMap().get(Tracing.HEADER));
+              .traced(MessageHeaders.traceOf(request.headers()))
+              .traced(MessageHeaders.traceOf(message.getHeadersMap()));
       MessageBody body = MessageBody.readOne(contentType(message), headers, payload, config);
       meters.received(1, payload.length);
       SocketAddress remote = request.connection().remoteAddress();
