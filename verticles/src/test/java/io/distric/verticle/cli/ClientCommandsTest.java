@@ -185,7 +185,7 @@ final class ClientCommandsTest {
   @Test
   void shouldReadUtf16FromStandardInput() {
     // given
-    node.answers("POST /api/v1/workflows/w/run", "{\"instances\":[\"i1\"]}");
+    node.answers("POST /api/v1/workflows/w/run?wait=accepted", "{\"instances\":[\"i1\"]}");
     console.input("{\"name\":\"Zoë\"}".getBytes(StandardCharsets.UTF_16LE));
 
     // when
@@ -193,7 +193,8 @@ final class ClientCommandsTest {
 
     // then
     assertEquals(0, exit, console.err());
-    assertEquals(List.of("POST /api/v1/workflows/w/run dk_1 {\"name\":\"Zoë\"}"), node.seen);
+    assertEquals(
+        List.of("POST /api/v1/workflows/w/run?wait=accepted dk_1 {\"name\":\"Zoë\"}"), node.seen);
   }
 
   @Test
