@@ -98,9 +98,11 @@ final class LeadersAndWorkersTest {
   @Test
   void shouldLeaveThePartitionToACoordinatorThatHasTheWorkers() throws Exception {
     await("n0 leads", () -> transfer("n0").statusCode() == 200);
-    try (ScriptedWorker worker = new ScriptedWorker("apart", "test.apart", 1)) {
-      // given
+    try (ScriptedWorker worker = new ScriptedWorker("apart", "test.apart", 1);
+        ScriptedWorker other = new ScriptedWorker("other", "test.unused", 1)) {
+      // given: the partition stays while its leader has a worker that the others miss
       LocalNode first = cluster.node(0);
+      other.connect(List.of(first));
       JsonObject receipt = LocalNode.object(first.send("{\"kind\": \"apart\"}"));
       String instance = receipt.getJsonArray("instances").getString(0);
 
@@ -109,6 +111,7 @@ final class LeadersAndWorkersTest {
 
       // then
       await("the reason", () -> first.instance(instance).encode().contains("worker 'apart' to"));
+      other.disconnect(List.of(first));
       worker.awaitAttempts(1);
       assertEquals(
           List.of("apart"),

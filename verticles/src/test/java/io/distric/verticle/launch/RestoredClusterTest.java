@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.protocol.Cursor;
 import io.distric.verticle.cli.Console;
 import io.vertx.core.json.JsonObject;
+import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +62,7 @@ final class RestoredClusterTest {
       assertEquals(0, exit, console::err);
 
       // when
-      try (LocalNode held = LocalNode.start(copy, catalog, PARTITIONS)) {
+      try (LocalNode held = startWithBrokenSource(copy, catalog, calls.url())) {
         // then
         assertTrue(run(held, 1, "doctor").contains("distric cluster release"));
         HttpResponse<String> refused = held.send("{\"n\": 2}");
@@ -84,6 +85,22 @@ final class RestoredClusterTest {
         assertNamesAnotherCluster(hooks, cursor, node);
       }
     }
+  }
+
+  /** This start fails if the node opens its source, because the package is missing. */
+  private static LocalNode startWithBrokenSource(Path dir, String catalog, String url)
+      throws Exception {
+    return LocalNode.start(
+        dir,
+        catalog,
+        "coordinate.partitions",
+        "2",
+        "mqtt.url",
+        "mqtt://" + URI.create(url).getAuthority(),
+        "mqtt.topics",
+        "orders",
+        "mqtt.packageDir",
+        dir.resolve("missing").toString());
   }
 
   private static void assertNamesAnotherCluster(WebhookReceiver hooks, String old, LocalNode node) {
