@@ -1,19 +1,23 @@
 package io.distric.config;
 
+import io.distric.dsl.read.yaml.TabScanner;
+import io.distric.dsl.source.TextFiles;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.composer.Composer;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.parser.ParserImpl;
 
 /** Reads a YAML configuration file, which consists of sections with keys. */
 final class ConfigFile {
@@ -31,7 +35,8 @@ final class ConfigFile {
   void read() {
     try {
       LoadSettings load = LoadSettings.builder().setLabel(name).build();
-      Optional<Node> root = new Compose(load).composeString(Files.readString(file));
+      Optional<Node> root =
+          new Composer(load, new ParserImpl(load, TabScanner.of(load, text()))).getSingleNode();
       root.ifPresent(this::sections);
     } catch (IOException e) {
       settings.fault(file.toString(), UnreadableFile.reason(e), name);
@@ -40,6 +45,16 @@ final class ConfigFile {
       settings.fault(file.toString(), "is not YAML: " + e.getProblem(), name + ":" + line);
     } catch (YamlEngineException e) {
       settings.fault(file.toString(), "is not YAML: " + e.getMessage(), name);
+    }
+  }
+
+  private String text() throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    try {
+      return TextFiles.decode(bytes, name);
+    } catch (IOException e) {
+      // The fault already names the file, so that only the kind of error is needed.
+      throw e.getCause() instanceof CharacterCodingException coding ? coding : e;
     }
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class CliTest {
 
@@ -144,6 +146,21 @@ final class CliTest {
     assertEquals(0, console.run("config show --effective -o json"));
     assertTrue(console.out().contains("\"stream.pageEvents\":{\"value\":\"512\""));
     assertEquals(0, console.run("config validate"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+  void shouldReadAConfigurationWithAByteOrderMarkAndTabs(String charset) throws IOException {
+    // given
+    String yaml = "\uFEFFhttp: {port:\t8081}\t# note\r\n\t\r\n";
+    Path file = Files.writeString(folder.resolve("node.yaml"), yaml, Charset.forName(charset));
+
+    // when
+    int exit = console.run("config show --config " + file);
+
+    // then
+    assertEquals(0, exit, console.err());
+    assertTrue(console.out().contains("8081"), console.out());
   }
 
   @Test

@@ -12,7 +12,7 @@ import org.snakeyaml.engine.v2.tokens.Token;
  * Skips tabs between the tokens of a line, and before comments. YAML allows them everywhere except
  * in an indent, but the scanner of the library stops at them. Confined to one thread.
  */
-final class TabScanner implements Scanner {
+public final class TabScanner implements Scanner {
 
   private static final Pattern BEFORE_NOTHING =
       Pattern.compile("^\\t[ \\t]*+(?=#|$)", Pattern.MULTILINE);
@@ -30,6 +30,12 @@ final class TabScanner implements Scanner {
     this.scanner = new ScannerImpl(settings, reader);
     this.reader = reader;
     this.text = text;
+  }
+
+  /** Creates a scanner for a whole text. */
+  public static Scanner of(LoadSettings settings, String yaml) {
+    String text = withSpacesBeforeComments(yaml);
+    return new TabScanner(settings, new StreamReader(settings, text), text);
   }
 
   /**
