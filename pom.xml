@@ -136,6 +136,11 @@
       </dependency>
       <dependency>
         <groupId>io.distric</groupId>
+        <artifactId>distric-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.distric</groupId>
         <artifactId>distric-core</artifactId>
         <version>${project.version}</version>
       </dependency>

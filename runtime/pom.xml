@@ -20,6 +20,7 @@
     <module>task-api</module>
     <module>grpc-api</module>
     <module>core</module>
+    <module>clients/java</module>
     <module>history</module>
     <module>sources</module>
   </modules>

@@ -37,6 +37,10 @@
       <artifactId>distric-task-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.distric</groupId>
+      <artifactId>distric-client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
     </dependency>

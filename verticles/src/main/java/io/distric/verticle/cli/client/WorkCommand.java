@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.client.json.Json;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -8,7 +9,6 @@ import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Table;
 import io.distric.verticle.cli.session.Terminal;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -192,7 +192,7 @@ public final class WorkCommand implements CliCommand {
     String byId = instance() + "/signals";
     String path = byKey == null ? byId : byKey;
     // The payload is not parsed here, so that its numbers stay exact.
-    String body = "{\"name\":%s,\"payload\":%s}".formatted(Json.encode(name), data.read(terminal));
+    String body = "{\"name\":%s,\"payload\":%s}".formatted(Json.write(name), data.read(terminal));
     JsonObject instance =
         NodeClient.json(
             client.postOnce(path, body.getBytes(StandardCharsets.UTF_8), idempotencyKey));

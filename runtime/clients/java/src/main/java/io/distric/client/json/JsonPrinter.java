@@ -1,0 +1,134 @@
+package io.distric.client.json;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.time.temporal.TemporalAccessor;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Writes a Java value as JSON. Used by one thread. */
+final class JsonPrinter {
+
+  private final StringBuilder out = new StringBuilder();
+
+  void value(@Nullable Object value, int depth) {
+    if (depth > Json.DEPTH_MAX) {
+      throw new IllegalArgumentException(
+          "the value contains itself, or has more than " + Json.DEPTH_MAX + " levels");
+    }
+    if (value == null || value instanceof Boolean || value instanceof JsonMap) {
+      out.append(value);
+    } else if (value instanceof Json.Raw raw) {
+      out.append(raw.text());
+    } else if (value instanceof Number number) {
+      number(number);
+    } else if (value instanceof Enum<?> constant) {
+      text(constant.name());
+    } else if (isText(value)) {
+      text(value.toString());
+    } else if (value instanceof Optional<?> optional) {
+      value(optional.orElse(null), depth + 1);
+    } else if (value instanceof Map<?, ?> map) {
+      object(map, depth);
+    } else if (value instanceof Record record) {
+      object(components(record), depth);
+    } else {
+      array(items(value), depth);
+    }
+  }
+
+  private static boolean isText(Object value) {
+    return value instanceof CharSequence
+        || value instanceof Character
+        || value instanceof UUID
+        || value instanceof TemporalAccessor;
+  }
+
+  private void number(Number number) {
+    String digits = number.toString();
+    if (digits.equals("NaN") || digits.endsWith("Infinity")) {
+      throw new IllegalArgumentException("JSON has no number " + digits);
+    }
+    out.append(digits);
+  }
+
+  private void text(String text) {
+    out.append('"');
+    text.codePoints().forEach(this::character);
+    out.append('"');
+  }
+
+  private void character(int c) {
+    if (c == '"' || c == '\\') {
+      out.append('\\').append((char) c);
+    } else if (c < ' ' || Character.getType(c) == Character.SURROGATE) {
+      // UTF-8 cannot encode half of a surrogate pair.
+      out.append(String.format(Locale.ROOT, "\\u%04x", c));
+    } else {
+      out.appendCodePoint(c);
+    }
+  }
+
+  private void object(Map<?, ?> fields, int depth) {
+    out.append('{');
+    String separator = "";
+    for (Map.Entry<?, ?> field : fields.entrySet()) {
+      out.append(separator);
+      text(String.valueOf(field.getKey()));
+      out.append(':');
+      value(field.getValue(), depth + 1);
+      separator = ",";
+    }
+    out.append('}');
+  }
+
+  private void array(Collection<?> items, int depth) {
+    out.append('[');
+    String separator = "";
+    for (Object item : items) {
+      out.append(separator);
+      value(item, depth + 1);
+      separator = ",";
+    }
+    out.append(']');
+  }
+
+  private static Collection<?> items(Object value) {
+    if (value instanceof Collection<?> items) {
+      return items;
+    }
+    if (!value.getClass().isArray()) {
+      throw new IllegalArgumentException(
+          "a %s cannot be written as JSON; use a record, a map or Json.raw"
+              .formatted(value.getClass().getName()));
+    }
+    return IntStream.range(0, Array.getLength(value)).mapToObj(i -> Array.get(value, i)).toList();
+  }
+
+  private static Map<String, @Nullable Object> components(Record record) {
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    for (RecordComponent component : record.getClass().getRecordComponents()) {
+      try {
+        Method accessor = component.getAccessor();
+        var unused = accessor.trySetAccessible();
+        fields.put(component.getName(), accessor.invoke(record));
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalArgumentException(
+            "cannot read the record %s; make it public".formatted(record.getClass().getName()), e);
+      }
+    }
+    return fields;
+  }
+
+  @Override
+  public String toString() {
+    return out.toString();
+  }
+}
