@@ -7,7 +7,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -122,16 +121,17 @@ final class AuditedActions {
 
   private void write(Author author, String record) {
     try {
-      Optional<Problem> problem = audit.record(author, record);
-      problem.ifPresent(
-          cause ->
-              LOG.warn(
-                  "The audit log may lack the record '{}' of client '{}': {}",
-                  record,
-                  author.who(),
-                  cause.detail()));
+      audit.record(author, record).ifPresent(problem -> warn(author, record, problem.detail()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
+      // The node can stop in the meantime.
+      warn(author, record, e.toString());
     }
+  }
+
+  private static void warn(Author author, String record, String cause) {
+    LOG.warn(
+        "The audit log may lack the record '{}' of client '{}': {}", record, author.who(), cause);
   }
 }

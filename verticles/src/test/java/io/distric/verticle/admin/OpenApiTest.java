@@ -77,7 +77,7 @@ final class OpenApiTest {
         AdminServer server = AdminServer.start(router -> mount(catalog, router))) {
       Operations operations = new Operations(new JsonObject(NodeRoutes.resource("openapi.json")));
       for (Operations.Operation operation : operations.all()) {
-        // The gate refuses other parameters of changes, and the stream all that it does not know.
+        // The stream refuses all parameters that it does not know.
         if (operation.reads() && !operation.path().equals("/api/v1/stream")) {
           // given
           server.parametersRead.clear();
@@ -110,6 +110,15 @@ final class OpenApiTest {
     for (String type : EventTypes.KNOWN) {
       assertTrue(described.contains(type), "asyncapi.json does not describe " + type);
     }
+  }
+
+  @Test
+  void shouldAllowAnyFieldsInObjectsWithoutProperties() {
+    // given
+    String compact = new JsonObject(NodeRoutes.resource("openapi.json")).encode();
+
+    // then: generators for TypeScript would allow only the empty object
+    assertFalse(compact.contains("{\"type\":\"object\"}"));
   }
 
   @Test
