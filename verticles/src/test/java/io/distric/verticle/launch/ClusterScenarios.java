@@ -126,7 +126,10 @@ record ClusterScenarios(ClusterProcesses cluster) {
       while (index <= old.index()) {
         index = accepted(copy.url()).position(old.partition()).map(it -> it.index()).orElse(0L);
       }
-      HttpRequest stream = request(copy.url() + "/api/v1/stream?from=" + cursor).build();
+      HttpRequest stream =
+          request(copy.url() + "/api/v1/stream?from=" + cursor)
+              .header("Accept", "text/event-stream")
+              .build();
       try (Stream<String> lines = cluster.client().send(stream, BodyHandlers.ofLines()).body()) {
         accepted(copy.url());
         String second =
