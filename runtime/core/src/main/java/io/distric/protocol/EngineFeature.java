@@ -181,6 +181,9 @@ public enum EngineFeature {
   /** Error messages write durations as the rule language does: {@code 12s}, not {@code PT12S}. */
   DURATIONS_AS_IN_RULES(6),
 
+  /** A temporary error does not rule out the effect that an earlier attempt may have had. */
+  UNDO_OF_EARLIER_ATTEMPTS(6),
+
   /** A value in the URL of an HTTP task cannot change the rest of the path. */
   URL_PATH_PROTECTION(6);
 

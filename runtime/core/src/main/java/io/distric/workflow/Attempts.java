@@ -41,7 +41,12 @@ final class Attempts {
     boolean known =
         instance.context.has(EngineFeature.EFFECT_UNKNOWN_CODE)
             || !exactCode.equals(TaskError.EFFECT_UNKNOWN.code());
-    instance.mayHaveTakenEffect(ordinal, known && TaskError.leavesEffectUnknown(exactCode));
+    boolean earlier =
+        retryable
+            && instance.context.has(EngineFeature.UNDO_OF_EARLIER_ATTEMPTS)
+            && instance.task(ordinal).mayHaveTakenEffect();
+    instance.mayHaveTakenEffect(
+        ordinal, earlier || known && TaskError.leavesEffectUnknown(exactCode));
     TaskPolicy policy = instance.header.policy(ordinal);
     TaskState task = instance.task(ordinal);
     int failures = task.failures() + 1;

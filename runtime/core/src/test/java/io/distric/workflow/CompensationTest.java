@@ -34,6 +34,8 @@ final class CompensationTest {
           flow("short", task("hotel").timeout(5000).undo("leave", path("input.ref")))
               .deadline(1000)
               .onFailure(true),
+          flow("twice", task("hotel").retry(2, 1000, 0).undo("leave", path("input.ref")))
+              .onFailure(true),
           flow("again", task("hotel").retry(2, 60_000, 0).undo("leave"), task("flight"))
               .onFailure(true));
 
@@ -113,6 +115,21 @@ final class CompensationTest {
     // then
     assertEquals(undone ? List.of("leave") : List.of(), steps(failed));
     assertEquals(undone ? 0 : 1, failed.finished().size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, false", "6, true"})
+  void shouldUndoATaskWhoseEarlierAttemptMayHaveWorked(int level, boolean undone) {
+    // given
+    rig.engine = new PartitionEngine(0, rig.language());
+    rig.apply(new Command.RaiseLevel(level));
+    rig.fail(only(start("twice")), "timeout", true);
+
+    // when
+    Applied failed = rig.fail(only(rig.advance(2000)), "connect_failed", true);
+
+    // then
+    assertEquals(undone ? List.of("leave") : List.of(), steps(failed));
   }
 
   @Test

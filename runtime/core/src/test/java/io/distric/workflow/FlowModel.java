@@ -1,6 +1,7 @@
 package io.distric.workflow;
 
 import io.distric.protocol.Status;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -64,6 +65,9 @@ final class FlowModel {
   /** Tasks that may have had an effect, in order, and whether they have a result. */
   private final LinkedHashMap<String, Boolean> effects = new LinkedHashMap<>();
 
+  /** Tasks with a lost attempt, and no refusal after it. */
+  private final Set<String> unanswered = new HashSet<>();
+
   private Phase phase = Phase.MAIN;
   private boolean undoneAny;
   private boolean undoneAll = true;
@@ -90,6 +94,11 @@ final class FlowModel {
   /** Ends an attempt. */
   void ended(String id, End end) {
     int tried = attempts.merge(id, 1, Integer::sum);
+    if (end == End.LOST) {
+      unanswered.add(id);
+    } else if (end == End.REFUSED) {
+      unanswered.remove(id);
+    }
     boolean again = end.retryable && end != End.WORKED && tried < attemptsOf(id);
     if (again && phase != Phase.SETTLING) {
       return;
@@ -138,7 +147,7 @@ final class FlowModel {
   }
 
   private void noteEffect(String id, End end) {
-    if (end == End.WORKED || end == End.LOST) {
+    if (end == End.WORKED || unanswered.contains(id)) {
       effects.put(id, end == End.WORKED);
     }
     if (end == End.WORKED) {
