@@ -10,9 +10,11 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the example in {@code docs/events.md} that verifies a signature. */
+@Tag("system")
 final class WebhookGuideTest {
 
   private static final String CALL =

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the commands in {@code docs/http-api.md} and other documents. Each {@code sh} block is a
  * command, and the {@code json} block after it is part of the expected response.
  */
+@Tag("system")
 final class HttpGuideTest {
 
   private static final Pattern EXAMPLE =

@@ -8,8 +8,10 @@ import io.distric.config.ConfigLoader;
 import io.distric.config.LoadedConfig;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 final class WorkerNodeTest {
 
   @Test
