@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerGuard implements ServerInterceptor {
 
+  private static final String NOT_OPEN = "the replicated log is not open on this node";
+
   private final Peers peers;
   private volatile Map<RaftGroupId, RatisGroup> groups = Map.of();
 
@@ -38,6 +40,11 @@ final class PeerGuard implements ServerInterceptor {
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     DurableReplies<Q, A> replies = new DurableReplies<>(call);
+    if (groups.isEmpty()) {
+      // A leader opens two streams. After an error on one, it would leave the other one open.
+      replies.refuse(NOT_OPEN);
+      return new ServerCall.Listener<>() {};
+    }
     return new SimpleForwardingServerCallListener<>(next.startCall(replies, headers)) {
       private boolean refused;
 
@@ -66,7 +73,7 @@ final class PeerGuard implements ServerInterceptor {
     }
     RatisGroup group = groups.get(ProtoUtils.toRaftGroupId(header.getRaftGroupId()));
     if (group == null) {
-      replies.refuse("the replicated log is not open on this node");
+      replies.refuse(NOT_OPEN);
       return false;
     }
     if (request instanceof RequestVoteRequestProto vote) {

@@ -10,8 +10,8 @@ import org.slf4j.Marker;
 
 /**
  * Lets the writes of a node's replicated logs fail with an I/O error until it is closed. Like
- * {@link HangingDisk}, it runs on the writing thread of Ratis. It interrupts this thread, so that
- * the next write closes the file and fails.
+ * {@link HangingDisk}, it runs on the writing thread of Ratis. It interrupts this thread before a
+ * flush, so that the write closes the file and fails.
  */
 final class FailingDisk extends TurboFilter implements AutoCloseable {
 
@@ -40,7 +40,9 @@ final class FailingDisk extends TurboFilter implements AutoCloseable {
       Object[] arguments,
       Throwable thrown) {
     String thread = Thread.currentThread().getName();
-    if (thread.startsWith(node + "@") && thread.contains("LogWorker")) {
+    if (thread.startsWith(node + "@")
+        && thread.contains("LogWorker")
+        && "{}: flush {}".equals(format)) {
       Thread.currentThread().interrupt();
     }
     return FilterReply.NEUTRAL;

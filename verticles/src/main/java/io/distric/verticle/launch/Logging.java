@@ -69,6 +69,8 @@ public final class Logging {
     context
         .getLogger("org.apache.ratis.grpc.server.GrpcServerProtocolService")
         .setLevel(Level.ERROR);
+    // Warns when a node that stops has to end a stream to another member by force.
+    context.getLogger("org.apache.ratis.grpc.GrpcUtil").setLevel(Level.ERROR);
     context.getLogger("io.netty").setLevel(Level.WARN);
     context.getLogger("io.vertx").setLevel(Level.WARN);
     // The source reports the errors of this client, whose debug output contains passwords.
