@@ -167,7 +167,10 @@ final class ClusterProcesses implements AutoCloseable {
     restart(i, Map.of());
   }
 
-  /** Starts a coordinator with other settings, which last until its next start. */
+  /**
+   * Starts a coordinator with other settings, which last until its next start. Empty ones are
+   * unset.
+   */
   void restart(int i, Map<String, String> changed) throws IOException {
     links.open(i);
     processes.put(i, launch(i, changed));
@@ -313,6 +316,7 @@ final class ClusterProcesses implements AutoCloseable {
     arguments.addAll(List.of("--insecure", "--http-port", Integer.toString(nodes.httpPort(i))));
     Map<String, String> settings = nodes.coordinator(i);
     settings.putAll(changed);
+    settings.values().removeIf(String::isEmpty);
     ProcessBuilder process =
         nodes.process(ClusterLinks.name(i), links.hosts(i), arguments, settings);
     if (setsClocks) {

@@ -111,33 +111,32 @@ record ClusterScenarios(ClusterProcesses cluster) {
 
   /** Restores a backup beside the cluster. The copy must send a gap for a later cursor. */
   void resumeAtRestoredCopy(int i) throws IOException, InterruptedException {
-    Path dir = Files.createTempDirectory(cluster.data(i).getParent(), "restored");
-    Path backup = dir.resolve("backup");
+    Path backup = Files.createTempFile(cluster.data(i).getParent(), "cluster", ".backup");
     HttpRequest download = request(cluster.url(i) + "/api/v1/backup").build();
     assertEquals(200, cluster.client().send(download, BodyHandlers.ofFile(backup)).statusCode());
     Cursor cursor = accepted(cluster.url(i));
     Cursor.Position old = cursor.positions().getFirst();
-    Path data = dir.resolve("data");
-    RestoredFolder.create(backup, data, "", false, false);
-    String partitions = "coordinate.partitions=" + cluster.shape().partitions();
-    try (NodeProcess copy = NodeProcess.start(data, cluster.catalog(), "--set", partitions)) {
-      // A cursor after the end of the log would get a gap for that reason alone.
-      long index = 0;
-      while (index <= old.index()) {
-        index = accepted(copy.url()).position(old.partition()).map(it -> it.index()).orElse(0L);
-      }
-      HttpRequest stream =
-          request(copy.url() + "/api/v1/stream?from=" + cursor)
-              .header("Accept", "text/event-stream")
-              .build();
-      try (Stream<String> lines = cluster.client().send(stream, BodyHandlers.ofLines()).body()) {
-        accepted(copy.url());
-        String second =
-            lines.filter(it -> it.startsWith("data:")).skip(1).findFirst().orElseThrow();
-        assertTrue(second.contains("\"op\":\"gap\""), second);
-      }
+    int copy = cluster.size();
+    RestoredFolder.create(backup, cluster.data(copy), ClusterLinks.name(copy), false, false);
+    Files.delete(backup);
+    cluster.restart(copy, Map.of("cluster.coordinators", "", "gossip.enabled", "false"));
+    cluster.awaitReady(copy);
+    String url = cluster.url(copy);
+    // A cursor after the end of the log would get a gap for that reason alone.
+    long index = 0;
+    while (index <= old.index()) {
+      index = accepted(url).position(old.partition()).map(Cursor.Position::index).orElse(0L);
     }
-    DamagedLog.delete(dir);
+    HttpRequest stream =
+        request(url + "/api/v1/stream?from=" + cursor)
+            .header("Accept", "text/event-stream")
+            .build();
+    try (Stream<String> lines = cluster.client().send(stream, BodyHandlers.ofLines()).body()) {
+      String second = lines.filter(it -> it.startsWith("data:")).skip(1).findFirst().orElseThrow();
+      assertTrue(second.contains("\"op\":\"gap\""), second);
+    }
+    cluster.kill(List.of(copy));
+    DamagedLog.delete(cluster.data(copy));
   }
 
   /** Suspends a worker. Its tasks must start elsewhere although the leaders keep changing. */
