@@ -166,7 +166,8 @@ public record ClusterStatus(
     }
 
     /** Returns the same node with the load, labels and resources in a heartbeat of its worker. */
-    public Node with(WorkerHello hello) {
+    public Node withHeartbeat(
+        int running, Map<String, String> workerLabels, @Nullable NodeResources workerResources) {
       return new Node(
           id,
           type,
@@ -174,12 +175,12 @@ public record ClusterStatus(
           status,
           lastSeen,
           capacity,
-          hello.running(),
+          running,
           zone,
           version,
           incarnation,
-          hello.labels(),
-          hello.resources());
+          workerLabels,
+          workerResources);
     }
 
     /** Returns the same node with the role and the resources of a coordinator. */

@@ -61,4 +61,8 @@ public record AdminParts(
   public AdminParts {
     journals = List.copyOf(journals);
   }
+
+  StreamParts streams() {
+    return new StreamParts(config, streamClients, queries, journals, cursors, logs, registry);
+  }
 }

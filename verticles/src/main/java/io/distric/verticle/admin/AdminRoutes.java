@@ -57,7 +57,7 @@ public final class AdminRoutes {
             new WorkerRoutes(workers)::mount,
             parts.catalog());
     Operations operations = new Operations(new JsonObject(NodeRoutes.resource("openapi.json")));
-    gate = new RequestGate(parts, operations);
+    gate = new RequestGate(parts.clients(), parts.unauthorized(), parts.audit(), operations);
     parts.registry().gauge(Metrics.STREAMS_OPEN, streamsOpen);
     parts.registry().gauge(Metrics.WORKERS_SLOTS, workers, it -> it.sum(WorkerHello::capacity));
     parts.registry().gauge(Metrics.WORKERS_RUNNING, workers, it -> it.sum(WorkerHello::running));
@@ -72,7 +72,8 @@ public final class AdminRoutes {
         .eventBus()
         .<WorkerHello>localConsumer(
             Addresses.WORKERS, hello -> workers.hello(hello.body(), System.nanoTime()));
-    StreamRoute streams = new StreamRoute(vertx, parts, new StreamHub(vertx, parts, streamsOpen));
+    StreamRoute streams =
+        new StreamRoute(vertx, parts.streams(), new StreamHub(vertx, parts.streams(), streamsOpen));
     router.get("/api/v1/stream").handler(streams::handle);
     // The ingest verticle handles these requests. The routes are here so that other methods get
     // 405.
@@ -96,7 +97,7 @@ public final class AdminRoutes {
    * @param allowed whether the key of a call is still valid
    */
   public void mount(Vertx vertx, GrpcServer server, Predicate<GrpcServerRequest<?, ?>> allowed) {
-    StreamHub hub = new StreamHub(vertx, parts, streamsOpen);
+    StreamHub hub = new StreamHub(vertx, parts.streams(), streamsOpen);
     server.callHandler(
         EventCall.SUBSCRIBE,
         request -> new EventCall(vertx, request, () -> allowed.test(request), hub).open());
@@ -113,7 +114,7 @@ public final class AdminRoutes {
     TreeSet<String> methods = new TreeSet<>();
     for (Route route : router.getRoutes()) {
       String pattern = route.getPath();
-      if (route.methods() != null && pattern != null && fits(pattern, path)) {
+      if (route.methods() != null && pattern != null && Operations.fits(pattern, path)) {
         route.methods().stream().map(HttpMethod::name).forEach(methods::add);
       }
     }
@@ -147,24 +148,5 @@ public final class AdminRoutes {
     HttpResponses.problem(
         context.request(),
         ProblemCode.INTERNAL.problem("internal error; the log of the node has the cause"));
-  }
-
-  /**
-   * Returns true if a path matches a pattern with parameters such as {@code :id} or <code>{id}
-   * </code>.
-   */
-  static boolean fits(String pattern, String path) {
-    String[] expected = pattern.split("/", -1);
-    String[] given = path.split("/", -1);
-    if (expected.length != given.length) {
-      return false;
-    }
-    for (int i = 0; i < expected.length; i++) {
-      boolean any = expected[i].startsWith(":") || expected[i].startsWith("{");
-      if (!any && !expected[i].equals(given[i])) {
-        return false;
-      }
-    }
-    return true;
   }
 }

@@ -160,7 +160,11 @@ final class ConnectedWorkers {
     List<ClusterStatus.Node> nodes = new ArrayList<>();
     for (ClusterStatus.Node member : members) {
       Heartbeat heard = others.remove(member.id());
-      nodes.add(heard == null ? member : member.with(heard.hello));
+      nodes.add(
+          heard == null
+              ? member
+              : member.withHeartbeat(
+                  heard.hello.running(), heard.hello.labels(), heard.hello.resources()));
     }
     others
         .values()

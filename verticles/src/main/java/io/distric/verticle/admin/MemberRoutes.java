@@ -5,6 +5,8 @@ import io.distric.protocol.ClusterStatus;
 import io.distric.protocol.JsonText;
 import io.distric.protocol.MemberChange.Action;
 import io.distric.protocol.Problem;
+import io.distric.verticle.cluster.MemberCommands;
+import io.distric.verticle.cluster.Upgrade;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Map;
@@ -25,41 +27,17 @@ public final class MemberRoutes {
           "transfer-leader", Action.LEAD,
           "drain", Action.DRAIN);
 
-  private final Commands commands;
+  private final MemberCommands commands;
   private final Upgrade upgrade;
   private final Supplier<ClusterStatus> cluster;
   private final BlockingReads threads = new BlockingReads(INFLIGHT_MAX);
-
-  /** Carries out the commands of a node. Thread-safe. */
-  @FunctionalInterface
-  public interface Commands {
-    /**
-     * Changes the cluster, and waits until the change is complete.
-     *
-     * @param node id of the coordinator to which the change applies
-     * @return why the change was refused or is not complete; null if it is
-     */
-    @Nullable Problem run(Action action, String node) throws InterruptedException;
-  }
-
-  /** Ends an upgrade to a new release. Thread-safe. */
-  @FunctionalInterface
-  public interface Upgrade {
-    /**
-     * Lets the cluster use everything that is new in the release that all coordinators run. Older
-     * releases cannot open the data after that.
-     *
-     * @return why this was refused or is not complete; null if it is
-     */
-    @Nullable Problem finish() throws InterruptedException;
-  }
 
   /**
    * Creates the routes of a node.
    *
    * @param cluster returns the state of the cluster
    */
-  public MemberRoutes(Commands commands, Upgrade upgrade, Supplier<ClusterStatus> cluster) {
+  public MemberRoutes(MemberCommands commands, Upgrade upgrade, Supplier<ClusterStatus> cluster) {
     this.commands = commands;
     this.upgrade = upgrade;
     this.cluster = cluster;

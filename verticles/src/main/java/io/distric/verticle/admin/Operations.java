@@ -104,7 +104,7 @@ final class Operations {
 
   /** Returns whether a path has an operation with any method. */
   boolean hasPath(String path) {
-    return all.stream().anyMatch(operation -> AdminRoutes.fits(operation.path(), path));
+    return all.stream().anyMatch(operation -> fits(operation.path(), path));
   }
 
   /** Finds the operation for a request. HEAD requests are like GET requests. */
@@ -112,7 +112,26 @@ final class Operations {
     String described = method.equals("HEAD") ? "GET" : method;
     return all.stream()
         .filter(operation -> operation.method().equals(described))
-        .filter(operation -> AdminRoutes.fits(operation.path(), path))
+        .filter(operation -> fits(operation.path(), path))
         .findFirst();
+  }
+
+  /**
+   * Returns true if a path matches a pattern with parameters such as {@code :id} or <code>{id}
+   * </code>.
+   */
+  static boolean fits(String pattern, String path) {
+    String[] expected = pattern.split("/", -1);
+    String[] given = path.split("/", -1);
+    if (expected.length != given.length) {
+      return false;
+    }
+    for (int i = 0; i < expected.length; i++) {
+      boolean any = expected[i].startsWith(":") || expected[i].startsWith("{");
+      if (!any && !expected[i].equals(given[i])) {
+        return false;
+      }
+    }
+    return true;
   }
 }

@@ -32,11 +32,15 @@ final class RequestGate {
   private final Operations operations;
   private final AuditedActions audit;
 
-  RequestGate(AdminParts parts, Operations operations) {
-    this.clients = parts.clients();
-    this.unauthorized = parts.unauthorized();
+  RequestGate(
+      Function<HttpServerRequest, @Nullable Client> clients,
+      Supplier<Problem> unauthorized,
+      AuditLog audit,
+      Operations operations) {
+    this.clients = clients;
+    this.unauthorized = unauthorized;
     this.operations = operations;
-    this.audit = new AuditedActions(parts.audit());
+    this.audit = new AuditedActions(audit);
   }
 
   /** Continues with the request, or refuses it. */

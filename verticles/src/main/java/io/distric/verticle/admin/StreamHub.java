@@ -69,7 +69,7 @@ final class StreamHub {
   /** A follower that has a leader after this wait knows all entries from before the wait. */
   private final long followerDelayMillis;
 
-  StreamHub(Vertx vertx, AdminParts parts, AtomicInteger open) {
+  StreamHub(Vertx vertx, StreamParts parts, AtomicInteger open) {
     this.vertx = vertx;
     this.open = open;
     limits = parts.config().stream();

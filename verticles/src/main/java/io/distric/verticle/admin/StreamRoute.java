@@ -32,7 +32,7 @@ final class StreamRoute {
   private final StreamHub hub;
   private final long pingMillis;
 
-  StreamRoute(Vertx vertx, AdminParts parts, StreamHub hub) {
+  StreamRoute(Vertx vertx, StreamParts parts, StreamHub hub) {
     this.vertx = vertx;
     this.clients = parts.streamClients();
     this.hub = hub;

@@ -34,9 +34,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class FastPath extends ChannelDuplexHandler implements PendingTable.Answer {
 
-  // ENCODER and IDLE are the names that Vert.x gives to its handlers.
-  static final String ENCODER = "httpEncoder";
-  static final String IDLE = "idle";
   private static final String NAME = "messages";
   private static final byte[] NONE = {};
 
@@ -77,8 +74,8 @@ final class FastPath extends ChannelDuplexHandler implements PendingTable.Answer
   static void open(HttpConnection connection, MessageResource messages, MemoryBudget memory) {
     if (connection instanceof ConnectionBase base) {
       ChannelPipeline pipeline = base.channelHandlerContext().pipeline();
-      if (pipeline.get(ENCODER) != null && pipeline.get(IDLE) != null) {
-        pipeline.addAfter(IDLE, NAME, new FastPath(messages, memory));
+      if (pipeline.get(HalfClose.ENCODER) != null && pipeline.get(HalfClose.IDLE) != null) {
+        pipeline.addAfter(HalfClose.IDLE, NAME, new FastPath(messages, memory));
       }
     }
   }
@@ -86,7 +83,7 @@ final class FastPath extends ChannelDuplexHandler implements PendingTable.Answer
   @Override
   public void handlerAdded(ChannelHandlerContext added) {
     context = added;
-    encoder = added.pipeline().context(ENCODER);
+    encoder = added.pipeline().context(HalfClose.ENCODER);
     halfClose = added.pipeline().get(HalfClose.class);
     sender =
         added.channel().remoteAddress() instanceof InetSocketAddress remote

@@ -24,6 +24,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class HalfClose extends ChannelDuplexHandler {
 
+  // ENCODER and IDLE are the names that Vert.x gives to its handlers.
+  static final String ENCODER = "httpEncoder";
+  static final String IDLE = "idle";
+
   private final long silenceMillisMax;
   private ChannelHandlerContext context;
 
@@ -46,8 +50,8 @@ final class HalfClose extends ChannelDuplexHandler {
    */
   static void allow(HttpConnection connection, Duration silenceMax) {
     ChannelPipeline pipeline = ((ConnectionBase) connection).channelHandlerContext().pipeline();
-    if (pipeline.get(FastPath.ENCODER) != null && pipeline.get(FastPath.IDLE) != null) {
-      pipeline.addBefore(FastPath.IDLE, "halfClose", new HalfClose(silenceMax));
+    if (pipeline.get(ENCODER) != null && pipeline.get(IDLE) != null) {
+      pipeline.addBefore(IDLE, "halfClose", new HalfClose(silenceMax));
     }
   }
 
@@ -98,7 +102,9 @@ final class HalfClose extends ChannelDuplexHandler {
     }
   }
 
-  /** Counts a complete response. The {@link FastPath} writes its own ones past this handler. */
+  /**
+   * Counts a complete response. The fast path for messages writes its own ones past this handler.
+   */
   void answered() {
     written = true;
     unanswered--;

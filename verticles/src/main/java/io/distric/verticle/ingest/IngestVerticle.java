@@ -158,7 +158,7 @@ public final class IngestVerticle extends VerticleBase {
   }
 
   /** Returns whether a request sends messages or starts a workflow. */
-  static boolean takes(HttpServerRequest request) {
+  public static boolean takes(HttpServerRequest request) {
     return isForMessages(request) || RunPath.workflow(request) != null;
   }
 

@@ -9,9 +9,10 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
- * The HTTP server on {@code ports.admin}. It has the routes of {@link IngestVerticle}, except those
+ * The HTTP server on {@code ports.admin}. It has the routes of the port for clients, except those
  * for messages. Deploy it on an event loop of its own, so that messages do not delay operators.
  */
 public final class OperatorVerticle extends VerticleBase {
@@ -20,6 +21,7 @@ public final class OperatorVerticle extends VerticleBase {
   private final ClientPorts ports;
   private final KeyGate gate;
   private final Function<Vertx, ? extends Handler<HttpServerRequest>> routes;
+  private final Predicate<HttpServerRequest> forMessages;
   private HttpPort http;
 
   /**
@@ -29,17 +31,20 @@ public final class OperatorVerticle extends VerticleBase {
    * @param ports shared by the servers of a node
    * @param gate identifies clients by their keys
    * @param routes creates the handler of requests on an event loop
+   * @param forMessages selects the requests that send messages, which this server refuses
    */
   @SuppressWarnings("NullAway.Init") // the server comes with start()
   public OperatorVerticle(
       NodeConfig config,
       ClientPorts ports,
       KeyGate gate,
-      Function<Vertx, ? extends Handler<HttpServerRequest>> routes) {
+      Function<Vertx, ? extends Handler<HttpServerRequest>> routes,
+      Predicate<HttpServerRequest> forMessages) {
     this.config = config;
     this.ports = ports;
     this.gate = gate;
     this.routes = routes;
+    this.forMessages = forMessages;
   }
 
   @Override
@@ -51,7 +56,7 @@ public final class OperatorVerticle extends VerticleBase {
             config,
             gate,
             request -> {
-              if (IngestVerticle.takes(request)) {
+              if (forMessages.test(request)) {
                 refuse(request);
               } else {
                 route.handle(request);

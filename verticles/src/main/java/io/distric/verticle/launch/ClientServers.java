@@ -186,7 +186,8 @@ record ClientServers(
     ClientPorts ports = ClientPorts.of(config);
     if (config.ports().hasAdmin()) {
       // The first one to open is the last one to close, so that operators see a shutdown.
-      OperatorVerticle server = new OperatorVerticle(config, ports, gate, admin::router);
+      OperatorVerticle server =
+          new OperatorVerticle(config, ports, gate, admin::router, IngestVerticle::takes);
       resources.add("port for operators", loops.deployAlone(server));
       ports = server.actualPorts();
     }

@@ -13,7 +13,7 @@ import io.distric.security.NodeTls;
 import io.distric.telemetry.Health;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.admin.AdminRoutes;
-import io.distric.verticle.admin.MemberRoutes;
+import io.distric.verticle.cluster.MemberCommands;
 import io.distric.verticle.ingest.KeyGate;
 import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
@@ -168,7 +168,7 @@ final class Cluster {
   }
 
   /** Carries out commands that change the members. */
-  MemberRoutes.Commands commands(Replicas replicas) {
+  MemberCommands commands(Replicas replicas) {
     return new ClusterCommands(view(replicas), member);
   }
 

@@ -7,7 +7,7 @@ import io.distric.protocol.Problem;
 import io.distric.protocol.ProblemCode;
 import io.distric.replica.ReplicaGroup;
 import io.distric.verticle.FailureText;
-import io.distric.verticle.admin.MemberRoutes;
+import io.distric.verticle.cluster.MemberCommands;
 import io.distric.verticle.link.PeerStatus;
 import java.util.Comparator;
 import java.util.List;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Changes the members of the cluster on request. Sends each change to the coordinator that can
  * carry it out, and repeats it until it has an effect. Thread-safe; the methods block.
  */
-final class ClusterCommands implements MemberRoutes.Commands {
+final class ClusterCommands implements MemberCommands {
 
   private static final long TIMEOUT_SECONDS = 30;
   private static final long POLL_MILLIS = 100;
@@ -67,7 +67,7 @@ final class ClusterCommands implements MemberRoutes.Commands {
       if (peer.node().equals(node) && self.settings().hasOtherPartitions(peer)) {
         return ProblemCode.MEMBER_CHANGE_REFUSED.problem(
             ("coordinate.partitions is %d on '%s', but %d in the cluster. Set the number of the"
-                 + " cluster there, and start the node with an empty data folder")
+                    + " cluster there, and start the node with an empty data folder")
                 .formatted(SharedSettings.partitions(peer), node, self.partitions()));
       }
     }

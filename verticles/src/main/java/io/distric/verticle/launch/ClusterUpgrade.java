@@ -8,7 +8,7 @@ import io.distric.protocol.EntryCodec;
 import io.distric.protocol.Problem;
 import io.distric.protocol.ProblemCode;
 import io.distric.verticle.FailureText;
-import io.distric.verticle.admin.MemberRoutes;
+import io.distric.verticle.cluster.Upgrade;
 import io.distric.verticle.link.PeerStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * cluster, raise the level by themselves. In other clusters, an operator does it when the new
  * release has proved itself. Thread-safe.
  */
-final class ClusterUpgrade implements MemberRoutes.Upgrade {
+final class ClusterUpgrade implements Upgrade {
 
   private static final long TIMEOUT_SECONDS = 30;
   private static final int RETRY_SECONDS = 5;

@@ -1,0 +1,17 @@
+package io.distric.verticle.cluster;
+
+import io.distric.protocol.MemberChange.Action;
+import io.distric.protocol.Problem;
+import org.jspecify.annotations.Nullable;
+
+/** Carries out the commands of a node. Thread-safe. */
+@FunctionalInterface
+public interface MemberCommands {
+  /**
+   * Changes the cluster, and waits until the change is complete.
+   *
+   * @param node id of the coordinator to which the change applies
+   * @return why the change was refused or is not complete; null if it is
+   */
+  @Nullable Problem run(Action action, String node) throws InterruptedException;
+}
