@@ -2,7 +2,7 @@ package io.distric;
 
 import io.distric.config.NodeConfig;
 import io.distric.verticle.launch.Node;
-import io.distric.verticle.launch.ProcessSettings;
+import io.distric.verticle.process.ProcessSettings;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.distric;
 
 import io.distric.config.LoadedConfig;
 import io.distric.task.api.TaskPlugin;
-import io.distric.verticle.launch.ProcessSettings;
 import io.distric.verticle.launch.WorkerNode;
+import io.distric.verticle.process.ProcessSettings;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.List;

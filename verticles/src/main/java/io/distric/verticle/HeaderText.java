@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /** Encodes sentences for the headers of responses. */
-final class HeaderText {
+public final class HeaderText {
 
   private static final HexFormat HEX = HexFormat.of().withUpperCase().withPrefix("%");
 
@@ -15,7 +15,7 @@ final class HeaderText {
    *
    * @param lengthMax a longer result is cut between two characters, and ends with three dots
    */
-  static String encode(String text, int lengthMax) {
+  public static String encode(String text, int lengthMax) {
     StringBuilder out = new StringBuilder();
     for (int point : text.strip().codePoints().toArray()) {
       if (out.length() >= lengthMax) {

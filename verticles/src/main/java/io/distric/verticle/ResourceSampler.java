@@ -1,7 +1,7 @@
 package io.distric.verticle;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.distric.protocol.NodeResources;
+import io.distric.api.NodeResources;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

@@ -2,8 +2,8 @@ package io.distric.access;
 
 import io.distric.access.Proposal.Decision;
 import io.distric.access.Proposal.Status;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

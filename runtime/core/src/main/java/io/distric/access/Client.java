@@ -1,7 +1,7 @@
 package io.distric.access;
 
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.distric.access;
 
 import io.distric.access.Proposal.Decision;
 import io.distric.access.Proposal.Status;
-import io.distric.protocol.Problem;
+import io.distric.api.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**

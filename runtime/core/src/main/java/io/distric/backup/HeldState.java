@@ -1,11 +1,11 @@
 package io.distric.backup;
 
+import io.distric.codec.DamagedBytesException;
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.Entry;
+import io.distric.command.Hold;
 import io.distric.partition.DefinitionReader;
-import io.distric.protocol.Command;
-import io.distric.protocol.DamagedBytesException;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Entry;
-import io.distric.protocol.Hold;
 import io.distric.replica.LogMachine;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.UnknownLevelException;

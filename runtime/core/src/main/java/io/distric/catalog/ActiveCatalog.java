@@ -1,13 +1,13 @@
 package io.distric.catalog;
 
+import io.distric.command.ChildWorkflows;
+import io.distric.command.Entry;
 import io.distric.config.IngestConfig;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.match.Matcher;
 import io.distric.message.ProtobufTypes;
-import io.distric.protocol.ChildWorkflows;
-import io.distric.protocol.Entry;
 import io.distric.protocol.PayloadDecoder;
 import java.util.ArrayList;
 import java.util.List;

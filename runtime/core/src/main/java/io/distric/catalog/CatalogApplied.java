@@ -1,6 +1,6 @@
 package io.distric.catalog;
 
-import io.distric.protocol.Problem;
+import io.distric.api.Problem;
 import java.util.List;
 
 /** The result of applying a {@link CatalogEntry}. */

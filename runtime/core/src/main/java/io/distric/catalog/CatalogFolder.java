@@ -1,13 +1,13 @@
 package io.distric.catalog;
 
 import io.distric.access.Proposal;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogOutcome.Done;
 import io.distric.catalog.CatalogOutcome.Refused;
 import io.distric.catalog.CatalogOutcome.Waiting;
 import io.distric.config.CatalogConfig;
 import io.distric.dsl.source.SourceText;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
 import io.distric.telemetry.Health;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;

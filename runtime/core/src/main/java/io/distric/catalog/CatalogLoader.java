@@ -1,14 +1,14 @@
 package io.distric.catalog;
 
+import io.distric.api.LiveEvent;
+import io.distric.command.ChildWorkflows;
+import io.distric.command.Entry;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.RuleDifference;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.WorkflowCalls;
 import io.distric.dsl.match.Matcher;
 import io.distric.message.ProtobufTypes;
-import io.distric.protocol.ChildWorkflows;
-import io.distric.protocol.Entry;
-import io.distric.protocol.LiveEvent;
 import io.distric.telemetry.Health;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;

@@ -1,8 +1,8 @@
 package io.distric.catalog;
 
 import io.distric.access.Proposal;
+import io.distric.api.Problem;
 import io.distric.dsl.source.Diagnostic;
-import io.distric.protocol.Problem;
 import java.util.List;
 import java.util.Optional;
 

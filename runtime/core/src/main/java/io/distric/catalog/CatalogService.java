@@ -1,12 +1,12 @@
 package io.distric.catalog;
 
+import io.distric.api.LiveEvent;
+import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogOutcome.Refused;
+import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.LiveEvent;
-import io.distric.protocol.ProblemCode;
 import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Health;
 import io.distric.telemetry.Metrics;

@@ -1,7 +1,7 @@
 package io.distric.catalog;
 
 import io.distric.access.AuditRecord;
-import io.distric.protocol.JsonText;
+import io.distric.codec.JsonText;
 
 /**
  * A version of the catalog with the audit record of its change. Each record contains the hash of

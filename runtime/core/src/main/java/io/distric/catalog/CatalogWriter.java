@@ -1,6 +1,7 @@
 package io.distric.catalog;
 
 import io.distric.access.Approvals;
+import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogApplied.Activated;
 import io.distric.catalog.CatalogApplied.Superseded;
 import io.distric.catalog.CatalogApplied.Unreadable;
@@ -12,7 +13,6 @@ import io.distric.config.CatalogConfig;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.source.Diagnostic;
-import io.distric.protocol.ProblemCode;
 import io.distric.replica.ReplicaGroup;
 import java.time.InstantSource;
 import java.util.ArrayList;

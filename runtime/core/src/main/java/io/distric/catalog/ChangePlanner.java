@@ -2,11 +2,11 @@ package io.distric.catalog;
 
 import io.distric.access.Approvals;
 import io.distric.access.Proposal;
+import io.distric.api.ProblemCode;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Span;
-import io.distric.protocol.ProblemCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,12 +1,12 @@
 package io.distric.catalog;
 
 import io.distric.catalog.Declaration.OfItem;
+import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
-import io.distric.protocol.EngineFeature;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;

@@ -1,11 +1,11 @@
 package io.distric.catalog;
 
+import io.distric.codec.JsonText;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.message.InvalidDescriptorsException;
 import io.distric.message.ProtobufTypes;
-import io.distric.protocol.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.distric.catalog;
 
+import io.distric.api.ProblemCode;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
-import io.distric.protocol.ProblemCode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.distric.catalog;
 
+import io.distric.api.Event;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
@@ -9,7 +10,6 @@ import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.Event;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.HashSet;

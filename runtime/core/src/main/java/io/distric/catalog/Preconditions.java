@@ -1,7 +1,7 @@
 package io.distric.catalog;
 
+import io.distric.api.ProblemCode;
 import io.distric.dsl.ast.Model;
-import io.distric.protocol.ProblemCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,9 +1,9 @@
 package io.distric.catalog;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Severity;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
 import java.util.List;
 
 /** Thrown when a change is rejected. It has no stack trace, because it becomes a reply. */

@@ -1,7 +1,7 @@
 package io.distric.catalog;
 
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.ProblemCode;
+import io.distric.api.ProblemCode;
+import io.distric.command.EngineFeature;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.distric.partition;
 
+import io.distric.command.Entry;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.SourceText;
-import io.distric.protocol.Entry;
 import io.distric.workflow.BadDefinitionException;
 import java.nio.charset.StandardCharsets;
 

@@ -1,10 +1,10 @@
 package io.distric.partition;
 
+import io.distric.api.InstanceRecord;
+import io.distric.command.Entry;
+import io.distric.command.EntryCodec;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Entry;
-import io.distric.protocol.EntryCodec;
 import io.distric.protocol.EventBatch;
-import io.distric.protocol.InstanceRecord;
 import io.distric.replica.LogMachine;
 import io.distric.storage.EventJournal;
 import io.distric.workflow.Applied;

@@ -1,9 +1,9 @@
 package io.distric.partition;
 
-import io.distric.protocol.InstanceFilter;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
-import io.distric.protocol.TaskLimit;
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.TaskLimit;
 import io.distric.storage.HistoryStore;
 import io.distric.storage.HistoryStore.Page;
 import io.distric.workflow.DeadLetter;

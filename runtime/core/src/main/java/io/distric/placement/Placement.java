@@ -1,6 +1,6 @@
 package io.distric.placement;
 
-import io.distric.protocol.Entry;
+import io.distric.command.Entry;
 import io.distric.task.api.PlacementStrategy;
 import io.distric.task.api.PlacementStrategy.Worker;
 import java.util.ArrayList;

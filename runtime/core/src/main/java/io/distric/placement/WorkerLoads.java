@@ -1,7 +1,7 @@
 package io.distric.placement;
 
-import io.distric.protocol.Entry;
-import io.distric.protocol.TaskDemand;
+import io.distric.api.TaskDemand;
+import io.distric.command.Entry;
 import io.distric.protocol.WorkerHello.Slots;
 import io.distric.task.api.PlacementStrategy;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.distric.placement;
 
-import io.distric.protocol.Entry;
-import io.distric.protocol.TaskDemand;
+import io.distric.api.TaskDemand;
+import io.distric.command.Entry;
 import io.distric.task.api.PlacementStrategy;
 import java.util.LinkedHashMap;
 import java.util.List;

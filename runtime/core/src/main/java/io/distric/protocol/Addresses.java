@@ -1,5 +1,7 @@
 package io.distric.protocol;
 
+import io.distric.api.LiveEvent;
+
 /** Addresses on the event bus, for messages between the verticles of a node. */
 public final class Addresses {
 

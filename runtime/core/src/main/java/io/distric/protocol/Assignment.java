@@ -1,5 +1,6 @@
 package io.distric.protocol;
 
+import io.distric.command.TraceContext;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,7 @@
 package io.distric.protocol;
 
+import io.distric.command.Command;
+import io.distric.command.Entry;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;

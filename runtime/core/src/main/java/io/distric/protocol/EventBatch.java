@@ -1,5 +1,7 @@
 package io.distric.protocol;
 
+import io.distric.api.Cursor;
+import io.distric.api.Event;
 import java.util.List;
 
 /**

@@ -1,5 +1,7 @@
 package io.distric.protocol;
 
+import io.distric.command.MessageContext;
+import io.distric.command.TaggedFields;
 import io.distric.message.Xxh64;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,7 @@
 package io.distric.protocol;
 
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import java.util.List;
 
 /**

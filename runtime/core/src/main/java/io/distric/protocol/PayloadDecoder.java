@@ -1,5 +1,6 @@
 package io.distric.protocol;
 
+import io.distric.command.MessageContext;
 import io.distric.config.IngestConfig;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.message.MessagePackDecoder;

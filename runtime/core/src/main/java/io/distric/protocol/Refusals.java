@@ -1,5 +1,7 @@
 package io.distric.protocol;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Violation;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.distric.protocol;
 
+import io.distric.api.Reply;
 import java.util.List;
 
 /**

@@ -1,5 +1,6 @@
 package io.distric.protocol;
 
+import io.distric.command.Command;
 import java.util.List;
 
 /**

@@ -1,5 +1,6 @@
 package io.distric.protocol;
 
+import io.distric.api.NodeResources;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,7 @@
-/** Messages between verticles and nodes, and their binary and JSON formats. */
+/**
+ * Messages between the verticles of a node, and their addresses on the event bus. These messages
+ * are not stored.
+ */
 @NullMarked
 package io.distric.protocol;
 

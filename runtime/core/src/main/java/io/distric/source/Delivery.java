@@ -1,9 +1,9 @@
 package io.distric.source;
 
-import io.distric.protocol.Problem;
-import io.distric.protocol.Receipt;
-import io.distric.protocol.RefusedRecord;
-import io.distric.protocol.Reply;
+import io.distric.api.Problem;
+import io.distric.api.Receipt;
+import io.distric.api.Reply;
+import io.distric.command.RefusedRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

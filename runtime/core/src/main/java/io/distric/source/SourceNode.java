@@ -1,7 +1,7 @@
 package io.distric.source;
 
-import io.distric.protocol.RefusedRecord;
-import io.distric.protocol.Reply;
+import io.distric.api.Reply;
+import io.distric.command.RefusedRecord;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

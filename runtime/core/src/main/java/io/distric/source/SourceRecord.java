@@ -1,7 +1,7 @@
 package io.distric.source;
 
-import io.distric.protocol.MessageContext;
-import io.distric.protocol.SourceOffset;
+import io.distric.command.MessageContext;
+import io.distric.command.SourceOffset;
 import org.jspecify.annotations.Nullable;
 
 /**

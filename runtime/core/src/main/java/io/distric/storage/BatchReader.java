@@ -1,6 +1,6 @@
 package io.distric.storage;
 
-import io.distric.protocol.InstanceRecord;
+import io.distric.api.InstanceRecord;
 import io.distric.storage.EventJournal.GapException;
 import io.distric.storage.HistoryBackend.Batch;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.distric.storage;
 
+import io.distric.api.Event;
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceRecord;
 import io.distric.config.HistoryConfig;
-import io.distric.protocol.Event;
-import io.distric.protocol.InstanceFilter;
-import io.distric.protocol.InstanceRecord;
 import io.distric.storage.FinishedInstances.Position;
 import io.distric.storage.HistoryBackend.Found;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.distric.storage;
 
+import io.distric.api.InstanceRecord;
 import io.distric.protocol.EventBatch;
-import io.distric.protocol.InstanceRecord;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.distric.storage;
 
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.codec.WireWriter;
 import io.distric.config.JournalConfig;
-import io.distric.protocol.Event;
 import io.distric.protocol.EventBatch;
-import io.distric.protocol.InstanceRecord;
 import io.distric.protocol.JournalPart;
-import io.distric.protocol.WireWriter;
 import io.distric.storage.Retention.Part;
 import java.io.IOException;
 import java.io.UncheckedIOException;

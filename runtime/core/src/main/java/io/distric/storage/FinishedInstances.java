@@ -1,6 +1,6 @@
 package io.distric.storage;
 
-import io.distric.protocol.InstanceRecord;
+import io.distric.api.InstanceRecord;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.distric.storage;
 
+import io.distric.codec.WireWriter;
 import io.distric.protocol.EventBatch;
 import io.distric.protocol.JournalPart;
-import io.distric.protocol.WireWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

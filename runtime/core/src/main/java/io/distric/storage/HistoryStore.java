@@ -1,8 +1,8 @@
 package io.distric.storage;
 
-import io.distric.protocol.Event;
-import io.distric.protocol.InstanceFilter;
-import io.distric.protocol.InstanceRecord;
+import io.distric.api.Event;
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceRecord;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.distric.storage;
 
+import io.distric.api.InstanceRecord;
+import io.distric.codec.WireWriter;
 import io.distric.protocol.EventBatch;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.WireWriter;
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.distric.storage;
 
-import io.distric.protocol.Event;
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.codec.WireWriter;
 import io.distric.protocol.EventBatch;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
-import io.distric.protocol.WireWriter;
 import java.util.List;
 import java.util.UUID;
 import java.util.zip.CRC32C;

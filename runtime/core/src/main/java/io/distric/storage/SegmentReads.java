@@ -1,8 +1,8 @@
 package io.distric.storage;
 
-import io.distric.protocol.Event;
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
 import io.distric.protocol.EventBatch;
-import io.distric.protocol.InstanceRecord;
 import io.distric.protocol.JournalPart;
 import io.distric.storage.EventJournal.Gap;
 import io.distric.storage.EventJournal.GapException;

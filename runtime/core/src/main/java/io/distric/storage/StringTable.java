@@ -1,6 +1,6 @@
 package io.distric.storage;
 
-import io.distric.protocol.WireWriter;
+import io.distric.codec.WireWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

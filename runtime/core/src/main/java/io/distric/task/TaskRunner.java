@@ -1,9 +1,9 @@
 package io.distric.task;
 
+import io.distric.command.Command;
+import io.distric.command.TraceContext;
 import io.distric.dsl.ast.TaskError;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.TraceContext;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
 import io.distric.task.api.TaskPlugin;

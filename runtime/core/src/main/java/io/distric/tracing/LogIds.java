@@ -1,6 +1,6 @@
 package io.distric.tracing;
 
-import io.distric.protocol.TraceParent;
+import io.distric.command.TraceParent;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 

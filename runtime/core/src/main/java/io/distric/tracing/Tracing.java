@@ -1,8 +1,8 @@
 package io.distric.tracing;
 
+import io.distric.command.TraceContext;
+import io.distric.command.TraceParent;
 import io.distric.config.TracingConfig;
-import io.distric.protocol.TraceContext;
-import io.distric.protocol.TraceParent;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.trace.Span;

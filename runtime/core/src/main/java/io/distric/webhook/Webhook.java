@@ -1,8 +1,8 @@
 package io.distric.webhook;
 
-import io.distric.protocol.EventTypes;
-import io.distric.protocol.WireReader;
-import io.distric.protocol.WireWriter;
+import io.distric.api.EventTypes;
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

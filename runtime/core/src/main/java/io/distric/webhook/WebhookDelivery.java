@@ -1,12 +1,12 @@
 package io.distric.webhook;
 
+import io.distric.api.Cursor;
+import io.distric.codec.JsonText;
+import io.distric.command.Command;
 import io.distric.config.WebhookConfig;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.value.Times;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.Cursor;
-import io.distric.protocol.JsonText;
 import io.distric.task.TaskRunner;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,13 +1,13 @@
 package io.distric.webhook;
 
-import io.distric.protocol.CloudEventJson;
-import io.distric.protocol.ClusterCursors;
-import io.distric.protocol.Cursor;
-import io.distric.protocol.Cursor.Position;
-import io.distric.protocol.Event;
+import io.distric.api.CloudEventJson;
+import io.distric.api.ClusterCursors;
+import io.distric.api.Cursor;
+import io.distric.api.Cursor.Position;
+import io.distric.api.Event;
+import io.distric.api.EventJson;
+import io.distric.api.EventTypes;
 import io.distric.protocol.EventBatch;
-import io.distric.protocol.EventJson;
-import io.distric.protocol.EventTypes;
 import io.distric.storage.EventJournal;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;

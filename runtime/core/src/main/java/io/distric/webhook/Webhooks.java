@@ -1,9 +1,9 @@
 package io.distric.webhook;
 
+import io.distric.api.ClusterCursors;
+import io.distric.command.Command.SetValue;
+import io.distric.command.Hold;
 import io.distric.config.WebhookConfig;
-import io.distric.protocol.ClusterCursors;
-import io.distric.protocol.Command.SetValue;
-import io.distric.protocol.Hold;
 import io.distric.storage.EventJournal;
 import io.distric.task.TaskRunner;
 import io.distric.telemetry.Metrics;

@@ -1,8 +1,8 @@
 package io.distric.workflow;
 
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Event;
-import io.distric.protocol.InstanceRecord;
 import java.util.List;
 import java.util.UUID;
 

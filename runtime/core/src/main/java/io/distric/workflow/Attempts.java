@@ -1,10 +1,10 @@
 package io.distric.workflow;
 
+import io.distric.api.Event;
+import io.distric.api.Status;
+import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskError;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Event;
-import io.distric.protocol.Status;
 import io.distric.workflow.InstanceState.Phase;
 
 /** Handles task attempts that fail, time out or lose their worker. */

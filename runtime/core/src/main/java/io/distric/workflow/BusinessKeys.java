@@ -1,7 +1,7 @@
 package io.distric.workflow;
 
-import io.distric.protocol.KeyLimit;
-import io.distric.protocol.KeyLimit.OnRunning;
+import io.distric.command.KeyLimit;
+import io.distric.command.KeyLimit.OnRunning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.distric.workflow;
 
-import io.distric.protocol.TaskDemand;
+import io.distric.api.TaskDemand;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.PriorityQueue;

@@ -1,6 +1,6 @@
 package io.distric.workflow;
 
-import io.distric.protocol.WireReader;
+import io.distric.codec.WireReader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

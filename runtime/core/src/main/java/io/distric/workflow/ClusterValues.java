@@ -1,9 +1,9 @@
 package io.distric.workflow;
 
-import io.distric.protocol.Command;
-import io.distric.protocol.Event;
-import io.distric.protocol.WireReader;
-import io.distric.protocol.WireWriter;
+import io.distric.api.Event;
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import io.distric.command.Command;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.distric.workflow;
 
-import io.distric.protocol.Event;
+import io.distric.api.Event;
 import java.util.Objects;
 import java.util.UUID;
 

@@ -1,10 +1,10 @@
 package io.distric.workflow;
 
+import io.distric.api.Event;
+import io.distric.command.Command;
+import io.distric.command.PlannedTime;
+import io.distric.command.SourceOffset;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.Event;
-import io.distric.protocol.PlannedTime;
-import io.distric.protocol.SourceOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

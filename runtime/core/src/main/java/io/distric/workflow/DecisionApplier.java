@@ -1,10 +1,10 @@
 package io.distric.workflow;
 
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.EngineFeature;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Event;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.distric.workflow;
 
-import io.distric.protocol.WireReader;
+import io.distric.codec.WireReader;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;

@@ -1,13 +1,13 @@
 package io.distric.workflow;
 
+import io.distric.command.EngineFeature;
+import io.distric.command.Entry;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Entry;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package io.distric.workflow;
 
-import io.distric.protocol.ChildWorkflows;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Entry;
+import io.distric.command.ChildWorkflows;
+import io.distric.command.EngineFeature;
+import io.distric.command.Entry;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

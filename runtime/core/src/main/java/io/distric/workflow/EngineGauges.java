@@ -1,8 +1,8 @@
 package io.distric.workflow;
 
-import io.distric.protocol.EngineLimits;
-import io.distric.protocol.TaskDemand;
-import io.distric.protocol.TaskLimit;
+import io.distric.api.TaskDemand;
+import io.distric.command.EngineLimits;
+import io.distric.command.TaskLimit;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.SortedSet;

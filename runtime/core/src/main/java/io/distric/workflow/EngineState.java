@@ -1,9 +1,9 @@
 package io.distric.workflow;
 
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.EngineLimits;
-import io.distric.protocol.TaggedFields;
-import io.distric.protocol.TaskDemand;
+import io.distric.api.TaskDemand;
+import io.distric.command.EngineFeature;
+import io.distric.command.EngineLimits;
+import io.distric.command.TaggedFields;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.distric.workflow;
 
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.EngineLimits;
+import io.distric.command.EngineFeature;
+import io.distric.command.EngineLimits;
 
 /**
  * Properties of a log entry and of the engine while the commands of the entry are processed.

@@ -1,11 +1,11 @@
 package io.distric.workflow;
 
-import io.distric.protocol.Command;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Entry;
-import io.distric.protocol.Event;
-import io.distric.protocol.Status;
-import io.distric.protocol.TaskDemand;
+import io.distric.api.Event;
+import io.distric.api.Status;
+import io.distric.api.TaskDemand;
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.Entry;
 import io.distric.tracing.LogIds;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

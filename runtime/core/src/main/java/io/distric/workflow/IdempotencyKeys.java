@@ -1,9 +1,9 @@
 package io.distric.workflow;
 
+import io.distric.command.EngineFeature;
+import io.distric.command.KeyText;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.KeyText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

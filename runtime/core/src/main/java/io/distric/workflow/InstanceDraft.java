@@ -1,11 +1,11 @@
 package io.distric.workflow;
 
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.EngineFeature;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Event;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
 import io.distric.workflow.InstanceState.Phase;
 import java.util.ArrayList;
 import java.util.List;

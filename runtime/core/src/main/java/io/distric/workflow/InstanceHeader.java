@@ -1,9 +1,9 @@
 package io.distric.workflow;
 
+import io.distric.command.TaggedFields;
+import io.distric.command.TaggedFields.Field;
+import io.distric.command.TraceParent;
 import io.distric.dsl.ast.Options;
-import io.distric.protocol.TaggedFields;
-import io.distric.protocol.TaggedFields.Field;
-import io.distric.protocol.TraceParent;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 

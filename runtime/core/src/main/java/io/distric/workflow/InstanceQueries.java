@@ -1,8 +1,8 @@
 package io.distric.workflow;
 
-import io.distric.protocol.InstanceFilter;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.TaskLimit;
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceRecord;
+import io.distric.command.TaskLimit;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;

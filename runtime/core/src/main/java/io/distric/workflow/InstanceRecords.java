@@ -1,9 +1,9 @@
 package io.distric.workflow;
 
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.InstanceRecord.TaskRecord;
-import io.distric.protocol.Status;
-import io.distric.protocol.TaggedFields;
+import io.distric.api.InstanceRecord;
+import io.distric.api.InstanceRecord.TaskRecord;
+import io.distric.api.Status;
+import io.distric.command.TaggedFields;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

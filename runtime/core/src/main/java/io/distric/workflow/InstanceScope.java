@@ -1,8 +1,8 @@
 package io.distric.workflow;
 
+import io.distric.api.Event;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.Event;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.distric.workflow;
 
-import io.distric.protocol.Event;
-import io.distric.protocol.Status;
+import io.distric.api.Event;
+import io.distric.api.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

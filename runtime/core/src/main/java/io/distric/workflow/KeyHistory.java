@@ -1,7 +1,7 @@
 package io.distric.workflow;
 
-import io.distric.protocol.WireReader;
-import io.distric.protocol.WireWriter;
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;

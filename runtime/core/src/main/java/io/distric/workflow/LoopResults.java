@@ -1,8 +1,8 @@
 package io.distric.workflow;
 
+import io.distric.api.Event;
+import io.distric.command.EngineFeature;
 import io.distric.dsl.value.JsonWriter;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Event;
 import io.distric.workflow.PlanNode.Foreach;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.distric.workflow;
 
-import io.distric.protocol.ChildWorkflows;
-import io.distric.protocol.Command;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.TaggedFields;
+import io.distric.command.ChildWorkflows;
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.TaggedFields;
 import io.distric.workflow.PlanNode.Part;
 import io.distric.workflow.TaskState.Stage;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.distric.workflow;
 
-import io.distric.protocol.Event;
-import io.distric.protocol.WireReader;
-import io.distric.protocol.WireWriter;
+import io.distric.api.Event;
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

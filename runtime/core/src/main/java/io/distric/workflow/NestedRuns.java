@@ -1,6 +1,6 @@
 package io.distric.workflow;
 
-import io.distric.protocol.Event;
+import io.distric.api.Event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

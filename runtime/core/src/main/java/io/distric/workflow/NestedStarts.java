@@ -1,13 +1,13 @@
 package io.distric.workflow;
 
+import io.distric.api.Event;
+import io.distric.command.ChildWorkflows;
+import io.distric.command.EngineFeature;
+import io.distric.command.TaggedFields;
+import io.distric.command.TaggedFields.Field;
+import io.distric.command.ViolationText;
 import io.distric.dsl.match.message.Violations;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.ChildWorkflows;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Event;
-import io.distric.protocol.TaggedFields;
-import io.distric.protocol.TaggedFields.Field;
-import io.distric.protocol.ViolationText;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.distric.workflow;
 
+import io.distric.api.Event;
+import io.distric.api.Status;
+import io.distric.command.EngineFeature;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Event;
-import io.distric.protocol.Status;
 import io.distric.workflow.InstanceState.Phase;
 import io.distric.workflow.PlanNode.Foreach;
 import io.distric.workflow.PlanNode.Repeat;

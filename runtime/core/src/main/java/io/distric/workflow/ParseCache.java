@@ -1,8 +1,8 @@
 package io.distric.workflow;
 
+import io.distric.command.Entry;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.Entry;
 import java.lang.ref.SoftReference;
 import java.util.ArrayDeque;
 

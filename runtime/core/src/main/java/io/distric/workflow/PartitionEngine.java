@@ -1,12 +1,12 @@
 package io.distric.workflow;
 
+import io.distric.api.InstanceRecord;
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.Entry;
+import io.distric.command.RefusedRecord;
 import io.distric.dsl.value.Times;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Entry;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.RefusedRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -165,8 +165,8 @@ public final class PartitionEngine {
   /**
    * Replaces the state by a snapshot that {@link StateView#writeTo} has written.
    *
-   * @throws io.distric.protocol.DamagedBytesException if the bytes are not a valid snapshot; the
-   *     state is unchanged
+   * @throws io.distric.codec.DamagedBytesException if the bytes are not a valid snapshot; the state
+   *     is unchanged
    */
   public void restore(InputStream in) throws IOException {
     replaceState(new SnapshotReader(in, language, levelMax).read());

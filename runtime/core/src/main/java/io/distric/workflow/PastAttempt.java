@@ -1,7 +1,7 @@
 package io.distric.workflow;
 
-import io.distric.protocol.Event;
-import io.distric.protocol.JsonText;
+import io.distric.api.Event;
+import io.distric.codec.JsonText;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

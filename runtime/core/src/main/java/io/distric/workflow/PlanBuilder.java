@@ -1,5 +1,7 @@
 package io.distric.workflow;
 
+import io.distric.command.EngineFeature;
+import io.distric.command.Entry;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
@@ -9,8 +11,6 @@ import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.expand.ResultReads;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Entry;
 import io.distric.workflow.PlanNode.Guard;
 import io.distric.workflow.PlanNode.Part;
 import java.time.Duration;

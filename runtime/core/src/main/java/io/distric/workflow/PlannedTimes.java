@@ -1,8 +1,8 @@
 package io.distric.workflow;
 
-import io.distric.protocol.PlannedTime;
-import io.distric.protocol.WireReader;
-import io.distric.protocol.WireWriter;
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import io.distric.command.PlannedTime;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

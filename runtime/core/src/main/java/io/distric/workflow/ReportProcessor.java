@@ -1,9 +1,9 @@
 package io.distric.workflow;
 
+import io.distric.api.Event;
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.TaskError;
-import io.distric.protocol.Command;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Event;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 

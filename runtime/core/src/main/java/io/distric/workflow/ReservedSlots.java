@@ -1,7 +1,7 @@
 package io.distric.workflow;
 
-import io.distric.protocol.Entry;
-import io.distric.protocol.TaskDemand;
+import io.distric.api.TaskDemand;
+import io.distric.command.Entry;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;

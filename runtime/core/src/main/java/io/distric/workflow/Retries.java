@@ -1,7 +1,7 @@
 package io.distric.workflow;
 
-import io.distric.protocol.Command;
-import io.distric.protocol.TaggedFields;
+import io.distric.command.Command;
+import io.distric.command.TaggedFields;
 import io.distric.workflow.PlanNode.Part;
 import java.util.ArrayDeque;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.distric.workflow;
 
-import io.distric.protocol.Command.SendSignal;
-import io.distric.protocol.EngineFeature;
+import io.distric.command.Command.SendSignal;
+import io.distric.command.EngineFeature;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

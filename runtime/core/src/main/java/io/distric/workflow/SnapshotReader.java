@@ -1,10 +1,10 @@
 package io.distric.workflow;
 
-import io.distric.protocol.DamagedBytesException;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.EngineLimits;
-import io.distric.protocol.Entry;
-import io.distric.protocol.WireReader;
+import io.distric.codec.DamagedBytesException;
+import io.distric.codec.WireReader;
+import io.distric.command.EngineFeature;
+import io.distric.command.EngineLimits;
+import io.distric.command.Entry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;

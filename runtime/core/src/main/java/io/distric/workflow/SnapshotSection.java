@@ -1,6 +1,6 @@
 package io.distric.workflow;
 
-import io.distric.protocol.WireWriter;
+import io.distric.codec.WireWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

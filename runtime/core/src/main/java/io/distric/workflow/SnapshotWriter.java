@@ -1,12 +1,12 @@
 package io.distric.workflow;
 
+import io.distric.api.Event;
+import io.distric.codec.Repeated;
+import io.distric.codec.WireWriter;
+import io.distric.command.EngineFeature;
+import io.distric.command.OptionsCodec;
+import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Event;
-import io.distric.protocol.OptionsCodec;
-import io.distric.protocol.Repeated;
-import io.distric.protocol.TaggedFields;
-import io.distric.protocol.WireWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.distric.workflow;
 
-import io.distric.protocol.Command;
-import io.distric.protocol.RefusedRecord;
-import io.distric.protocol.SourceOffset;
-import io.distric.protocol.WireReader;
-import io.distric.protocol.WireWriter;
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import io.distric.command.Command;
+import io.distric.command.RefusedRecord;
+import io.distric.command.SourceOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

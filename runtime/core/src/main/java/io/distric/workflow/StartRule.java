@@ -1,8 +1,8 @@
 package io.distric.workflow;
 
-import io.distric.protocol.KeyLimit;
-import io.distric.protocol.TaggedFields;
-import io.distric.protocol.TaggedFields.Field;
+import io.distric.command.KeyLimit;
+import io.distric.command.TaggedFields;
+import io.distric.command.TaggedFields.Field;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,11 +1,11 @@
 package io.distric.workflow;
 
+import io.distric.api.Status;
+import io.distric.command.EngineFeature;
+import io.distric.command.KeyText;
+import io.distric.command.TaggedFields;
+import io.distric.command.TraceContext;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.KeyText;
-import io.distric.protocol.Status;
-import io.distric.protocol.TaggedFields;
-import io.distric.protocol.TraceContext;
 import java.util.Objects;
 import java.util.UUID;
 

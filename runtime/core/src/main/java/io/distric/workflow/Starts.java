@@ -1,8 +1,8 @@
 package io.distric.workflow;
 
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Event;
-import io.distric.protocol.Status;
+import io.distric.api.Event;
+import io.distric.api.Status;
+import io.distric.command.EngineFeature;
 import io.distric.workflow.InstanceState.Phase;
 
 /** Starts new instances. Some of them wait for a time, or for others with their business key. */

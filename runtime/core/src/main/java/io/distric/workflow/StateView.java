@@ -1,8 +1,8 @@
 package io.distric.workflow;
 
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.RefusedRecord;
+import io.distric.api.InstanceRecord;
+import io.distric.command.EngineFeature;
+import io.distric.command.RefusedRecord;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;

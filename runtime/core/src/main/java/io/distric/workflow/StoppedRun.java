@@ -1,7 +1,7 @@
 package io.distric.workflow;
 
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Event;
+import io.distric.api.Event;
+import io.distric.command.EngineFeature;
 import io.distric.workflow.InstanceState.Phase;
 import java.util.ArrayList;
 import java.util.List;

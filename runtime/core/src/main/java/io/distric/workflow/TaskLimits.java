@@ -1,8 +1,8 @@
 package io.distric.workflow;
 
-import io.distric.protocol.Command;
-import io.distric.protocol.TaskLimit;
-import io.distric.protocol.WireReader;
+import io.distric.codec.WireReader;
+import io.distric.command.Command;
+import io.distric.command.TaskLimit;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;

@@ -1,9 +1,9 @@
 package io.distric.workflow;
 
+import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskError;
-import io.distric.protocol.EngineFeature;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

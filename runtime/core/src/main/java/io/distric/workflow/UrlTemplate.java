@@ -1,13 +1,13 @@
 package io.distric.workflow;
 
+import io.distric.api.Event;
+import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Event;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Supplier;

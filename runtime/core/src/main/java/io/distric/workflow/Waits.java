@@ -1,11 +1,11 @@
 package io.distric.workflow;
 
+import io.distric.api.Event;
+import io.distric.api.Status;
+import io.distric.command.EngineFeature;
 import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Event;
-import io.distric.protocol.Status;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

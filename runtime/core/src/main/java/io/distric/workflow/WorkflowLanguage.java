@@ -1,5 +1,6 @@
 package io.distric.workflow;
 
+import io.distric.command.Entry;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
@@ -7,7 +8,6 @@ import io.distric.dsl.compile.ExpressionCompiler;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.Entry;
 import java.util.List;
 
 /**

@@ -1,12 +1,12 @@
 package io.distric.workflow;
 
+import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.EngineFeature;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;

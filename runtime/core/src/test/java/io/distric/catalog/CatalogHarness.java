@@ -3,15 +3,15 @@ package io.distric.catalog;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.LiveEvent;
+import io.distric.api.Problem;
 import io.distric.catalog.CatalogOutcome.Done;
 import io.distric.catalog.CatalogOutcome.Refused;
+import io.distric.command.EngineFeature;
 import io.distric.config.CatalogConfig;
 import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.source.SourceText;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.LiveEvent;
-import io.distric.protocol.Problem;
 import io.distric.task.api.TaskPlugin;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.ByteArrayInputStream;

@@ -13,10 +13,10 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogOutcome.ChangeType;
 import io.distric.catalog.CatalogOutcome.Done;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
 import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Health;
 import java.nio.charset.StandardCharsets;

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.Problem;
 import io.distric.catalog.CatalogOutcome.Done;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
@@ -17,7 +18,6 @@ import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.source.SourceText;
-import io.distric.protocol.Problem;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
 import io.distric.task.api.TaskPlugin;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogOutcome.Done;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
 import io.distric.replica.ReplicaGroup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -5,11 +5,11 @@ import static io.distric.catalog.CatalogHarness.folder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogOutcome.Done;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
 import io.distric.replica.ReplicaGroup;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.catalog.runs.UnmatchedMessages;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 

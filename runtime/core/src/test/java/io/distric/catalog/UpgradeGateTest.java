@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.command.ChildWorkflows;
+import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
-import io.distric.protocol.ChildWorkflows;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;

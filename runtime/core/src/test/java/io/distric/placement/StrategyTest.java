@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.protocol.Entry;
+import io.distric.command.Entry;
 import io.distric.task.api.PlacementStrategy;
 import io.distric.task.api.PlacementStrategy.Worker;
 import java.util.ArrayList;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.TaskDemand;
+import io.distric.command.Entry;
 import io.distric.dsl.ast.Locality;
-import io.distric.protocol.Entry;
-import io.distric.protocol.TaskDemand;
 import io.distric.protocol.WorkerHello.Slots;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.protocol.Cursor.Position;
+import io.distric.api.ClusterCursors;
+import io.distric.api.Cursor;
+import io.distric.api.Cursor.Position;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.Random;

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import io.distric.command.EngineLimits;
 import org.junit.jupiter.api.Test;
 
 final class EngineLimitsTest {

@@ -6,6 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.codec.DamagedBytesException;
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import io.distric.command.Command;
+import io.distric.command.EngineLimits;
+import io.distric.command.Entry;
+import io.distric.command.EntryCodec;
+import io.distric.command.EntryEncoder;
+import io.distric.command.FieldChanges;
+import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.source.Span;

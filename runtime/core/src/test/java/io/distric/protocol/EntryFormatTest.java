@@ -4,8 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.codec.DamagedBytesException;
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import io.distric.command.Command;
+import io.distric.command.Entry;
+import io.distric.command.EntryCodec;
+import io.distric.command.FieldChanges;
+import io.distric.command.TaggedFields;
+import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Options;
-import io.distric.protocol.TaggedFields.Field;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;

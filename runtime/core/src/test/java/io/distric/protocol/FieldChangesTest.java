@@ -3,6 +3,7 @@ package io.distric.protocol;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.command.FieldChanges;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.rule.MessageEdits;
 import io.distric.dsl.value.Json;

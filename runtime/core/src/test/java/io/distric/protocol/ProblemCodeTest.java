@@ -3,6 +3,8 @@ package io.distric.protocol;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

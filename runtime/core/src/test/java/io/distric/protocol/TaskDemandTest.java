@@ -2,6 +2,7 @@ package io.distric.protocol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.api.TaskDemand;
 import io.distric.dsl.ast.Locality;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,25 @@ package io.distric.protocol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.api.ClusterJson;
+import io.distric.api.ClusterStatus;
+import io.distric.api.Event;
+import io.distric.api.Event.Failure;
+import io.distric.api.EventJson;
+import io.distric.api.InstanceJson;
+import io.distric.api.InstanceRecord;
+import io.distric.api.InstanceRecord.TaskRecord;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.api.ProblemJson;
+import io.distric.api.Receipt;
+import io.distric.api.ReceiptJson;
+import io.distric.api.Status;
+import io.distric.codec.JsonText;
+import io.distric.command.TaggedFields;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.Span;
-import io.distric.protocol.Event.Failure;
-import io.distric.protocol.InstanceRecord.TaskRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -2,11 +2,11 @@ package io.distric.source;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.Receipt;
-import io.distric.protocol.RefusedRecord;
-import io.distric.protocol.Reply;
-import io.distric.protocol.SourceOffset;
+import io.distric.api.ProblemCode;
+import io.distric.api.Receipt;
+import io.distric.api.Reply;
+import io.distric.command.RefusedRecord;
+import io.distric.command.SourceOffset;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -3,11 +3,11 @@ package io.distric.storage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceRecord;
 import io.distric.config.ConfigLoader;
 import io.distric.config.HistoryConfig;
 import io.distric.config.JournalConfig;
-import io.distric.protocol.InstanceFilter;
-import io.distric.protocol.InstanceRecord;
 import io.distric.storage.EventJournal.Gap;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.distric.storage;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
+import io.distric.api.InstanceRecord;
+import io.distric.codec.WireWriter;
 import io.distric.protocol.EventBatch;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.WireWriter;
 import java.util.Arrays;
 import java.util.List;
 

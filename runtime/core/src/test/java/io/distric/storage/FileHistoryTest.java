@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.Event;
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.FieldChanges;
 import io.distric.config.JournalConfig;
-import io.distric.protocol.Event;
 import io.distric.protocol.EventBatch;
-import io.distric.protocol.FieldChanges;
-import io.distric.protocol.InstanceFilter;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
 import io.distric.storage.HistoryStore.Newest;
 import io.distric.storage.HistoryStore.Page;
 import java.io.IOException;

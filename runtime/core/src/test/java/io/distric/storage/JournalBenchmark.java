@@ -1,9 +1,9 @@
 package io.distric.storage;
 
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceRecord;
 import io.distric.config.JournalConfig;
 import io.distric.protocol.EventBatch;
-import io.distric.protocol.InstanceFilter;
-import io.distric.protocol.InstanceRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

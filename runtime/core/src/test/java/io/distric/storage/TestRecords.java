@@ -1,10 +1,10 @@
 package io.distric.storage;
 
-import io.distric.protocol.Event;
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.TaggedFields;
 import io.distric.protocol.EventBatch;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
-import io.distric.protocol.TaggedFields;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

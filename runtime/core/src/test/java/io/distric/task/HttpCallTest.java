@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.command.Command;
+import io.distric.command.Command.CompleteTask;
+import io.distric.command.Command.FailTask;
 import io.distric.dsl.ast.TaskError;
-import io.distric.protocol.Command;
-import io.distric.protocol.Command.CompleteTask;
-import io.distric.protocol.Command.FailTask;
 import io.distric.task.ScriptedServer.Answer;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.distric.protocol.Command.FailTask;
+import io.distric.command.Command.FailTask;
 import io.distric.task.ScriptedServer.Answer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -9,11 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.distric.command.Command;
+import io.distric.command.Command.CompleteTask;
+import io.distric.command.Command.FailTask;
 import io.distric.config.ConfigLoader;
 import io.distric.dsl.ast.TaskError;
-import io.distric.protocol.Command;
-import io.distric.protocol.Command.CompleteTask;
-import io.distric.protocol.Command.FailTask;
 import io.distric.tracing.Tracing;
 import java.io.IOException;
 import java.net.InetAddress;

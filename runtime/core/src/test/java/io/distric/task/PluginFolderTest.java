@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.command.Command;
+import io.distric.command.Command.CompleteTask;
+import io.distric.command.Command.FailTask;
 import io.distric.config.ConfigLoader;
-import io.distric.protocol.Command;
-import io.distric.protocol.Command.CompleteTask;
-import io.distric.protocol.Command.FailTask;
 import io.distric.task.api.PlacementStrategy;
 import io.distric.task.api.PlacementStrategy.Worker;
 import io.distric.tracing.Tracing;

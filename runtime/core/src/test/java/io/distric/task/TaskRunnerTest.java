@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.command.Command;
+import io.distric.command.Command.CompleteTask;
+import io.distric.command.Command.FailTask;
 import io.distric.config.NodeConfig;
-import io.distric.protocol.Command;
-import io.distric.protocol.Command.CompleteTask;
-import io.distric.protocol.Command.FailTask;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
 import io.distric.task.api.TaskPlugin;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import com.sun.net.httpserver.Headers;
-import io.distric.protocol.TraceContext;
+import io.distric.command.TraceContext;
 import io.distric.tracing.Tracing;
 import io.opentelemetry.api.trace.Span;
 import java.time.Duration;

@@ -7,13 +7,13 @@ import static io.distric.workflow.TaskSketch.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.TaskDemand;
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.Entry;
+import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Entry;
-import io.distric.protocol.TaggedFields;
-import io.distric.protocol.TaskDemand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

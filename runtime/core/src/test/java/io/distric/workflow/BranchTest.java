@@ -16,11 +16,11 @@ import static io.distric.workflow.TaskSketch.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.Command;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.source.Span;
-import io.distric.protocol.Command;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -5,11 +5,11 @@ import static io.distric.workflow.TaskSketch.task;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.command.Command;
+import io.distric.command.Entry;
+import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry;
-import io.distric.protocol.TaggedFields;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.protocol.Event;
-import io.distric.protocol.Status;
+import io.distric.api.Event;
+import io.distric.api.Status;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -4,9 +4,9 @@ import static io.distric.workflow.EngineRig.bytes;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry;
-import io.distric.protocol.EntryCodec;
+import io.distric.command.Command;
+import io.distric.command.Entry;
+import io.distric.command.EntryCodec;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;

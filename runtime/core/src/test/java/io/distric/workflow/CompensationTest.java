@@ -10,11 +10,11 @@ import static io.distric.workflow.TaskSketch.path;
 import static io.distric.workflow.TaskSketch.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.Command;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.Event;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

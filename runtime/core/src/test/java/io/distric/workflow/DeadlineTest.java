@@ -3,12 +3,12 @@ package io.distric.workflow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.InstanceRecord;
+import io.distric.command.Command;
+import io.distric.command.KeyLimit;
+import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.KeyLimit;
-import io.distric.protocol.TaggedFields;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.command.Command;
+import io.distric.command.EngineLimits;
 import io.distric.dsl.ast.Options;
-import io.distric.protocol.Command;
-import io.distric.protocol.EngineLimits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

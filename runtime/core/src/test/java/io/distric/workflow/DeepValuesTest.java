@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.command.EngineLimits;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.EngineLimits;
 import org.junit.jupiter.api.Test;
 
 final class DeepValuesTest {

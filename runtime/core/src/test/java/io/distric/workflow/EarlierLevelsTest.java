@@ -2,10 +2,10 @@ package io.distric.workflow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.command.Command;
+import io.distric.command.Entry;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,12 +3,12 @@ package io.distric.workflow;
 import static io.distric.workflow.FlowSketch.flow;
 import static io.distric.workflow.TaskSketch.task;
 
+import io.distric.command.Command;
+import io.distric.command.Entry;
+import io.distric.command.EntryCodec;
+import io.distric.command.EntryEncoder;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry;
-import io.distric.protocol.EntryCodec;
-import io.distric.protocol.EntryEncoder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

@@ -2,17 +2,17 @@ package io.distric.workflow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.Command;
+import io.distric.command.Entry;
+import io.distric.command.EntryCodec;
+import io.distric.command.FieldChanges;
+import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Workflow;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry;
-import io.distric.protocol.EntryCodec;
-import io.distric.protocol.Event;
-import io.distric.protocol.FieldChanges;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
-import io.distric.protocol.TaggedFields;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.Entry;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Entry;
-import io.distric.protocol.Event;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;

@@ -14,14 +14,14 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.Command;
+import io.distric.command.EngineLimits;
+import io.distric.command.Entry;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.value.Value;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.EngineLimits;
-import io.distric.protocol.Entry;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,6 @@
 package io.distric.workflow;
 
-import io.distric.protocol.Status;
+import io.distric.api.Status;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -3,12 +3,12 @@ package io.distric.workflow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.FieldChanges;
+import io.distric.command.PlannedTime;
+import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
-import io.distric.protocol.Command;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.FieldChanges;
-import io.distric.protocol.PlannedTime;
-import io.distric.protocol.TaggedFields;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import io.distric.command.EngineFeature;
+import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.TaggedFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -2,10 +2,10 @@ package io.distric.workflow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.Command;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
 import io.distric.workflow.FlowModel.End;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

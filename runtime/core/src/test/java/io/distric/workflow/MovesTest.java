@@ -9,13 +9,13 @@ import static io.distric.workflow.TaskSketch.task;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.Command;
+import io.distric.command.Entry;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.source.Span;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -10,12 +10,12 @@ import static io.distric.workflow.TaskSketch.path;
 import static io.distric.workflow.TaskSketch.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.Command;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.source.Span;
-import io.distric.protocol.Command;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;

@@ -2,8 +2,8 @@ package io.distric.workflow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.distric.protocol.Command;
-import io.distric.protocol.EngineFeature;
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

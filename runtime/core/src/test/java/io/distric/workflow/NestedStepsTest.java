@@ -15,14 +15,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.Event;
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.source.Span;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Event;
-import io.distric.protocol.InstanceFilter;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -286,7 +286,7 @@ final class NestedStepsTest {
           rig.apply(
               List.of(batch).stream()
                   .map(a -> EngineRig.completion(a, "{}"))
-                  .toArray(io.distric.protocol.Command[]::new));
+                  .toArray(io.distric.command.Command[]::new));
       open.addAll(applied.assignments());
       most = Math.max(most, rig.engine.gauges().openInstances());
     }

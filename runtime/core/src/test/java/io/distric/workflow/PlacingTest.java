@@ -9,11 +9,11 @@ import static io.distric.workflow.TaskSketch.task;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.api.TaskDemand;
+import io.distric.command.Command;
+import io.distric.command.Entry;
 import io.distric.dsl.ast.Locality;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry;
-import io.distric.protocol.TaskDemand;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package io.distric.workflow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
@@ -10,7 +11,6 @@ import io.distric.dsl.check.Checker;
 import io.distric.dsl.check.Sources;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
-import io.distric.protocol.EngineFeature;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;

@@ -6,10 +6,10 @@ import static io.distric.workflow.FlowSketch.flow;
 import static io.distric.workflow.TaskSketch.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.command.Command;
+import io.distric.command.PlannedTime;
+import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
-import io.distric.protocol.Command;
-import io.distric.protocol.PlannedTime;
-import io.distric.protocol.TaggedFields;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

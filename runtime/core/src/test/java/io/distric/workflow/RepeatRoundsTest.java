@@ -9,11 +9,11 @@ import static io.distric.workflow.TaskSketch.path;
 import static io.distric.workflow.TaskSketch.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.api.InstanceRecord;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.source.Span;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.InstanceRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

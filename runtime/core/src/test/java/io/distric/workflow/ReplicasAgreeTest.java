@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.command.Command;
+import io.distric.command.KeyLimit;
+import io.distric.command.KeyLimit.OnRunning;
+import io.distric.command.TaggedFields;
+import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Options;
-import io.distric.protocol.Command;
-import io.distric.protocol.KeyLimit;
-import io.distric.protocol.KeyLimit.OnRunning;
-import io.distric.protocol.TaggedFields;
-import io.distric.protocol.TaggedFields.Field;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,12 +3,12 @@ package io.distric.workflow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.command.ChildWorkflows;
+import io.distric.command.Command;
+import io.distric.command.Entry;
+import io.distric.command.EntryCodec;
 import io.distric.dsl.ast.Workflow;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.ChildWorkflows;
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry;
-import io.distric.protocol.EntryCodec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

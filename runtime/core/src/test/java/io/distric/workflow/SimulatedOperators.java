@@ -1,9 +1,9 @@
 package io.distric.workflow;
 
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry;
-import io.distric.protocol.Event.InstanceChanged;
-import io.distric.protocol.Status;
+import io.distric.api.Event.InstanceChanged;
+import io.distric.api.Status;
+import io.distric.command.Command;
+import io.distric.command.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

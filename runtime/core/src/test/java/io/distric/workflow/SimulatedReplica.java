@@ -1,7 +1,7 @@
 package io.distric.workflow;
 
-import io.distric.protocol.Entry;
-import io.distric.protocol.EntryCodec;
+import io.distric.command.Entry;
+import io.distric.command.EntryCodec;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.distric.workflow;
 
-import io.distric.protocol.Command;
+import io.distric.command.Command;
 import java.util.function.Consumer;
 
 /** Sends a command to the leader again and again, until an answer arrives. */

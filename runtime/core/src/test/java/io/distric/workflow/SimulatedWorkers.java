@@ -1,8 +1,8 @@
 package io.distric.workflow;
 
+import io.distric.command.Command;
+import io.distric.command.Entry;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.Status;
+import io.distric.command.Command;
+import io.distric.command.Entry;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry;
-import io.distric.protocol.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -10,11 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.protocol.Command;
-import io.distric.protocol.DamagedBytesException;
-import io.distric.protocol.EngineLimits;
-import io.distric.protocol.Entry;
-import io.distric.protocol.EntryCodec;
+import io.distric.codec.DamagedBytesException;
+import io.distric.command.Command;
+import io.distric.command.EngineLimits;
+import io.distric.command.Entry;
+import io.distric.command.EntryCodec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -4,11 +4,11 @@ import static io.distric.workflow.FlowSketch.flow;
 import static io.distric.workflow.TaskSketch.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.command.Command;
+import io.distric.command.RefusedRecord;
+import io.distric.command.SourceOffset;
+import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
-import io.distric.protocol.Command;
-import io.distric.protocol.RefusedRecord;
-import io.distric.protocol.SourceOffset;
-import io.distric.protocol.TaggedFields;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -15,15 +15,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.Command;
+import io.distric.command.Entry;
+import io.distric.command.FieldChanges;
+import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.match.Violation;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry;
-import io.distric.protocol.FieldChanges;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
-import io.distric.protocol.TaggedFields;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -5,10 +5,10 @@ import static io.distric.workflow.TaskSketch.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.command.Command;
+import io.distric.command.Entry;
+import io.distric.command.TaskLimit;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry;
-import io.distric.protocol.TaskLimit;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

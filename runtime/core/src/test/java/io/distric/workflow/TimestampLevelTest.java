@@ -5,12 +5,12 @@ import static io.distric.workflow.TaskSketch.path;
 import static io.distric.workflow.TaskSketch.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.Entry;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.Command;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Entry;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -7,12 +7,12 @@ import static io.distric.workflow.TaskSketch.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.distric.command.Command;
+import io.distric.command.TaggedFields;
+import io.distric.command.TaggedFields.Field;
+import io.distric.command.TraceParent;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.TaggedFields;
-import io.distric.protocol.TaggedFields.Field;
-import io.distric.protocol.TraceParent;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

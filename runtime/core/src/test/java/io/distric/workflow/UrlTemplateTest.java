@@ -7,11 +7,11 @@ import static io.distric.workflow.TaskSketch.task;
 import static io.distric.workflow.TaskSketch.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.Entry;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.source.Span;
-import io.distric.protocol.Command;
-import io.distric.protocol.EngineFeature;
-import io.distric.protocol.Entry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.distric.workflow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.distric.protocol.Command;
+import io.distric.command.Command;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

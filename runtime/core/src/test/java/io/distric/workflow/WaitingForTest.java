@@ -5,10 +5,10 @@ import static io.distric.workflow.FlowSketch.flow;
 import static io.distric.workflow.TaskSketch.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.api.InstanceRecord;
+import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.source.Span;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.TaggedFields;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,10 +1,10 @@
 package io.distric.source;
 
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.Receipt;
-import io.distric.protocol.RefusedRecord;
-import io.distric.protocol.Reply;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.api.Receipt;
+import io.distric.api.Reply;
+import io.distric.command.RefusedRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;

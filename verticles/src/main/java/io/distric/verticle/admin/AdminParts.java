@@ -1,14 +1,16 @@
 package io.distric.verticle.admin;
 
 import io.distric.access.Client;
+import io.distric.api.ClusterCursors;
+import io.distric.api.ClusterStatus;
+import io.distric.api.Problem;
+import io.distric.command.Entry;
 import io.distric.config.NodeConfig;
-import io.distric.protocol.ClusterCursors;
-import io.distric.protocol.ClusterStatus;
-import io.distric.protocol.Entry;
-import io.distric.protocol.Problem;
 import io.distric.replica.ReplicaGroup;
 import io.distric.storage.EventJournal;
 import io.distric.telemetry.Health;
+import io.distric.verticle.http.AuditLog;
+import io.distric.verticle.stream.StreamParts;
 import io.distric.workflow.InstanceQueries;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.http.HttpServerRequest;

@@ -1,10 +1,17 @@
 package io.distric.verticle.admin;
 
+import io.distric.api.ProblemCode;
 import io.distric.protocol.Addresses;
-import io.distric.protocol.ProblemCode;
 import io.distric.protocol.WorkerHello;
 import io.distric.telemetry.Metrics;
-import io.distric.verticle.HttpResponses;
+import io.distric.verticle.RefusedException;
+import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.HttpResponses;
+import io.distric.verticle.http.Operations;
+import io.distric.verticle.http.RequestGate;
+import io.distric.verticle.stream.EventCall;
+import io.distric.verticle.stream.StreamHub;
+import io.distric.verticle.stream.StreamRoute;
 import io.distric.workflow.InstanceQueries;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;

@@ -1,8 +1,9 @@
 package io.distric.verticle.admin;
 
-import io.distric.protocol.ProblemCode;
+import io.distric.api.ProblemCode;
 import io.distric.verticle.FailureText;
-import io.distric.verticle.HttpResponses;
+import io.distric.verticle.http.HttpResponses;
+import io.distric.verticle.http.ResponseStream;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;

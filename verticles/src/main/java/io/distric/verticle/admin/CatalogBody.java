@@ -1,10 +1,12 @@
 package io.distric.verticle.admin;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.config.CatalogConfig;
 import io.distric.dsl.source.SourceText;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
-import io.distric.verticle.HttpResponses;
+import io.distric.verticle.RefusedException;
+import io.distric.verticle.http.BodyPieces;
+import io.distric.verticle.http.HttpResponses;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;

@@ -1,5 +1,6 @@
 package io.distric.verticle.admin;
 
+import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogChange;
 import io.distric.catalog.CatalogItem;
 import io.distric.catalog.CatalogOutcome.ChangeType;
@@ -9,11 +10,12 @@ import io.distric.catalog.CatalogService;
 import io.distric.catalog.DescriptorItem;
 import io.distric.catalog.ItemKey;
 import io.distric.catalog.ItemKind;
+import io.distric.codec.JsonText;
 import io.distric.dsl.source.SourceText;
 import io.distric.message.InvalidDescriptorsException;
-import io.distric.protocol.JsonText;
-import io.distric.protocol.ProblemCode;
-import io.distric.verticle.HttpResponses;
+import io.distric.verticle.RefusedException;
+import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.HttpResponses;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;

@@ -1,14 +1,14 @@
 package io.distric.verticle.admin;
 
+import io.distric.api.ProblemJson;
 import io.distric.catalog.CatalogItem;
 import io.distric.catalog.CatalogOutcome.ChangeType;
 import io.distric.catalog.CatalogOutcome.Done;
 import io.distric.catalog.CatalogOutcome.ItemChange;
 import io.distric.catalog.CatalogVersion;
 import io.distric.catalog.ItemKind;
+import io.distric.codec.JsonText;
 import io.distric.dsl.value.CronTimes;
-import io.distric.protocol.JsonText;
-import io.distric.protocol.ProblemJson;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

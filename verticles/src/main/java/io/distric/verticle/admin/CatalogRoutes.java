@@ -1,14 +1,16 @@
 package io.distric.verticle.admin;
 
+import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogChange;
 import io.distric.catalog.CatalogQueries;
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.CatalogVersion;
 import io.distric.catalog.ItemKind;
+import io.distric.codec.JsonText;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.source.SourceText;
-import io.distric.protocol.JsonText;
-import io.distric.protocol.ProblemCode;
+import io.distric.verticle.RefusedException;
+import io.distric.verticle.http.BlockingReads;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.DecodeException;

@@ -1,5 +1,7 @@
 package io.distric.verticle.admin;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.catalog.Author;
 import io.distric.catalog.CatalogChange;
 import io.distric.catalog.CatalogOutcome;
@@ -7,10 +9,9 @@ import io.distric.catalog.CatalogOutcome.Done;
 import io.distric.catalog.CatalogOutcome.Refused;
 import io.distric.catalog.CatalogOutcome.Waiting;
 import io.distric.catalog.CatalogService;
-import io.distric.protocol.JsonText;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
-import io.distric.verticle.HttpResponses;
+import io.distric.codec.JsonText;
+import io.distric.verticle.http.HttpResponses;
+import io.distric.verticle.http.RequestGate;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;

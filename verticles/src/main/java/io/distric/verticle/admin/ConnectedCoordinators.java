@@ -1,7 +1,7 @@
 package io.distric.verticle.admin;
 
-import io.distric.protocol.ClusterStatus.Coordinator;
-import io.distric.protocol.ClusterStatus.Node;
+import io.distric.api.ClusterStatus.Coordinator;
+import io.distric.api.ClusterStatus.Node;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,14 @@
 package io.distric.verticle.admin;
 
-import io.distric.protocol.Command;
-import io.distric.protocol.Event;
-import io.distric.protocol.JsonText;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
+import io.distric.api.Event;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.codec.JsonText;
+import io.distric.command.Command;
+import io.distric.verticle.RefusedException;
+import io.distric.verticle.http.AuditedActions;
+import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.JsonBody;
 import io.distric.workflow.DeadLetter;
 import io.distric.workflow.InstanceQueries;
 import io.vertx.core.Future;

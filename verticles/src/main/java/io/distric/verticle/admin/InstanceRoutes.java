@@ -1,13 +1,16 @@
 package io.distric.verticle.admin;
 
-import io.distric.protocol.ClusterStatus;
-import io.distric.protocol.InstanceFilter;
-import io.distric.protocol.InstanceJson;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.InstanceRecord.TaskRecord;
-import io.distric.protocol.JsonText;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.Status;
+import io.distric.api.ClusterStatus;
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceJson;
+import io.distric.api.InstanceRecord;
+import io.distric.api.InstanceRecord.TaskRecord;
+import io.distric.api.ProblemCode;
+import io.distric.api.Status;
+import io.distric.codec.JsonText;
+import io.distric.verticle.RefusedException;
+import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.PathIds;
 import io.distric.workflow.InstanceIds;
 import io.distric.workflow.InstanceQueries;
 import io.vertx.ext.web.Router;

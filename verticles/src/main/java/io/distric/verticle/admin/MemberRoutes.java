@@ -1,12 +1,14 @@
 package io.distric.verticle.admin;
 
-import io.distric.protocol.ClusterJson;
-import io.distric.protocol.ClusterStatus;
-import io.distric.protocol.JsonText;
+import io.distric.api.ClusterJson;
+import io.distric.api.ClusterStatus;
+import io.distric.api.Problem;
+import io.distric.codec.JsonText;
 import io.distric.protocol.MemberChange.Action;
-import io.distric.protocol.Problem;
+import io.distric.verticle.RefusedException;
 import io.distric.verticle.cluster.MemberCommands;
 import io.distric.verticle.cluster.Upgrade;
+import io.distric.verticle.http.BlockingReads;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Map;

@@ -1,17 +1,20 @@
 package io.distric.verticle.admin;
 
+import io.distric.api.Event;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.catalog.MessageExplainer;
 import io.distric.catalog.MessageExplainer.Explained;
-import io.distric.catalog.UnmatchedMessages;
+import io.distric.catalog.runs.UnmatchedMessages;
+import io.distric.codec.JsonText;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.explain.ExplanationJson;
 import io.distric.dsl.match.MalformedMessage;
-import io.distric.protocol.Event;
-import io.distric.protocol.JsonText;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
 import io.distric.protocol.Refusals;
 import io.distric.storage.HistoryStore;
+import io.distric.verticle.RefusedException;
+import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.RequestGate;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;

@@ -1,9 +1,10 @@
 package io.distric.verticle.admin;
 
+import io.distric.codec.JsonText;
 import io.distric.config.TracingConfig;
-import io.distric.protocol.JsonText;
 import io.distric.telemetry.Health;
-import io.distric.verticle.HttpResponses;
+import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.HttpResponses;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;

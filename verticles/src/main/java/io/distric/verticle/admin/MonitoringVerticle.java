@@ -1,12 +1,13 @@
 package io.distric.verticle.admin;
 
+import io.distric.api.ProblemCode;
 import io.distric.config.NodeConfig;
 import io.distric.config.ServerConfig;
-import io.distric.protocol.ProblemCode;
 import io.distric.security.NodeTls;
 import io.distric.telemetry.Health;
-import io.distric.verticle.HttpResponses;
 import io.distric.verticle.ServerTls;
+import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.HttpResponses;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;

@@ -1,11 +1,12 @@
 package io.distric.verticle.admin;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.command.Command;
 import io.distric.protocol.Addresses;
-import io.distric.protocol.Command;
 import io.distric.protocol.OperatorCommands;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
 import io.distric.verticle.Delivery;
+import io.distric.verticle.RefusedException;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.ReplyException;

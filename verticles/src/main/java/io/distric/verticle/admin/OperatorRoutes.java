@@ -1,13 +1,16 @@
 package io.distric.verticle.admin;
 
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.JsonText;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.Status;
-import io.distric.protocol.TaggedFields;
-import io.distric.protocol.TaggedFields.Field;
+import io.distric.api.InstanceRecord;
+import io.distric.api.ProblemCode;
+import io.distric.api.Status;
+import io.distric.codec.JsonText;
+import io.distric.command.Command;
+import io.distric.command.Entry;
+import io.distric.command.TaggedFields;
+import io.distric.command.TaggedFields.Field;
+import io.distric.verticle.RefusedException;
+import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.PathIds;
 import io.distric.workflow.InstanceQueries;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.ext.web.Router;

@@ -1,6 +1,6 @@
 package io.distric.verticle.admin;
 
-import io.distric.protocol.JsonText;
+import io.distric.codec.JsonText;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;

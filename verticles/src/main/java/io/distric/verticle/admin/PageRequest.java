@@ -1,8 +1,10 @@
 package io.distric.verticle.admin;
 
-import io.distric.protocol.InstanceFilter;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.Status;
+import io.distric.api.InstanceFilter;
+import io.distric.api.ProblemCode;
+import io.distric.api.Status;
+import io.distric.verticle.RefusedException;
+import io.distric.verticle.http.PathIds;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;

@@ -5,7 +5,7 @@ import io.distric.access.Proposal.Status;
 import io.distric.catalog.CatalogOutcome.Waiting;
 import io.distric.catalog.ItemKey;
 import io.distric.catalog.ProposalDifference;
-import io.distric.protocol.JsonText;
+import io.distric.codec.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 

@@ -1,9 +1,10 @@
 package io.distric.verticle.admin;
 
-import io.distric.protocol.ClusterJson;
-import io.distric.protocol.ClusterStatus;
-import io.distric.protocol.Hold;
-import io.distric.protocol.JsonText;
+import io.distric.api.ClusterJson;
+import io.distric.api.ClusterStatus;
+import io.distric.codec.JsonText;
+import io.distric.command.Hold;
+import io.distric.verticle.http.BlockingReads;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.ext.web.Router;
 import java.util.function.Supplier;

@@ -1,10 +1,10 @@
 package io.distric.verticle.admin;
 
-import io.distric.protocol.JsonText;
-import io.distric.protocol.RefusedRecord;
-import io.distric.protocol.SourceOffset;
+import io.distric.codec.JsonText;
+import io.distric.command.RefusedRecord;
+import io.distric.command.SourceOffset;
 import io.distric.source.Source;
-import io.distric.verticle.HttpResponses;
+import io.distric.verticle.http.HttpResponses;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;

@@ -1,10 +1,12 @@
 package io.distric.verticle.admin;
 
+import io.distric.api.ProblemCode;
+import io.distric.codec.JsonText;
+import io.distric.command.Command;
+import io.distric.command.TaskLimit;
 import io.distric.config.ValueParser;
-import io.distric.protocol.Command;
-import io.distric.protocol.JsonText;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.TaskLimit;
+import io.distric.verticle.RefusedException;
+import io.distric.verticle.http.BlockingReads;
 import io.distric.workflow.InstanceQueries;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBus;

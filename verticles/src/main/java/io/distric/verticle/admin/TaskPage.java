@@ -1,10 +1,11 @@
 package io.distric.verticle.admin;
 
-import io.distric.protocol.InstanceFilter;
-import io.distric.protocol.InstanceJson;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.InstanceRecord.TaskRecord;
-import io.distric.protocol.JsonText;
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceJson;
+import io.distric.api.InstanceRecord;
+import io.distric.api.InstanceRecord.TaskRecord;
+import io.distric.codec.JsonText;
+import io.distric.verticle.RefusedException;
 import io.distric.workflow.InstanceIds;
 import io.distric.workflow.InstanceQueries;
 import java.io.IOException;

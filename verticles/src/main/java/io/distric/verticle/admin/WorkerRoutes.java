@@ -1,12 +1,13 @@
 package io.distric.verticle.admin;
 
+import io.distric.api.ProblemCode;
+import io.distric.codec.JsonText;
 import io.distric.config.ExecuteConfig;
 import io.distric.protocol.Addresses;
-import io.distric.protocol.JsonText;
-import io.distric.protocol.ProblemCode;
 import io.distric.protocol.WorkerHello;
 import io.distric.verticle.Delivery;
-import io.distric.verticle.HttpResponses;
+import io.distric.verticle.RefusedException;
+import io.distric.verticle.http.HttpResponses;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;

@@ -1,15 +1,16 @@
 package io.distric.verticle.admin;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.api.Receipt;
+import io.distric.api.Reply;
+import io.distric.command.TaggedFields;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.Receipt;
-import io.distric.protocol.Reply;
 import io.distric.protocol.ReplyBatch;
-import io.distric.protocol.TaggedFields;
 import io.distric.verticle.Delivery;
+import io.distric.verticle.RefusedException;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.util.List;

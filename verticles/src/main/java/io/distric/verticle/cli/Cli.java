@@ -1,7 +1,7 @@
 package io.distric.verticle.cli;
 
+import io.distric.api.ProblemCode;
 import io.distric.config.ConfigException;
-import io.distric.protocol.ProblemCode;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.DiagnosticText;

@@ -1,7 +1,7 @@
 package io.distric.verticle.cluster;
 
+import io.distric.api.Problem;
 import io.distric.protocol.MemberChange.Action;
-import io.distric.protocol.Problem;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out the commands of a node. Thread-safe. */

@@ -1,6 +1,6 @@
 package io.distric.verticle.cluster;
 
-import io.distric.protocol.Problem;
+import io.distric.api.Problem;
 import org.jspecify.annotations.Nullable;
 
 /** Ends an upgrade to a new release. Thread-safe. */

@@ -1,12 +1,12 @@
 package io.distric.verticle.coordinate;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.command.Command;
 import io.distric.config.ClientPriorities;
 import io.distric.config.CoordinateConfig;
 import io.distric.config.NodeConfig;
-import io.distric.protocol.Command;
 import io.distric.protocol.EvaluatedBatch;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
 import io.distric.telemetry.MessageLimit;
 import java.util.SortedMap;
 import java.util.TreeMap;

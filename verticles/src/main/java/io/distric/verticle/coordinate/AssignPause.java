@@ -1,6 +1,6 @@
 package io.distric.verticle.coordinate;
 
-import io.distric.protocol.TaskDemand;
+import io.distric.api.TaskDemand;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 

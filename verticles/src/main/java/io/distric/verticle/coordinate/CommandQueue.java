@@ -1,6 +1,6 @@
 package io.distric.verticle.coordinate;
 
-import io.distric.protocol.Command;
+import io.distric.command.Command;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,15 +1,15 @@
 package io.distric.verticle.coordinate;
 
+import io.distric.api.ClusterCursors;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.api.Receipt;
+import io.distric.api.Reply;
+import io.distric.command.Command;
 import io.distric.protocol.Addresses;
-import io.distric.protocol.ClusterCursors;
-import io.distric.protocol.Command;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.Receipt;
-import io.distric.protocol.Reply;
 import io.distric.protocol.ReplyBatch;
 import io.distric.verticle.Delivery;
 import io.distric.workflow.Applied;

@@ -1,8 +1,8 @@
 package io.distric.verticle.coordinate;
 
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
 import io.distric.partition.PartitionMachine;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
 import io.distric.telemetry.InstanceSpan;
 import io.distric.telemetry.MessageLimit;
 import io.distric.telemetry.Metrics;

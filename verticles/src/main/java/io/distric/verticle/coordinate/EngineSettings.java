@@ -1,8 +1,8 @@
 package io.distric.verticle.coordinate;
 
+import io.distric.command.Command;
+import io.distric.command.EngineLimits;
 import io.distric.config.NodeConfig;
-import io.distric.protocol.Command;
-import io.distric.protocol.EngineLimits;
 import io.distric.workflow.EngineGauges;
 import java.util.ArrayList;
 import java.util.List;

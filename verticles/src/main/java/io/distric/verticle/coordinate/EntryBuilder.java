@@ -1,12 +1,12 @@
 package io.distric.verticle.coordinate;
 
 import io.distric.catalog.CatalogReference;
+import io.distric.command.ChildWorkflows;
+import io.distric.command.Command;
+import io.distric.command.Entry;
+import io.distric.command.EntryCodec;
+import io.distric.command.EntryEncoder;
 import io.distric.config.CoordinateConfig;
-import io.distric.protocol.ChildWorkflows;
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry;
-import io.distric.protocol.EntryCodec;
-import io.distric.protocol.EntryEncoder;
 import io.distric.telemetry.CommitSpan;
 import io.distric.workflow.EngineGauges;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.distric.verticle.coordinate;
 
-import io.distric.protocol.Problem;
+import io.distric.api.Problem;
 import io.distric.replica.ReplicaGroup;
 import io.vertx.core.Context;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.distric.verticle.coordinate;
 
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.replica.ReplicaGroup;
 
 /**

@@ -1,9 +1,9 @@
 package io.distric.verticle.coordinate;
 
+import io.distric.api.Problem;
+import io.distric.command.Command;
 import io.distric.config.NodeConfig;
 import io.distric.partition.PartitionMachine;
-import io.distric.protocol.Command;
-import io.distric.protocol.Problem;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.WorkerHello;
 import io.distric.replica.ReplicaGroup;

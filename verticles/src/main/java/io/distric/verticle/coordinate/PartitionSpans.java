@@ -1,10 +1,10 @@
 package io.distric.verticle.coordinate;
 
-import io.distric.protocol.Command;
-import io.distric.protocol.Event;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.TaggedFields;
-import io.distric.protocol.TraceParent;
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.command.Command;
+import io.distric.command.TaggedFields;
+import io.distric.command.TraceParent;
 import io.distric.tracing.Tracing;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;

@@ -1,6 +1,6 @@
 package io.distric.verticle.coordinate;
 
-import io.distric.protocol.Entry;
+import io.distric.command.Entry;
 import io.distric.telemetry.CommitSpan;
 import java.util.List;
 

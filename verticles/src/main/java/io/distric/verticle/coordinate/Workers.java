@@ -1,11 +1,11 @@
 package io.distric.verticle.coordinate;
 
+import io.distric.api.TaskDemand;
+import io.distric.command.Command;
+import io.distric.command.Entry;
 import io.distric.placement.WorkerContacts;
 import io.distric.placement.WorkerLoads;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry;
-import io.distric.protocol.TaskDemand;
 import io.distric.protocol.WorkerHello;
 import io.distric.task.api.PlacementStrategy;
 import io.distric.workflow.EngineGauges;

@@ -1,8 +1,10 @@
 package io.distric.verticle.evaluate;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
-import io.distric.catalog.UnmatchedMessages;
+import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.config.NodeConfig;
 import io.distric.message.MessageIds;
 import io.distric.message.PartitionSlots;
@@ -11,8 +13,6 @@ import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.Evaluator;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
 import io.distric.protocol.ReplyBatch;
 import io.distric.telemetry.EvaluateSpan;
 import io.distric.telemetry.Metrics;

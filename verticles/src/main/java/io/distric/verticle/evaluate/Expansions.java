@@ -1,12 +1,12 @@
 package io.distric.verticle.evaluate;
 
+import io.distric.api.Problem;
+import io.distric.api.Reply;
+import io.distric.command.Command;
 import io.distric.protocol.Addresses;
-import io.distric.protocol.Command;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
-import io.distric.protocol.Problem;
-import io.distric.protocol.Reply;
 import io.distric.protocol.ReplyBatch;
 import io.distric.verticle.Delivery;
 import io.vertx.core.Vertx;

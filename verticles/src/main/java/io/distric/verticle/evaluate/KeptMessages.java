@@ -1,6 +1,6 @@
 package io.distric.verticle.evaluate;
 
-import io.distric.protocol.Command;
+import io.distric.command.Command;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;

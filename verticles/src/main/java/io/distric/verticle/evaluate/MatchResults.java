@@ -1,10 +1,10 @@
 package io.distric.verticle.evaluate;
 
+import io.distric.command.Command;
+import io.distric.command.FieldChanges;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.Command;
-import io.distric.protocol.FieldChanges;
 import io.distric.protocol.InboundMessage;
 import java.util.ArrayList;
 import java.util.Arrays;

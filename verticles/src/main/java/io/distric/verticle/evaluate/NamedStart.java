@@ -1,6 +1,13 @@
 package io.distric.verticle.evaluate;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.catalog.ActiveCatalog;
+import io.distric.command.ChildWorkflows;
+import io.distric.command.Command;
+import io.distric.command.Entry;
+import io.distric.command.FieldChanges;
+import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.match.Violation;
@@ -8,14 +15,7 @@ import io.distric.dsl.match.message.Violations;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.ChildWorkflows;
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry;
-import io.distric.protocol.FieldChanges;
 import io.distric.protocol.InboundMessage;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.TaggedFields;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.distric.verticle.execute;
 
+import io.distric.command.Command;
 import io.distric.config.ExecuteConfig;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.TaskError;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AssignmentBatch;
-import io.distric.protocol.Command;
 import io.distric.protocol.WorkerHello;
 import io.distric.task.TaskRegistry;
 import io.distric.task.TaskRunner;

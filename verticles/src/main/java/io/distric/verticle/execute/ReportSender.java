@@ -1,8 +1,8 @@
 package io.distric.verticle.execute;
 
+import io.distric.command.Command;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
 import io.distric.protocol.ReportBatch;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;

@@ -1,9 +1,9 @@
 package io.distric.verticle.gossip;
 
+import io.distric.codec.JsonText;
 import io.distric.membership.MemberEvent;
 import io.distric.membership.MemberProfile;
 import io.distric.membership.MemberRole;
-import io.distric.protocol.JsonText;
 import java.util.Locale;
 import java.util.stream.Collectors;
 

@@ -1,9 +1,9 @@
 package io.distric.verticle.ingest;
 
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.Receipt;
-import io.distric.protocol.Reply;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.api.Receipt;
+import io.distric.api.Reply;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.distric.verticle.ingest;
 
-import io.distric.protocol.Reply;
+import io.distric.api.Reply;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

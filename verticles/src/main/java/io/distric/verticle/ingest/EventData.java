@@ -2,8 +2,9 @@ package io.distric.verticle.ingest;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import io.distric.api.ProblemCode;
 import io.distric.protocol.InboundMessage.Format;
-import io.distric.protocol.ProblemCode;
+import io.distric.verticle.http.Refused;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -1,7 +1,10 @@
 package io.distric.verticle.ingest;
 
+import io.distric.api.Problem;
+import io.distric.api.Receipt;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
+import io.distric.command.MessageContext;
 import io.distric.config.IngestConfig;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
@@ -10,10 +13,7 @@ import io.distric.dsl.explain.Explanation;
 import io.distric.dsl.explain.ExplanationJson;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.protocol.InboundMessage;
-import io.distric.protocol.MessageContext;
-import io.distric.protocol.Problem;
-import io.distric.protocol.Receipt;
-import io.distric.verticle.HttpResponses;
+import io.distric.verticle.http.HttpResponses;
 import io.vertx.core.Context;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;

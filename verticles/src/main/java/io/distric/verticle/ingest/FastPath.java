@@ -1,7 +1,9 @@
 package io.distric.verticle.ingest;
 
-import io.distric.protocol.GrowingBytes;
-import io.distric.protocol.Reply;
+import io.distric.api.Reply;
+import io.distric.codec.GrowingBytes;
+import io.distric.verticle.http.HalfClose;
+import io.distric.verticle.http.MemoryBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;

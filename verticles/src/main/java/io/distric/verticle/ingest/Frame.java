@@ -1,5 +1,6 @@
 package io.distric.verticle.ingest;
 
+import io.distric.verticle.http.Refused;
 import io.vertx.core.MultiMap;
 
 /**

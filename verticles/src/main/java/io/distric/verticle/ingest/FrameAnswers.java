@@ -1,8 +1,8 @@
 package io.distric.verticle.ingest;
 
-import io.distric.protocol.JsonText;
-import io.distric.protocol.Problem;
-import io.distric.protocol.Reply;
+import io.distric.api.Problem;
+import io.distric.api.Reply;
+import io.distric.codec.JsonText;
 import io.vertx.core.buffer.Buffer;
 import org.jspecify.annotations.Nullable;
 

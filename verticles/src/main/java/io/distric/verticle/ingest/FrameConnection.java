@@ -1,8 +1,10 @@
 package io.distric.verticle.ingest;
 
 import io.distric.access.Client;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.verticle.http.InputEnd;
+import io.distric.verticle.http.Refused;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;

@@ -1,5 +1,6 @@
 package io.distric.verticle.ingest;
 
+import io.distric.verticle.http.MemoryBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

@@ -1,10 +1,12 @@
 package io.distric.verticle.ingest;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.config.NodeConfig;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
 import io.distric.telemetry.MessageLimit;
 import io.distric.verticle.ServerTls;
+import io.distric.verticle.http.ClientPorts;
+import io.distric.verticle.http.Refused;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;

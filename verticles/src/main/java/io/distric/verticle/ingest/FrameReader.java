@@ -1,8 +1,9 @@
 package io.distric.verticle.ingest;
 
-import io.distric.protocol.GrowingBytes;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.codec.GrowingBytes;
+import io.distric.verticle.http.MemoryBudget;
 import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,10 @@
 package io.distric.verticle.ingest;
 
 import com.google.protobuf.Message;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.api.Receipt;
+import io.distric.command.MessageContext;
 import io.distric.config.IngestConfig;
 import io.distric.config.NodeConfig;
 import io.distric.grpc.v1.MessageReceipt;
@@ -8,14 +12,12 @@ import io.distric.grpc.v1.SendRequest;
 import io.distric.grpc.v1.SendResponse;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Evaluator;
-import io.distric.protocol.MessageContext;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.Receipt;
 import io.distric.telemetry.MessageLimit;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.Drain;
 import io.distric.verticle.GrpcResponses;
+import io.distric.verticle.http.KeyGate;
+import io.distric.verticle.http.Refused;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -1,11 +1,11 @@
 package io.distric.verticle.ingest;
 
+import io.distric.api.Problem;
+import io.distric.api.Receipt;
+import io.distric.api.Reply;
 import io.distric.grpc.v1.MessageError;
 import io.distric.grpc.v1.MessageReceipt;
 import io.distric.grpc.v1.SendResponse;
-import io.distric.protocol.Problem;
-import io.distric.protocol.Receipt;
-import io.distric.protocol.Reply;
 import io.distric.verticle.GrpcResponses;
 import java.util.UUID;
 

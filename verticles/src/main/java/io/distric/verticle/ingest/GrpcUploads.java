@@ -2,6 +2,7 @@ package io.distric.verticle.ingest;
 
 import io.distric.telemetry.MessageLimit;
 import io.distric.verticle.GrpcResponses;
+import io.distric.verticle.http.MemoryBudget;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClosedException;

@@ -1,10 +1,12 @@
 package io.distric.verticle.ingest;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.config.ClientPriorities;
 import io.distric.config.IngestConfig;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
 import io.distric.telemetry.MessageLimit;
+import io.distric.verticle.http.KeyGate;
+import io.distric.verticle.http.RateLimits;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

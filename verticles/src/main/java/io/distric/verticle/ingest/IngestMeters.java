@@ -1,11 +1,12 @@
 package io.distric.verticle.ingest;
 
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.Receipt;
-import io.distric.protocol.Reply;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.api.Receipt;
+import io.distric.api.Reply;
 import io.distric.telemetry.MessageLimit;
 import io.distric.telemetry.Metrics;
+import io.distric.verticle.http.MemoryBudget;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;

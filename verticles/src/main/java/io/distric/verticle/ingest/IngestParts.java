@@ -1,6 +1,7 @@
 package io.distric.verticle.ingest;
 
 import io.distric.config.NodeConfig;
+import io.distric.verticle.http.KeyGate;
 
 /**
  * The parts of a server that all its protocols share. Confined to the context of the server.

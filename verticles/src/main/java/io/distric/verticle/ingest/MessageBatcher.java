@@ -1,11 +1,11 @@
 package io.distric.verticle.ingest;
 
+import io.distric.command.TaggedFields;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Evaluator;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
 import io.distric.protocol.ReplyBatch;
-import io.distric.protocol.TaggedFields;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.Delivery;
 import io.opentelemetry.api.trace.Span;

@@ -1,8 +1,9 @@
 package io.distric.verticle.ingest;
 
+import io.distric.api.ProblemCode;
 import io.distric.config.IngestConfig;
 import io.distric.dsl.match.message.MessagePackType;
-import io.distric.protocol.ProblemCode;
+import io.distric.verticle.http.Refused;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

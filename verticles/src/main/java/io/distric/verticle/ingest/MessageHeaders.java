@@ -1,14 +1,15 @@
 package io.distric.verticle.ingest;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.command.MessageContext;
+import io.distric.command.TaggedFields;
+import io.distric.command.TraceContext;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.InboundMessage.Format;
-import io.distric.protocol.MessageContext;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.TaggedFields;
-import io.distric.protocol.TraceContext;
 import io.distric.tracing.Tracing;
-import io.distric.verticle.Warnings;
+import io.distric.verticle.http.Refused;
+import io.distric.verticle.http.Warnings;
 import io.netty.util.AsciiString;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;

@@ -1,14 +1,15 @@
 package io.distric.verticle.ingest;
 
 import io.distric.access.Client;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.Receipt;
-import io.distric.protocol.Reply;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.api.Receipt;
+import io.distric.api.Reply;
 import io.distric.telemetry.MessageLimit;
-import io.distric.verticle.ClientAddress;
-import io.distric.verticle.HttpResponses;
-import io.distric.verticle.Warnings;
+import io.distric.verticle.http.ClientAddress;
+import io.distric.verticle.http.HttpResponses;
+import io.distric.verticle.http.Refused;
+import io.distric.verticle.http.Warnings;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.http.HttpRequest;

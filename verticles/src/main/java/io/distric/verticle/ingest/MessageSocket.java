@@ -1,9 +1,10 @@
 package io.distric.verticle.ingest;
 
 import io.distric.access.Client;
-import io.distric.protocol.JsonText;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemJson;
+import io.distric.api.Problem;
+import io.distric.api.ProblemJson;
+import io.distric.codec.JsonText;
+import io.distric.verticle.http.Refused;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
 import io.vertx.core.Future;

@@ -1,9 +1,11 @@
 package io.distric.verticle.ingest;
 
 import io.distric.access.Client;
-import io.distric.protocol.ProblemCode;
-import io.distric.verticle.ClientAddress;
-import io.distric.verticle.HttpResponses;
+import io.distric.api.ProblemCode;
+import io.distric.verticle.http.ClientAddress;
+import io.distric.verticle.http.HttpResponses;
+import io.distric.verticle.http.KeyGate;
+import io.distric.verticle.http.Refused;
 import io.netty.channel.ChannelPipeline;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;

@@ -1,10 +1,11 @@
 package io.distric.verticle.ingest;
 
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.Reply;
+import io.distric.api.ProblemCode;
+import io.distric.api.Reply;
 import io.distric.protocol.ReplyBatch;
 import io.distric.tracing.LogIds;
 import io.distric.tracing.Tracing;
+import io.distric.verticle.http.MemoryBudget;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,7 +1,8 @@
 package io.distric.verticle.ingest;
 
-import io.distric.protocol.TraceContext;
+import io.distric.command.TraceContext;
 import io.distric.tracing.Tracing;
+import io.distric.verticle.http.KeyGate;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;

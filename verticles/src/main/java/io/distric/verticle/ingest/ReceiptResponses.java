@@ -1,12 +1,12 @@
 package io.distric.verticle.ingest;
 
-import io.distric.protocol.JsonText;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemJson;
-import io.distric.protocol.Receipt;
-import io.distric.protocol.ReceiptJson;
-import io.distric.protocol.Reply;
-import io.distric.verticle.HttpResponses;
+import io.distric.api.Problem;
+import io.distric.api.ProblemJson;
+import io.distric.api.Receipt;
+import io.distric.api.ReceiptJson;
+import io.distric.api.Reply;
+import io.distric.codec.JsonText;
+import io.distric.verticle.http.HttpResponses;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.http.HttpResponseStatus;

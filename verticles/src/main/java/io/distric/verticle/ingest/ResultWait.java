@@ -2,12 +2,12 @@ package io.distric.verticle.ingest;
 
 import io.distric.access.Client;
 import io.distric.access.Role;
-import io.distric.protocol.Event;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.JsonText;
-import io.distric.protocol.Receipt;
-import io.distric.protocol.Status;
-import io.distric.protocol.TaggedFields;
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Receipt;
+import io.distric.api.Status;
+import io.distric.codec.JsonText;
+import io.distric.command.TaggedFields;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;

@@ -1,11 +1,11 @@
 package io.distric.verticle.ingest;
 
 import io.distric.access.Client;
-import io.distric.protocol.Cursor;
-import io.distric.protocol.Event;
+import io.distric.api.Cursor;
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Receipt;
 import io.distric.protocol.EventBatch;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Receipt;
 import io.distric.workflow.InstanceQueries;
 import io.vertx.core.Context;
 import java.io.IOException;

@@ -1,8 +1,9 @@
 package io.distric.verticle.ingest;
 
 import io.distric.access.Client;
-import io.distric.protocol.Receipt;
-import io.distric.protocol.Reply;
+import io.distric.api.Receipt;
+import io.distric.api.Reply;
+import io.distric.verticle.http.MemoryBudget;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.distric.verticle.ingest;
 
-import io.distric.verticle.Warnings;
+import io.distric.verticle.http.Warnings;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.URLDecoder;

@@ -1,10 +1,10 @@
 package io.distric.verticle.ingest;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.api.Reply;
 import io.distric.grpc.v1.SendRequest;
 import io.distric.grpc.v1.SendResponse;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.Reply;
 import io.distric.verticle.GrpcResponses;
 import io.vertx.grpc.server.GrpcServerRequest;
 import io.vertx.grpc.server.GrpcServerResponse;

@@ -1,15 +1,17 @@
 package io.distric.verticle.ingest;
 
+import io.distric.api.ProblemCode;
+import io.distric.api.Reply;
+import io.distric.command.MessageContext;
+import io.distric.command.TaggedFields;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
-import io.distric.protocol.MessageContext;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.Reply;
-import io.distric.protocol.TaggedFields;
 import io.distric.source.SourceRecord;
 import io.distric.verticle.Delivery;
+import io.distric.verticle.http.MemoryBudget;
+import io.distric.verticle.http.Refused;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;

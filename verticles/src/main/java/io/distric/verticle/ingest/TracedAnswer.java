@@ -1,8 +1,8 @@
 package io.distric.verticle.ingest;
 
-import io.distric.protocol.Problem;
-import io.distric.protocol.Receipt;
-import io.distric.protocol.Reply;
+import io.distric.api.Problem;
+import io.distric.api.Receipt;
+import io.distric.api.Reply;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.StatusCode;
 

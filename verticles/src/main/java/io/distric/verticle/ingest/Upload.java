@@ -1,6 +1,7 @@
 package io.distric.verticle.ingest;
 
-import io.distric.protocol.GrowingBytes;
+import io.distric.codec.GrowingBytes;
+import io.distric.verticle.http.MemoryBudget;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;

@@ -1,7 +1,8 @@
 package io.distric.verticle.ingest;
 
+import io.distric.api.ProblemCode;
 import io.distric.dsl.source.TextFiles;
-import io.distric.protocol.ProblemCode;
+import io.distric.verticle.http.Refused;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

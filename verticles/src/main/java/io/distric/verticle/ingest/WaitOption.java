@@ -1,11 +1,12 @@
 package io.distric.verticle.ingest;
 
+import io.distric.api.ProblemCode;
 import io.distric.config.IngestConfig;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Times;
-import io.distric.protocol.ProblemCode;
-import io.distric.verticle.QueryNames;
-import io.distric.verticle.Warnings;
+import io.distric.verticle.http.QueryNames;
+import io.distric.verticle.http.Refused;
+import io.distric.verticle.http.Warnings;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import java.util.Optional;

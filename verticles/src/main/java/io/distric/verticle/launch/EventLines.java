@@ -1,6 +1,6 @@
 package io.distric.verticle.launch;
 
-import io.distric.protocol.JsonText;
+import io.distric.codec.JsonText;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;

@@ -1,12 +1,14 @@
 package io.distric.verticle.launch;
 
+import io.distric.codec.JsonText;
 import io.distric.config.NodeConfig;
 import io.distric.membership.MemberNews;
 import io.distric.membership.packet.KeyRing;
-import io.distric.protocol.JsonText;
 import io.distric.verticle.cli.session.MemberPlan;
 import io.distric.verticle.cli.session.RunningMember;
 import io.distric.verticle.cli.session.VersionCommand;
+import io.distric.verticle.gossip.FaultFile;
+import io.distric.verticle.gossip.GossipMember;
 import io.distric.verticle.gossip.GossipParts;
 import io.distric.verticle.gossip.MemberEventJson;
 import io.distric.verticle.gossip.MemberLog;
@@ -14,6 +16,8 @@ import io.distric.verticle.gossip.MemberMemory;
 import io.distric.verticle.gossip.MemberMetric;
 import io.distric.verticle.gossip.MemberMetrics;
 import io.distric.verticle.gossip.PacketFilter;
+import io.distric.verticle.process.EventLoops;
+import io.distric.verticle.process.OpenResources;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.util.Map;

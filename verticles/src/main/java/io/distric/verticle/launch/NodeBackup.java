@@ -8,6 +8,8 @@ import io.distric.replica.StateCopy;
 import io.distric.storage.JournalCopy;
 import io.distric.verticle.admin.BackupRoutes;
 import io.distric.verticle.cli.session.VersionCommand;
+import io.distric.verticle.data.DataFolder;
+import io.distric.verticle.data.Partitions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;

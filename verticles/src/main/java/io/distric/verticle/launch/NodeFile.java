@@ -1,8 +1,8 @@
 package io.distric.verticle.launch;
 
+import io.distric.codec.JsonText;
 import io.distric.config.NodeConfig;
 import io.distric.membership.MemberRole;
-import io.distric.protocol.JsonText;
 import io.distric.verticle.cli.session.VersionCommand;
 import io.distric.verticle.gossip.MemberEventJson;
 import java.nio.file.Path;

@@ -1,15 +1,18 @@
 package io.distric.verticle.launch;
 
+import io.distric.api.ClusterStatus;
 import io.distric.catalog.CatalogService;
 import io.distric.config.HostPort;
 import io.distric.config.NodeConfig;
 import io.distric.membership.MemberProfile;
 import io.distric.membership.MemberStatus;
 import io.distric.membership.swim.MemberView;
-import io.distric.protocol.ClusterStatus;
 import io.distric.replica.ReplicaGroup;
 import io.distric.replica.Replicas;
 import io.distric.verticle.cli.session.VersionCommand;
+import io.distric.verticle.cluster.ClusterUpgrade;
+import io.distric.verticle.data.DataFolder;
+import io.distric.verticle.gossip.GossipMember;
 import io.distric.verticle.gossip.MemberEventJson;
 import io.distric.verticle.gossip.MemberSnapshot;
 import java.util.ArrayList;

@@ -3,6 +3,8 @@ package io.distric.verticle.launch;
 import io.distric.catalog.CatalogFolder;
 import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Health;
+import io.distric.verticle.data.DataFolder;
+import io.distric.verticle.data.DiskWatch;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

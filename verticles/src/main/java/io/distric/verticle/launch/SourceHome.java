@@ -1,16 +1,17 @@
 package io.distric.verticle.launch;
 
+import io.distric.api.Reply;
 import io.distric.catalog.CatalogReference;
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.RefusedRecord;
 import io.distric.protocol.Addresses;
-import io.distric.protocol.Command;
-import io.distric.protocol.EngineFeature;
 import io.distric.protocol.OperatorCommands;
-import io.distric.protocol.RefusedRecord;
-import io.distric.protocol.Reply;
 import io.distric.replica.Replicas;
 import io.distric.source.SourceNode;
 import io.distric.source.SourceRecord;
 import io.distric.verticle.Delivery;
+import io.distric.verticle.data.Partitions;
 import io.distric.verticle.ingest.SourceIngest;
 import io.micrometer.core.instrument.Counter;
 import io.vertx.core.eventbus.EventBus;

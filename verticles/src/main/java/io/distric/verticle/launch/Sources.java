@@ -1,17 +1,20 @@
 package io.distric.verticle.launch;
 
 import io.distric.catalog.CatalogReference;
+import io.distric.command.RefusedRecord;
 import io.distric.config.KafkaConfig;
 import io.distric.config.MqttConfig;
 import io.distric.config.NodeConfig;
-import io.distric.protocol.RefusedRecord;
 import io.distric.replica.Replicas;
 import io.distric.source.Source;
 import io.distric.source.SourcePackage;
 import io.distric.telemetry.Health;
 import io.distric.telemetry.Metrics;
 import io.distric.verticle.admin.SourceRoutes;
+import io.distric.verticle.data.Partitions;
 import io.distric.verticle.ingest.SourceIngest;
+import io.distric.verticle.process.EventLoops;
+import io.distric.verticle.process.OpenResources;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;

@@ -2,10 +2,10 @@ package io.distric.verticle.link;
 
 import io.distric.access.Client;
 import io.distric.access.Role;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.WorkerMessage;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
 import io.distric.security.NodeTls;
 import io.distric.verticle.GrpcResponses;
 import io.vertx.grpc.common.GrpcStatus;

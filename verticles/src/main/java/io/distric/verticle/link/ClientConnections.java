@@ -1,7 +1,7 @@
 package io.distric.verticle.link;
 
+import io.distric.api.ProblemCode;
 import io.distric.config.ServerConfig;
-import io.distric.protocol.ProblemCode;
 import io.distric.verticle.GrpcResponses;
 import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.vertx.core.Vertx;

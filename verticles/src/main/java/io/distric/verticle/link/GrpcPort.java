@@ -1,9 +1,9 @@
 package io.distric.verticle.link;
 
 import io.distric.access.Client;
+import io.distric.api.ProblemCode;
 import io.distric.config.ClusterConfig;
 import io.distric.config.ServerConfig;
-import io.distric.protocol.ProblemCode;
 import io.distric.security.NodeTls;
 import io.distric.verticle.GrpcResponses;
 import io.vertx.core.Future;

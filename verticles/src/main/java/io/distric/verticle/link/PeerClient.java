@@ -1,5 +1,9 @@
 package io.distric.verticle.link;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.api.Reply;
+import io.distric.command.EntryCodec;
 import io.distric.grpc.v1.JournalRange;
 import io.distric.grpc.v1.PeerRequest;
 import io.distric.grpc.v1.PeerResponse;
@@ -7,14 +11,10 @@ import io.distric.grpc.v1.Replies;
 import io.distric.grpc.v1.Status;
 import io.distric.grpc.v1.WorkerNames;
 import io.distric.grpc.v1.WorkerSessions;
-import io.distric.protocol.EntryCodec;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.JournalPart;
 import io.distric.protocol.MemberChange;
 import io.distric.protocol.OperatorCommands;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.Reply;
 import io.distric.protocol.ReplyBatch;
 import io.distric.replica.RelayedEntry;
 import io.distric.replica.ReplicaGroup;

@@ -1,20 +1,20 @@
 package io.distric.verticle.link;
 
 import com.google.protobuf.UnsafeByteOperations;
+import io.distric.api.Problem;
+import io.distric.api.Receipt;
+import io.distric.api.Reply;
+import io.distric.command.Command;
+import io.distric.command.Entry;
+import io.distric.command.EntryCodec;
 import io.distric.dsl.match.Violation;
 import io.distric.grpc.v1.LogEntry;
 import io.distric.grpc.v1.MessageBatch;
 import io.distric.grpc.v1.Submitted;
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry;
-import io.distric.protocol.EntryCodec;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.JournalPart;
 import io.distric.protocol.MemberChange;
 import io.distric.protocol.OperatorCommands;
-import io.distric.protocol.Problem;
-import io.distric.protocol.Receipt;
-import io.distric.protocol.Reply;
 import io.distric.replica.RelayedEntry;
 import io.distric.replica.ReplicaGroup;
 import io.vertx.core.eventbus.ReplyException;

@@ -3,7 +3,7 @@ package io.distric.verticle.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.protocol.Status;
+import io.distric.api.Status;
 import io.distric.telemetry.Health;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.telemetry.Metrics;
 import io.distric.verticle.admin.CatalogServer.Reply;
+import io.distric.verticle.http.BodyPieces;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

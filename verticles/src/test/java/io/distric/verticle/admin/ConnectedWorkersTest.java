@@ -2,11 +2,11 @@ package io.distric.verticle.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.api.ClusterStatus;
+import io.distric.api.InstanceRecord.TaskRecord;
+import io.distric.api.Status;
+import io.distric.api.TaskDemand;
 import io.distric.dsl.ast.Locality;
-import io.distric.protocol.ClusterStatus;
-import io.distric.protocol.InstanceRecord.TaskRecord;
-import io.distric.protocol.Status;
-import io.distric.protocol.TaskDemand;
 import io.distric.protocol.WorkerHello;
 import java.time.Duration;
 import java.util.List;

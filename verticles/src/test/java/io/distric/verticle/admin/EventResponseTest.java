@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.LiveEvent;
+import io.distric.api.Status;
 import io.distric.config.StreamConfig;
-import io.distric.protocol.LiveEvent;
-import io.distric.protocol.Status;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.SocketException;

@@ -1,7 +1,7 @@
 package io.distric.verticle.admin;
 
+import io.distric.api.InstanceRecord;
 import io.distric.protocol.EventBatch;
-import io.distric.protocol.InstanceRecord;
 import io.distric.storage.EventJournal;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.distric.verticle.admin;
 
-import io.distric.protocol.InstanceFilter;
-import io.distric.protocol.InstanceRecord;
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceRecord;
 import io.distric.workflow.InstanceQueries;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.distric.verticle.admin;
 
-import io.distric.protocol.Event;
-import io.distric.protocol.Event.InstanceChanged;
+import io.distric.api.Event;
+import io.distric.api.Event.InstanceChanged;
+import io.distric.api.InstanceRecord;
+import io.distric.api.InstanceRecord.TaskRecord;
+import io.distric.api.Status;
+import io.distric.command.TaggedFields;
 import io.distric.protocol.EventBatch;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.InstanceRecord.TaskRecord;
-import io.distric.protocol.Status;
-import io.distric.protocol.TaggedFields;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.protocol.ClusterCursors;
-import io.distric.protocol.Cursor;
-import io.distric.protocol.Cursor.Position;
-import io.distric.protocol.Status;
+import io.distric.api.ClusterCursors;
+import io.distric.api.Cursor;
+import io.distric.api.Cursor.Position;
+import io.distric.api.Status;
 import io.vertx.core.http.WebSocket;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.CompletableFuture;

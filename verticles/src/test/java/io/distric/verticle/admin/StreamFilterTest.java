@@ -3,8 +3,8 @@ package io.distric.verticle.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.protocol.Event;
-import io.distric.protocol.Status;
+import io.distric.api.Event;
+import io.distric.api.Status;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;

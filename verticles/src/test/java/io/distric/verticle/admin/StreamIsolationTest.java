@@ -3,8 +3,8 @@ package io.distric.verticle.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.Status;
 import io.distric.config.StreamConfig;
-import io.distric.protocol.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

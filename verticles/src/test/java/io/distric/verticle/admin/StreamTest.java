@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.LiveEvent;
+import io.distric.api.Status;
 import io.distric.config.StreamConfig;
-import io.distric.protocol.LiveEvent;
-import io.distric.protocol.Status;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

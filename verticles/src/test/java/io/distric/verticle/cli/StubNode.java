@@ -1,7 +1,7 @@
 package io.distric.verticle.cli;
 
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.ProblemJson;
+import io.distric.api.ProblemCode;
+import io.distric.api.ProblemJson;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;

@@ -3,10 +3,10 @@ package io.distric.verticle.coordinate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.protocol.Command;
+import io.distric.command.Command;
+import io.distric.command.FieldChanges;
+import io.distric.command.TaggedFields;
 import io.distric.protocol.EvaluatedBatch;
-import io.distric.protocol.FieldChanges;
-import io.distric.protocol.TaggedFields;
 import io.distric.verticle.coordinate.CommandQueue.Slice;
 import java.util.ArrayList;
 import java.util.Collections;

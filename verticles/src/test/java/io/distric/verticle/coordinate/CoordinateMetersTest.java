@@ -2,9 +2,9 @@ package io.distric.verticle.coordinate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
-import io.distric.protocol.TaggedFields;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.TaggedFields;
 import io.distric.telemetry.Metrics;
 import io.distric.tracing.Tracing;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

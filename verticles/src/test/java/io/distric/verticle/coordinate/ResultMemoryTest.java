@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import io.distric.protocol.Command;
+import io.distric.command.Command;
 import io.distric.protocol.ReportBatch;
 import java.util.List;
 import java.util.UUID;

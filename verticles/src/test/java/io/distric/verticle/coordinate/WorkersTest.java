@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.command.Command;
+import io.distric.command.Entry.SlotReservation;
 import io.distric.placement.StandardStrategies;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry.SlotReservation;
 import io.distric.protocol.WorkerHello;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.Reply;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.api.Reply;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 

@@ -4,7 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.distric.protocol.MessageContext;
+import io.distric.command.MessageContext;
+import io.distric.verticle.http.Refused;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

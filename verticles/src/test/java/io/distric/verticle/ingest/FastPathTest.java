@@ -8,10 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.access.AccessState;
 import io.distric.access.Tickets;
+import io.distric.api.ProblemCode;
 import io.distric.config.ConfigLoader;
 import io.distric.config.IngestConfig;
 import io.distric.config.NodeConfig;
-import io.distric.protocol.ProblemCode;
+import io.distric.verticle.http.KeyGate;
+import io.distric.verticle.http.MemoryBudget;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;

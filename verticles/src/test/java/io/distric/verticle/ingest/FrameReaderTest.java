@@ -3,7 +3,8 @@ package io.distric.verticle.ingest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.protocol.Problem;
+import io.distric.api.Problem;
+import io.distric.verticle.http.MemoryBudget;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
+import io.distric.verticle.http.MemoryBudget;
+import io.distric.verticle.http.RateLimits;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;

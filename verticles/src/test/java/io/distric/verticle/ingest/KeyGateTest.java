@@ -7,8 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.distric.access.AccessState;
 import io.distric.access.Client;
 import io.distric.access.Tickets;
+import io.distric.api.Problem;
 import io.distric.config.NodeConfig;
-import io.distric.protocol.Problem;
+import io.distric.verticle.http.KeyGate;
 import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
 

@@ -6,6 +6,8 @@ import io.distric.protocol.Evaluator;
 import io.distric.protocol.MessageBatch;
 import io.distric.protocol.ReplyBatch;
 import io.distric.tracing.Tracing;
+import io.distric.verticle.http.MemoryBudget;
+import io.distric.verticle.http.Refused;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.config.IngestConfig;
 import io.distric.config.NodeConfig;
+import io.distric.verticle.http.Refused;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.distric.verticle.http.Refused;
 import io.distric.verticle.ingest.MessageSplitter.Malformed;
 import java.util.ArrayList;
 import java.util.List;

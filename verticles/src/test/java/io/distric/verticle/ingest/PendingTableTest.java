@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.Reply;
+import io.distric.api.ProblemCode;
+import io.distric.api.Reply;
+import io.distric.verticle.http.MemoryBudget;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

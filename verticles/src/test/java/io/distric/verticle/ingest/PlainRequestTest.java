@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.distric.access.AccessState;
 import io.distric.access.Tickets;
 import io.distric.config.NodeConfig;
+import io.distric.verticle.http.KeyGate;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;

@@ -4,15 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import io.distric.catalog.UnmatchedMessages;
+import io.distric.api.Problem;
+import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.config.ConfigLoader;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
-import io.distric.protocol.Problem;
 import io.distric.protocol.ReplyBatch;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.evaluate.EvaluateVerticle;
+import io.distric.verticle.process.LocalCodec;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
 import java.util.List;

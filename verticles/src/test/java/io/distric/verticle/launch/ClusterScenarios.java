@@ -4,8 +4,8 @@ import static io.distric.verticle.launch.LocalCluster.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.Cursor;
 import io.distric.backup.RestoredFolder;
-import io.distric.protocol.Cursor;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;

@@ -2,20 +2,21 @@ package io.distric.verticle.launch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.api.ClusterCursors;
+import io.distric.command.Command;
+import io.distric.command.TaggedFields;
 import io.distric.config.ConfigLoader;
 import io.distric.dsl.ast.Options;
 import io.distric.partition.DefinitionReader;
 import io.distric.partition.PartitionMachine;
 import io.distric.placement.StandardStrategies;
 import io.distric.protocol.Addresses;
-import io.distric.protocol.ClusterCursors;
-import io.distric.protocol.Command;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.EventBatch;
-import io.distric.protocol.TaggedFields;
 import io.distric.telemetry.Metrics;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.coordinate.CoordinateVerticle;
+import io.distric.verticle.process.LocalCodec;
 import io.distric.workflow.PartitionEngine;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;

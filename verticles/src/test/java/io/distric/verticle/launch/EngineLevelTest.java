@@ -2,17 +2,18 @@ package io.distric.verticle.launch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.api.ClusterCursors;
+import io.distric.command.Command;
+import io.distric.command.Entry;
+import io.distric.command.EntryCodec;
 import io.distric.config.ConfigLoader;
 import io.distric.partition.DefinitionReader;
 import io.distric.partition.PartitionMachine;
 import io.distric.placement.StandardStrategies;
-import io.distric.protocol.ClusterCursors;
-import io.distric.protocol.Command;
-import io.distric.protocol.Entry;
-import io.distric.protocol.EntryCodec;
 import io.distric.telemetry.Metrics;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.coordinate.CoordinateVerticle;
+import io.distric.verticle.process.LocalCodec;
 import io.distric.workflow.PartitionEngine;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;

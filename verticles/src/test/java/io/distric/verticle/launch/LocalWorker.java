@@ -7,6 +7,8 @@ import io.distric.task.TaskRegistry;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.execute.ExecuteVerticle;
 import io.distric.verticle.link.LinkVerticle;
+import io.distric.verticle.process.EventLoops;
+import io.distric.verticle.process.OpenResources;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.time.InstantSource;

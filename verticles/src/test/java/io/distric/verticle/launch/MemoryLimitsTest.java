@@ -7,7 +7,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.protocol.Cursor;
+import io.distric.api.Cursor;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpResponse;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.protocol.Cursor;
+import io.distric.api.Cursor;
 import io.distric.verticle.cli.Console;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;

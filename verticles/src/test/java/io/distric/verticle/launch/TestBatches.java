@@ -1,10 +1,10 @@
 package io.distric.verticle.launch;
 
-import io.distric.protocol.Command;
+import io.distric.command.Command;
+import io.distric.command.FieldChanges;
+import io.distric.command.TaggedFields;
 import io.distric.protocol.EvaluatedBatch;
-import io.distric.protocol.FieldChanges;
 import io.distric.protocol.InboundMessage;
-import io.distric.protocol.TaggedFields;
 import java.util.List;
 
 /**

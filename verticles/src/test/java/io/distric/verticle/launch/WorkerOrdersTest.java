@@ -4,16 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import io.distric.command.Command;
 import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AssignmentBatch;
-import io.distric.protocol.Command;
 import io.distric.protocol.ReportBatch;
 import io.distric.task.TaskRegistry;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.execute.ExecuteVerticle;
+import io.distric.verticle.process.LocalCodec;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;

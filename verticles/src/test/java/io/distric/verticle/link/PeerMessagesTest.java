@@ -2,8 +2,8 @@ package io.distric.verticle.link;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.distric.protocol.Command;
-import io.distric.protocol.EntryCodec;
+import io.distric.command.Command;
+import io.distric.command.EntryCodec;
 import io.distric.protocol.OperatorCommands;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,10 +3,10 @@ package io.distric.verticle.link;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.distric.api.NodeResources;
 import io.distric.grpc.v1.Hello;
 import io.distric.grpc.v1.Resources;
 import io.distric.grpc.v1.Status;
-import io.distric.protocol.NodeResources;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

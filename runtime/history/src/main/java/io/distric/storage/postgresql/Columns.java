@@ -1,8 +1,8 @@
 package io.distric.storage.postgresql;
 
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
-import io.distric.protocol.TaggedFields;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.TaggedFields;
 import io.distric.storage.InstanceCodec;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Tuple;

@@ -1,7 +1,7 @@
 package io.distric.storage.postgresql;
 
-import io.distric.protocol.InstanceFilter;
-import io.distric.protocol.InstanceRecord;
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceRecord;
 import io.distric.storage.EventJournal.Gap;
 import io.distric.storage.HistoryBackend;
 import io.distric.storage.InstanceCodec;

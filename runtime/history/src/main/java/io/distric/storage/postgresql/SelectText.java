@@ -1,7 +1,7 @@
 package io.distric.storage.postgresql;
 
-import io.distric.protocol.InstanceFilter;
-import io.distric.protocol.Status;
+import io.distric.api.InstanceFilter;
+import io.distric.api.Status;
 import io.distric.storage.HistoryBackend;
 import io.vertx.sqlclient.Tuple;
 import java.util.UUID;

@@ -1,6 +1,6 @@
 package io.distric.storage.rocksdb;
 
-import io.distric.protocol.InstanceRecord;
+import io.distric.api.InstanceRecord;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.protocol.Event;
-import io.distric.protocol.InstanceFilter;
-import io.distric.protocol.InstanceRecord;
-import io.distric.protocol.Status;
+import io.distric.api.Event;
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
 import io.distric.storage.InstanceCodec;
 import io.distric.workflow.InstanceQueries;
 import java.util.ArrayList;

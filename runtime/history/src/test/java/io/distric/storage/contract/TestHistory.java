@@ -1,11 +1,11 @@
 package io.distric.storage.contract;
 
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceRecord;
 import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
 import io.distric.partition.PartitionQueries;
 import io.distric.protocol.EventBatch;
-import io.distric.protocol.InstanceFilter;
-import io.distric.protocol.InstanceRecord;
 import io.distric.storage.DatabaseHistory;
 import io.distric.storage.FileHistory;
 import io.distric.storage.FileJournal;

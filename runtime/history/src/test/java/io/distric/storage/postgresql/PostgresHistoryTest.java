@@ -5,8 +5,8 @@ import static io.distric.storage.contract.HistoryContract.newestFirst;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.protocol.InstanceFilter;
-import io.distric.protocol.InstanceRecord;
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceRecord;
 import io.distric.storage.HistoryBackend;
 import io.distric.storage.HistoryBackend.Batch;
 import io.distric.storage.HistoryProvider.NodeContext;

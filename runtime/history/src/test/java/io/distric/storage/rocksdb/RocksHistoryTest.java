@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.protocol.InstanceFilter;
-import io.distric.protocol.InstanceRecord;
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceRecord;
 import io.distric.storage.HistoryBackend;
 import io.distric.storage.HistoryProvider.NodeContext;
 import io.distric.storage.contract.DatabaseContract;

@@ -1,6 +1,6 @@
 package io.distric.source.kafka;
 
-import io.distric.protocol.RefusedRecord;
+import io.distric.command.RefusedRecord;
 import io.distric.source.SourceNode;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.distric.source.kafka;
 
+import io.distric.api.ProblemCode;
+import io.distric.command.RefusedRecord;
 import io.distric.config.KafkaConfig;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.RefusedRecord;
 import io.distric.source.Delivery;
 import io.distric.source.SourceNode;
 import io.distric.source.SourceRecord;

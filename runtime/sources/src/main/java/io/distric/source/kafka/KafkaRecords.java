@@ -1,10 +1,10 @@
 package io.distric.source.kafka;
 
 import io.distric.access.Sha256;
-import io.distric.protocol.MessageContext;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.RefusedRecord;
-import io.distric.protocol.SourceOffset;
+import io.distric.api.ProblemCode;
+import io.distric.command.MessageContext;
+import io.distric.command.RefusedRecord;
+import io.distric.command.SourceOffset;
 import io.distric.source.SourceRecord;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

@@ -1,9 +1,9 @@
 package io.distric.source.mqtt;
 
 import io.distric.access.Sha256;
-import io.distric.protocol.MessageContext;
-import io.distric.protocol.RefusedRecord;
-import io.distric.protocol.SourceOffset;
+import io.distric.command.MessageContext;
+import io.distric.command.RefusedRecord;
+import io.distric.command.SourceOffset;
 import io.distric.source.SourceRecord;
 import io.vertx.mqtt.messages.MqttPublishMessage;
 import java.nio.charset.StandardCharsets;

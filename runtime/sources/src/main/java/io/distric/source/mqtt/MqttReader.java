@@ -1,9 +1,9 @@
 package io.distric.source.mqtt;
 
+import io.distric.api.ProblemCode;
+import io.distric.command.RefusedRecord;
+import io.distric.command.SourceOffset;
 import io.distric.config.MqttConfig;
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.RefusedRecord;
-import io.distric.protocol.SourceOffset;
 import io.distric.source.Delivery;
 import io.distric.source.SourceNode;
 import io.distric.source.SourceRecord;

@@ -1,7 +1,7 @@
 package io.distric.source.mqtt;
 
-import io.distric.protocol.ProblemCode;
-import io.distric.protocol.RefusedRecord;
+import io.distric.api.ProblemCode;
+import io.distric.command.RefusedRecord;
 import io.distric.source.SourceNode;
 import java.io.IOException;
 import java.util.List;

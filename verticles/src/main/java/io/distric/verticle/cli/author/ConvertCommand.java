@@ -1,8 +1,8 @@
 package io.distric.verticle.cli.author;
 
+import io.distric.api.ProblemCode;
 import io.distric.dsl.print.FileFormat;
 import io.distric.dsl.source.SourceText;
-import io.distric.protocol.ProblemCode;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;

@@ -1,9 +1,9 @@
 package io.distric.verticle.cli.author;
 
+import io.distric.codec.JsonText;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.diff.Change;
 import io.distric.dsl.diff.ModelDiff;
-import io.distric.protocol.JsonText;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.OutputOption;

@@ -1,18 +1,18 @@
 package io.distric.verticle.cli.author;
 
+import io.distric.api.ProblemCode;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.check.Sources;
 import io.distric.dsl.testing.Coverage;
 import io.distric.dsl.testing.TestOutcome;
 import io.distric.dsl.testing.TestRunner;
-import io.distric.protocol.ProblemCode;
+import io.distric.verticle.authoring.EngineTrials;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
-import io.distric.verticle.cli.trial.EngineTrials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

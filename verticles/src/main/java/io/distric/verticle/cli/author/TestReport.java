@@ -1,11 +1,11 @@
 package io.distric.verticle.cli.author;
 
+import io.distric.codec.JsonText;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.testing.Coverage;
 import io.distric.dsl.testing.Failure;
 import io.distric.dsl.testing.TestOutcome;
-import io.distric.protocol.JsonText;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package io.distric.verticle.cli.backup;
 
+import io.distric.api.ProblemCode;
 import io.distric.backup.BackupFile;
 import io.distric.backup.BackupInfo;
 import io.distric.backup.RestoredFolder;
-import io.distric.protocol.ProblemCode;
 import io.distric.verticle.cli.client.NodeClient;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.CliCommand;

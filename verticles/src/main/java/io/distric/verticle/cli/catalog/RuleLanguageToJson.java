@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.catalog;
 
+import io.distric.api.ProblemCode;
 import io.distric.dsl.ast.Chain;
 import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Expr;
@@ -20,7 +21,6 @@ import io.distric.dsl.source.SourceText;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.ProblemCode;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.DiagnosticText;
 import io.distric.verticle.cli.session.ExitCode;

@@ -1,6 +1,6 @@
 package io.distric.verticle.cli.client;
 
-import io.distric.protocol.ProblemCode;
+import io.distric.api.ProblemCode;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.vertx.core.json.DecodeException;

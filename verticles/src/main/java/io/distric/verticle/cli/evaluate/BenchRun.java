@@ -1,10 +1,10 @@
 package io.distric.verticle.cli.evaluate;
 
+import io.distric.api.Problem;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
-import io.distric.protocol.Problem;
 import io.distric.protocol.Refusals;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;

@@ -1,10 +1,10 @@
 package io.distric.verticle.cli.evaluate;
 
+import io.distric.api.Problem;
+import io.distric.codec.JsonText;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
-import io.distric.protocol.JsonText;
-import io.distric.protocol.Problem;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;

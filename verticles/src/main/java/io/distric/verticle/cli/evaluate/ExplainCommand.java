@@ -1,13 +1,13 @@
 package io.distric.verticle.cli.evaluate;
 
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.dsl.explain.Explainer;
 import io.distric.dsl.explain.Explanation;
 import io.distric.dsl.explain.ExplanationJson;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.source.TextFiles;
-import io.distric.protocol.Problem;
-import io.distric.protocol.ProblemCode;
 import io.distric.protocol.Refusals;
 import io.distric.verticle.cli.author.DialectOption;
 import io.distric.verticle.cli.author.OfflineModel;

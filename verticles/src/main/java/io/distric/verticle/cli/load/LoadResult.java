@@ -1,6 +1,6 @@
 package io.distric.verticle.cli.load;
 
-import io.distric.protocol.JsonText;
+import io.distric.codec.JsonText;
 import io.distric.verticle.cli.session.Terminal;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;

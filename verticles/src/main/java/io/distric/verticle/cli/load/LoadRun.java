@@ -1,6 +1,6 @@
 package io.distric.verticle.cli.load;
 
-import io.distric.protocol.ProblemCode;
+import io.distric.api.ProblemCode;
 import io.distric.verticle.cli.session.CliException;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;

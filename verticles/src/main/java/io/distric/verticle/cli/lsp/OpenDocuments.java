@@ -11,6 +11,7 @@ import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.SourceText;
+import io.distric.verticle.authoring.CatalogCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.distric.verticle.cli.node;
 
+import io.distric.api.ProblemCode;
 import io.distric.config.NodeConfig;
-import io.distric.protocol.ProblemCode;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.RunningMember;

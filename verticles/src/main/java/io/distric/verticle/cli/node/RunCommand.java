@@ -1,8 +1,8 @@
 package io.distric.verticle.cli.node;
 
+import io.distric.api.ProblemCode;
 import io.distric.config.ConfigException;
 import io.distric.config.ConfigLoader;
-import io.distric.protocol.ProblemCode;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;

@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.node;
 
+import io.distric.codec.JsonText;
 import io.distric.config.GossipConfig;
 import io.distric.config.ValueParser;
 import io.distric.dsl.source.Suggestion;
@@ -12,7 +13,6 @@ import io.distric.membership.simulation.Scenario;
 import io.distric.membership.simulation.SimulationPlan;
 import io.distric.membership.simulation.SimulationResult;
 import io.distric.membership.simulation.SimulationRun;
-import io.distric.protocol.JsonText;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;

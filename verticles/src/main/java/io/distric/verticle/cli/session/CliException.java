@@ -1,6 +1,6 @@
 package io.distric.verticle.cli.session;
 
-import io.distric.protocol.ProblemCode;
+import io.distric.api.ProblemCode;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

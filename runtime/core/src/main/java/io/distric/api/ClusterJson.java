@@ -1,0 +1,106 @@
+package io.distric.api;
+
+import io.distric.api.ClusterStatus.Group;
+import io.distric.api.ClusterStatus.Node;
+import io.distric.codec.JsonText;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the state of the cluster as JSON. */
+public final class ClusterJson {
+
+  private ClusterJson() {}
+
+  /** Writes the response of {@code /api/v1/cluster/status}. */
+  public static void status(JsonText out, ClusterStatus status) {
+    out.object();
+    out.name("cluster_id").text(status.clusterId());
+    out.name("catalog_version").number(status.catalogVersion());
+    out.name("groups").list();
+    for (Group group : status.groups()) {
+      out.object();
+      out.name("id").text(group.id());
+      out.name("leader").text(group.leader().isEmpty() ? null : group.leader());
+      out.name("term").number(group.term());
+      out.name("commit").number(group.commit());
+      out.name("applied").number(group.applied());
+      out.name("members").texts(group.members());
+      out.name("running").bool(group.stopped().isEmpty());
+      out.name("detail").text(group.stopped());
+      out.endObject();
+    }
+    out.endList();
+    out.name("nodes").object();
+    for (String word : new String[] {"active", "suspected", "failed"}) {
+      out.name(word).number(status.nodes().stream().filter(n -> n.status().equals(word)).count());
+    }
+    out.endObject();
+    ClusterStatus.EngineLevel level = status.engineLevel();
+    out.name("engine_level").object();
+    out.name("used").number(level.used());
+    out.name("newest").number(level.newest());
+    out.name("older").texts(level.older());
+    out.name("unreachable").texts(level.unreachable());
+    out.endObject();
+    out.name("held").bool(status.held());
+    out.name("missing_workers").object();
+    for (ClusterStatus.Coordinator coordinator : status.coordinators()) {
+      if (!coordinator.missingWorkers().isEmpty()) {
+        out.name(coordinator.id()).texts(coordinator.missingWorkers());
+      }
+    }
+    out.endObject();
+    out.endObject();
+  }
+
+  /**
+   * Writes the response of {@code /api/v1/cluster/nodes}.
+   *
+   * @param paused workers that get no new tasks, with the reason
+   */
+  public static void nodes(JsonText out, List<Node> nodes, Map<String, String> paused) {
+    out.object().name("nodes").list();
+    for (Node node : nodes) {
+      out.object();
+      out.name("node_id").text(node.id());
+      out.name("node_type").text(node.type());
+      out.name("address").text(node.address());
+      out.name("status").text(node.status());
+      out.name("last_seen").time(node.lastSeen());
+      out.name("capacity").number(node.capacity());
+      load(out.name("current_load"), node.load());
+      out.name("zone").text(node.zone());
+      out.name("version").text(node.version());
+      out.name("incarnation").number(node.incarnation());
+      out.name("labels").object();
+      node.labels().forEach((name, value) -> out.name(name).text(value));
+      out.endObject();
+      out.name("paused").text(paused.get(node.id()));
+      resources(out.name("resources"), node.resources());
+      out.endObject();
+    }
+    out.endList().endObject();
+  }
+
+  private static void load(JsonText out, int load) {
+    if (load < 0) {
+      out.nothing();
+    } else {
+      out.number(load);
+    }
+  }
+
+  private static void resources(JsonText out, @Nullable NodeResources resources) {
+    if (resources == null) {
+      out.nothing();
+      return;
+    }
+    out.object();
+    out.name("cores").number(resources.cores());
+    out.name("cpu_used_millicores").number(resources.cpuUsedMillicores());
+    out.name("memory_limit_bytes").number(resources.memoryLimitBytes());
+    out.name("memory_used_bytes").number(resources.memoryUsedBytes());
+    out.endObject();
+  }
+}

@@ -1,0 +1,205 @@
+package io.distric.api;
+
+import io.distric.command.Hold;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster as this node sees it.
+ *
+ * @param clusterId name of the cluster
+ * @param catalogVersion version of the catalog that this node uses
+ * @param groups replicated logs
+ * @param nodes all known members
+ * @param engineLevel engine level of the data
+ * @param pausedWorkers workers that get no new tasks, because their tasks fail much more often than
+ *     those of other workers, with the reason
+ * @param coordinators this coordinator and those that are connected to it, by their own reports
+ * @param held whether a partition has a {@link Hold}
+ */
+public record ClusterStatus(
+    String clusterId,
+    long catalogVersion,
+    List<Group> groups,
+    List<Node> nodes,
+    EngineLevel engineLevel,
+    Map<String, String> pausedWorkers,
+    List<Coordinator> coordinators,
+    boolean held) {
+
+  /** Creates a state without reports of coordinators. */
+  public ClusterStatus(
+      String clusterId,
+      long catalogVersion,
+      List<Group> groups,
+      List<Node> nodes,
+      EngineLevel engineLevel,
+      Map<String, String> pausedWorkers) {
+    this(clusterId, catalogVersion, groups, nodes, engineLevel, pausedWorkers, List.of(), false);
+  }
+
+  /** Returns the same state with the data that the coordinators report to each other. */
+  public ClusterStatus withReports(Map<String, String> paused, List<Coordinator> connected) {
+    return new ClusterStatus(
+        clusterId, catalogVersion, groups, nodes, engineLevel, paused, connected, held);
+  }
+
+  /** Returns the same state with or without a hold. */
+  public ClusterStatus withHold(boolean hold) {
+    return new ClusterStatus(
+        clusterId, catalogVersion, groups, nodes, engineLevel, pausedWorkers, coordinators, hold);
+  }
+
+  /**
+   * A coordinator that answers.
+   *
+   * @param resources its CPU and memory; null if it does not report them
+   * @param missingWorkers workers that are connected to other coordinators, but not to this one
+   */
+  public record Coordinator(
+      String id, @Nullable NodeResources resources, List<String> missingWorkers) {
+
+    public Coordinator {
+      missingWorkers = List.copyOf(missingWorkers);
+    }
+  }
+
+  /** Returns the leader of a partition, if it answers. */
+  public Optional<Coordinator> leader(int partition) {
+    return groups.stream()
+        .filter(group -> group.id().equals("tasks-" + partition))
+        .flatMap(group -> coordinators.stream().filter(it -> it.id().equals(group.leader())))
+        .findFirst();
+  }
+
+  /**
+   * The engine level of the data, which is a version of the engine's behaviour. A release cannot
+   * open data with a higher level than it supports.
+   *
+   * @param used level of the data; 0 if this node has no data of the cluster yet
+   * @param newest highest level that a coordinator supports
+   * @param older node ids of coordinators that do not support the newest level
+   * @param unreachable node ids of coordinators that do not answer
+   */
+  public record EngineLevel(int used, int newest, List<String> older, List<String> unreachable) {}
+
+  /**
+   * A replicated log.
+   *
+   * @param id name of the log
+   * @param leader node id of the leader; empty if unknown
+   * @param commit highest committed index that this node knows
+   * @param applied highest index that this node has applied
+   * @param members node ids of the members
+   * @param stopped why the log does not run on this node; empty if it runs
+   */
+  public record Group(
+      String id,
+      String leader,
+      long term,
+      long commit,
+      long applied,
+      List<String> members,
+      String stopped) {}
+
+  /**
+   * A member of the cluster.
+   *
+   * @param type roles of the node, separated by commas
+   * @param status {@code active}, {@code suspected} or {@code failed}
+   * @param lastSeen time of the last sign of life in milliseconds since the epoch
+   * @param capacity maximum number of tasks at the same time
+   * @param load number of running tasks; -1: unknown
+   * @param zone zone or data centre; can be empty
+   * @param incarnation incarnation number of the member in the gossip protocol; 0 if it is no
+   *     member
+   * @param labels labels by which tasks choose workers
+   * @param resources CPU and memory; null: unknown
+   */
+  public record Node(
+      String id,
+      String type,
+      String address,
+      String status,
+      long lastSeen,
+      int capacity,
+      int load,
+      String zone,
+      String version,
+      long incarnation,
+      Map<String, String> labels,
+      @Nullable NodeResources resources) {
+
+    public Node {
+      labels = Collections.unmodifiableMap(new TreeMap<>(labels));
+    }
+
+    /** Creates a node whose CPU and memory are unknown. */
+    public Node(
+        String id,
+        String type,
+        String address,
+        String status,
+        long lastSeen,
+        int capacity,
+        int load,
+        String zone,
+        String version,
+        long incarnation,
+        Map<String, String> labels) {
+      this(
+          id,
+          type,
+          address,
+          status,
+          lastSeen,
+          capacity,
+          load,
+          zone,
+          version,
+          incarnation,
+          labels,
+          null);
+    }
+
+    /** Returns the same node with the load, labels and resources in a heartbeat of its worker. */
+    public Node withHeartbeat(
+        int running, Map<String, String> workerLabels, @Nullable NodeResources workerResources) {
+      return new Node(
+          id,
+          type,
+          address,
+          status,
+          lastSeen,
+          capacity,
+          running,
+          zone,
+          version,
+          incarnation,
+          workerLabels,
+          workerResources);
+    }
+
+    /** Returns the same node with the role and the resources of a coordinator. */
+    public Node with(Coordinator coordinator) {
+      String roles = type.equals("worker") ? "coordinator,worker" : type;
+      return new Node(
+          id,
+          roles,
+          address,
+          status,
+          lastSeen,
+          capacity,
+          load,
+          zone,
+          version,
+          incarnation,
+          labels,
+          coordinator.resources());
+    }
+  }
+}

@@ -1,0 +1,191 @@
+package io.distric.api;
+
+import io.distric.command.FieldChanges;
+import io.distric.command.TaggedFields;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** An event in a partition. Events are stored in the event journal and sent to event streams. */
+public sealed interface Event {
+
+  /** Returns the engine time of the event in milliseconds since the epoch. */
+  long time();
+
+  /** Returns the id of the workflow instance, or null if the event does not belong to one. */
+  default @Nullable UUID instance() {
+    return null;
+  }
+
+  /** Returns the id of the message that caused the event. */
+  String messageId();
+
+  /**
+   * The event {@code message.accepted}.
+   *
+   * @param time engine time
+   * @param client client that sent the message
+   * @param catalogVersion version of the catalog whose rules were evaluated
+   * @param message the message; null if the event was read from a journal that does not store
+   *     messages
+   */
+  record MessageAccepted(
+      long time,
+      String messageId,
+      String client,
+      long catalogVersion,
+      List<String> matched,
+      List<UUID> instances,
+      @Nullable KeptMessage message)
+      implements Event {}
+
+  /**
+   * The event {@code rule.emitted}: a rule has published an event.
+   *
+   * @param time engine time
+   * @param messageId id of the message that the rule matched
+   * @param data data of the event, a JSON object
+   */
+  record RuleEmitted(long time, String messageId, String ruleId, String topic, byte[] data)
+      implements Event {}
+
+  /**
+   * The events {@code instance.pending|started|completed|failed|compensating|compensated} and
+   * {@code instance.cancelled}.
+   *
+   * @param time engine time
+   * @param messageId id of the message that started the instance
+   * @param ruleId id of the rule that started the instance
+   * @param status the new status
+   * @param output output of a completed instance as JSON, else null
+   * @param error failure of the instance, or null
+   * @param fields fields of the instance, such as its client. The journal does not store them
+   */
+  record InstanceChanged(
+      long time,
+      UUID instance,
+      String workflow,
+      long version,
+      String messageId,
+      String ruleId,
+      Status status,
+      byte @Nullable [] output,
+      @Nullable Failure error,
+      TaggedFields fields)
+      implements Event {
+
+    /** Creates the event as the journal stores it. */
+    public InstanceChanged(
+        long time,
+        UUID instance,
+        String workflow,
+        long version,
+        String messageId,
+        String ruleId,
+        Status status,
+        byte @Nullable [] output,
+        @Nullable Failure error) {
+      this(
+          time,
+          instance,
+          workflow,
+          version,
+          messageId,
+          ruleId,
+          status,
+          output,
+          error,
+          TaggedFields.NONE);
+    }
+  }
+
+  /**
+   * The events {@code task.started|completed|failed|retrying}.
+   *
+   * @param time engine time
+   * @param messageId id of the message that started the instance
+   * @param status running, completed, failed, or pending before a retry
+   * @param attempt number of the attempt, from 1
+   * @param worker id of the worker's node, or null
+   * @param result result of a completed task as JSON, else null
+   * @param error failure of the attempt, or null
+   * @param fields fields of the instance, such as its client. The journal does not store them
+   */
+  record TaskChanged(
+      long time,
+      UUID instance,
+      String workflow,
+      String messageId,
+      UUID task,
+      String step,
+      Status status,
+      int attempt,
+      @Nullable String worker,
+      byte @Nullable [] result,
+      @Nullable Failure error,
+      TaggedFields fields)
+      implements Event {
+
+    /** Creates the event as the journal stores it. */
+    public TaskChanged(
+        long time,
+        UUID instance,
+        String workflow,
+        String messageId,
+        UUID task,
+        String step,
+        Status status,
+        int attempt,
+        @Nullable String worker,
+        byte @Nullable [] result,
+        @Nullable Failure error) {
+      this(
+          time,
+          instance,
+          workflow,
+          messageId,
+          task,
+          step,
+          status,
+          attempt,
+          worker,
+          result,
+          error,
+          TaggedFields.NONE);
+    }
+  }
+
+  /**
+   * A change of the cluster, such as {@code catalog.changed} or {@code node.failed}.
+   *
+   * @param time engine time
+   * @param subject id of the node, name of the log, or number of the catalog version
+   * @param data data of the event, a JSON object
+   */
+  record ClusterChanged(long time, String type, String subject, byte[] data) implements Event {
+    /** Returns an empty text, because no message has caused the event. */
+    @Override
+    public String messageId() {
+      return "";
+    }
+  }
+
+  /**
+   * A stored message.
+   *
+   * @param type declared message type, or null
+   * @param receivedAt time of arrival in milliseconds since the epoch
+   * @param payload the message after all changes by rules, as JSON
+   * @param changes fields that rules have changed
+   */
+  record KeptMessage(
+      @Nullable String type, long receivedAt, byte[] payload, FieldChanges changes) {}
+
+  /**
+   * The reason of a failure.
+   *
+   * @param code error code, which stays the same in later releases
+   * @param message explanation in one sentence
+   */
+  record Failure(String code, String message) {}
+}

@@ -1,0 +1,115 @@
+package io.distric.api;
+
+import io.distric.api.Event.ClusterChanged;
+import io.distric.api.Event.InstanceChanged;
+import io.distric.api.Event.MessageAccepted;
+import io.distric.api.Event.RuleEmitted;
+import io.distric.api.Event.TaskChanged;
+import io.distric.codec.JsonText;
+
+/** Writes events as JSON, for all kinds of streams. */
+public final class EventJson {
+
+  private EventJson() {}
+
+  /** Returns the type of an event, such as {@code task.completed}. */
+  public static String type(Event event) {
+    return switch (event) {
+      case MessageAccepted accepted -> "message.accepted";
+      case RuleEmitted emitted -> "rule.emitted";
+      case InstanceChanged changed -> instanceType(changed.status());
+      case TaskChanged changed -> taskType(changed.status());
+      case ClusterChanged changed -> changed.type();
+    };
+  }
+
+  /** Returns the id of the message, instance, task, node or other thing that an event is about. */
+  public static String subject(Event event) {
+    return switch (event) {
+      case MessageAccepted accepted -> accepted.messageId();
+      case RuleEmitted emitted -> emitted.topic();
+      case InstanceChanged changed -> changed.instance().toString();
+      case TaskChanged changed -> changed.task().toString();
+      case ClusterChanged changed -> changed.subject();
+    };
+  }
+
+  /** Writes the object {@code data} with the fields of an event. */
+  public static void data(JsonText out, Event event) {
+    switch (event) {
+      case MessageAccepted accepted -> fields(out.object(), accepted);
+      case RuleEmitted emitted -> fields(out.object(), emitted);
+      case InstanceChanged changed -> fields(out.object(), changed);
+      case TaskChanged changed -> fields(out.object(), changed);
+      case ClusterChanged changed -> out.raw(changed.data());
+    }
+  }
+
+  private static String instanceType(Status status) {
+    return switch (status) {
+      case PENDING -> "instance.pending";
+      case RUNNING -> "instance.started";
+      case COMPLETED -> "instance.completed";
+      case FAILED -> "instance.failed";
+      case COMPENSATING -> "instance.compensating";
+      case COMPENSATED -> "instance.compensated";
+      case CANCELLED -> "instance.cancelled";
+      case SKIPPED -> "instance.skipped";
+    };
+  }
+
+  private static String taskType(Status status) {
+    return switch (status) {
+      case PENDING -> "task.retrying";
+      case RUNNING -> "task.started";
+      case COMPLETED -> "task.completed";
+      case FAILED -> "task.failed";
+      case COMPENSATING -> "task.compensating";
+      case COMPENSATED -> "task.compensated";
+      case CANCELLED -> "task.cancelled";
+      case SKIPPED -> "task.skipped";
+    };
+  }
+
+  private static void fields(JsonText out, MessageAccepted event) {
+    out.name("message_id").text(event.messageId());
+    out.name("client").text(event.client());
+    out.name("catalog_version").number(event.catalogVersion());
+    out.name("matched").texts(event.matched());
+    out.name("instances").ids(event.instances()).endObject();
+  }
+
+  private static void fields(JsonText out, RuleEmitted event) {
+    out.name("message_id").text(event.messageId());
+    out.name("rule_id").text(event.ruleId());
+    out.name("topic").text(event.topic());
+    out.name("data").raw(event.data()).endObject();
+  }
+
+  private static void fields(JsonText out, InstanceChanged event) {
+    out.name("workflow_instance_id").id(event.instance());
+    out.name("workflow_id").text(event.workflow());
+    out.name("workflow_version").number(event.version());
+    out.name("message_id").text(event.messageId());
+    out.name("rule_id").text(event.ruleId());
+    out.name("status").text(event.status().word());
+    out.name("output").raw(event.output());
+    InstanceJson.failure(out, event.error());
+    out.endObject();
+  }
+
+  private static void fields(JsonText out, TaskChanged event) {
+    out.name("task_instance_id").id(event.task());
+    out.name("workflow_instance_id").id(event.instance());
+    out.name("workflow_id").text(event.workflow());
+    out.name("task_definition_id").text(event.step());
+    out.name("message_id").text(event.messageId());
+    out.name("status").text(event.status().word());
+    out.name("attempt").number(event.attempt());
+    out.name("retry_count").number(Math.max(0, event.attempt() - 1));
+    out.name("assigned_worker").text(event.worker());
+    out.name("result").raw(event.result());
+    InstanceJson.failure(out, event.error());
+    out.endObject();
+  }
+}

@@ -1,0 +1,72 @@
+package io.distric.api;
+
+import io.distric.command.TaggedFields;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects workflow instances, open and finished ones. An instance matches if it meets all
+ * conditions. A component that is null is no condition.
+ *
+ * @param statuses statuses of the instance; empty: all
+ * @param ruleId id of the rule that started the instance
+ * @param messageId id of the message that started the instance
+ * @param errorCode code of the error with which the instance failed
+ * @param createdFrom lower limit of the time of creation in milliseconds since the epoch, inclusive
+ * @param createdBefore upper limit of the time of creation, exclusive
+ * @param taskStatuses the instance has a task with one of these statuses; empty: no condition
+ * @param parent the instance that runs it, see {@link InstanceRecord#parent}. If this is null, the
+ *     elements and rounds of loops do not match
+ * @param businessKey business key of the instance
+ */
+public record InstanceFilter(
+    Set<Status> statuses,
+    @Nullable String workflow,
+    @Nullable String ruleId,
+    @Nullable String messageId,
+    @Nullable String errorCode,
+    long createdFrom,
+    long createdBefore,
+    Set<Status> taskStatuses,
+    @Nullable UUID parent,
+    @Nullable String businessKey) {
+
+  /** Selects all instances. */
+  public static final InstanceFilter ALL =
+      new InstanceFilter(Set.of(), null, null, null, null, 0, Long.MAX_VALUE, Set.of(), null, null);
+
+  public InstanceFilter {
+    statuses = copy(statuses);
+    taskStatuses = copy(taskStatuses);
+  }
+
+  private static Set<Status> copy(Set<Status> statuses) {
+    return statuses.isEmpty()
+        ? Set.of()
+        : Collections.unmodifiableSet(EnumSet.copyOf(statuses)); // in a stable order
+  }
+
+  /** Returns whether an instance meets all conditions. */
+  public boolean matches(InstanceRecord instance) {
+    return (statuses.isEmpty() || statuses.contains(instance.status()))
+        && (workflow == null || workflow.equals(instance.workflow()))
+        && (ruleId == null || ruleId.equals(instance.ruleId()))
+        && (messageId == null || messageId.equals(instance.messageId()))
+        && (errorCode == null
+            || (instance.error() != null && errorCode.equals(instance.error().code())))
+        && instance.createdAt() >= createdFrom
+        && instance.createdAt() < createdBefore
+        && matchesParent(instance.parent())
+        && (businessKey == null
+            || businessKey.equals(instance.fields().text(TaggedFields.Field.BUSINESS_KEY)))
+        && (taskStatuses.isEmpty()
+            || instance.tasks().stream().anyMatch(task -> taskStatuses.contains(task.status())));
+  }
+
+  private boolean matchesParent(InstanceRecord.@Nullable Parent of) {
+    return parent == null ? of == null || !of.part() : of != null && parent.equals(of.instance());
+  }
+}

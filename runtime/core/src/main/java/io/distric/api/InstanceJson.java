@@ -1,0 +1,114 @@
+package io.distric.api;
+
+import io.distric.api.InstanceRecord.TaskRecord;
+import io.distric.codec.JsonText;
+import io.distric.command.PlannedTime;
+import io.distric.command.TaggedFields;
+import io.distric.command.ViolationText;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Writes workflow instances and tasks as JSON. */
+public final class InstanceJson {
+
+  private InstanceJson() {}
+
+  /** Writes an instance with its tasks. */
+  public static void write(JsonText out, InstanceRecord instance) {
+    write(out, instance, task -> Optional.empty());
+  }
+
+  /**
+   * Writes an instance with its tasks.
+   *
+   * @param waitingFor returns what a task waits for, if this is known
+   */
+  public static void write(
+      JsonText out, InstanceRecord instance, Function<TaskRecord, Optional<String>> waitingFor) {
+    out.object();
+    out.name("workflow_instance_id").id(instance.id());
+    out.name("workflow_id").text(instance.workflow());
+    out.name("workflow_version").number(instance.version());
+    out.name("status").text(instance.status().word());
+    out.name("message_id").text(instance.messageId());
+    out.name("rule_id").text(instance.ruleId());
+    InstanceRecord.Parent parent = instance.parent();
+    if (parent != null) {
+      out.name("parent_instance_id").id(parent.instance());
+      out.name("parent_task").text(parent.step());
+    }
+    out.name("sender").text(instance.fields().text(TaggedFields.Field.SENDER));
+    out.name("affinity").text(instance.fields().text(TaggedFields.Field.AFFINITY));
+    out.optional("business_key", instance.fields().text(TaggedFields.Field.BUSINESS_KEY));
+    PlannedTime planned = PlannedTime.of(instance.fields());
+    if (planned != null) {
+      out.name("planned_at").time(planned.at());
+    }
+    String startsAt = instance.fields().text(TaggedFields.Field.STARTS_AT);
+    if (startsAt != null) {
+      out.name("starts_at").timeOrNothing(Long.parseLong(startsAt));
+    }
+    out.optional("waiting_for", instance.fields().text(TaggedFields.Field.WAITING_FOR));
+    out.name("input").raw(instance.input());
+    ReceiptJson.violations(
+        out, ViolationText.read(instance.fields().text(TaggedFields.Field.VIOLATIONS)));
+    out.name("output").raw(instance.output());
+    failure(out, instance.error());
+    out.name("created_at").timeOrNothing(instance.createdAt());
+    out.name("completed_at").timeOrNothing(instance.completedAt());
+    out.name("tasks").list();
+    for (TaskRecord task : instance.tasks()) {
+      write(out, instance.id(), task, waitingFor.apply(task));
+    }
+    out.endList();
+    String past = instance.fields().text(TaggedFields.Field.PAST_ATTEMPTS);
+    if (past != null) {
+      out.name("past_attempts").raw(past.getBytes(StandardCharsets.UTF_8));
+    }
+    out.endObject();
+  }
+
+  public static void write(JsonText out, UUID instance, TaskRecord task) {
+    write(out, instance, task, Optional.empty());
+  }
+
+  /**
+   * Writes a task.
+   *
+   * @param waitingFor describes the event for which the task waits; empty if unknown
+   */
+  public static void write(
+      JsonText out, UUID instance, TaskRecord task, Optional<String> waitingFor) {
+    out.object();
+    out.name("task_instance_id").id(task.id());
+    out.name("workflow_instance_id").id(instance);
+    out.name("task_definition_id").text(task.step());
+    out.name("task_type").text(task.type());
+    out.name("status").text(task.status().word());
+    out.name("assigned_worker").text(task.worker());
+    out.name("started_at").timeOrNothing(task.startedAt());
+    out.name("completed_at").timeOrNothing(task.completedAt());
+    out.name("retry_count").number(Math.max(0, task.attempt() - 1));
+    out.name("attempt").number(task.attempt());
+    waitingFor.ifPresent(event -> out.name("waiting_for").text(event));
+    out.name("result").raw(task.result());
+    failure(out, task.error());
+    out.endObject();
+  }
+
+  /** Writes the field {@code error}. */
+  static void failure(JsonText out, Event.@Nullable Failure failure) {
+    out.name("error");
+    if (failure == null) {
+      out.nothing();
+      return;
+    }
+    out.object();
+    out.name("code").text(failure.code());
+    out.name("message").text(failure.message());
+    out.endObject();
+  }
+}

@@ -1,0 +1,90 @@
+package io.distric.api;
+
+import io.distric.command.TaggedFields;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A workflow instance with its tasks, in query results and in the history.
+ *
+ * @param status status of the instance
+ * @param messageId id of the message that started the instance
+ * @param ruleId id of the rule that started the instance
+ * @param input input as JSON
+ * @param output output as JSON, or null
+ * @param error failure of the instance, or null
+ * @param createdAt start in milliseconds since the epoch
+ * @param completedAt end in milliseconds since the epoch; 0: not ended
+ * @param tasks the tasks, in the order of the workflow definition
+ * @param fields additional fields of the instance, such as the sender of its message
+ */
+public record InstanceRecord(
+    UUID id,
+    String workflow,
+    long version,
+    Status status,
+    String messageId,
+    String ruleId,
+    byte[] input,
+    byte @Nullable [] output,
+    Event.@Nullable Failure error,
+    long createdAt,
+    long completedAt,
+    List<TaskRecord> tasks,
+    TaggedFields fields) {
+
+  /** Returns the step that runs this instance, or null if a rule has started it. */
+  public @Nullable Parent parent() {
+    String text = fields.text(TaggedFields.Field.PARENT);
+    return text == null ? null : Parent.of(text);
+  }
+
+  /**
+   * The step of another instance that runs this one.
+   *
+   * @param step the step, such as {@code each_item[3]} or {@code hotel}
+   * @param part whether this instance is one element or round of a loop, not a child workflow
+   */
+  public record Parent(UUID instance, String step, boolean part) {
+
+    /** Returns the text for {@link TaggedFields.Field#PARENT}. */
+    public String toText() {
+      return (part ? "part " : "child ") + instance + " " + step;
+    }
+
+    private static Parent of(String text) {
+      String[] words = text.split(" ", 3);
+      return new Parent(UUID.fromString(words[1]), words[2], words[0].equals("part"));
+    }
+  }
+
+  /**
+   * A task of an instance.
+   *
+   * @param type task type, which selects the plugin
+   * @param status status of the task
+   * @param worker id of the last worker's node, or null
+   * @param startedAt start of the last attempt in milliseconds since the epoch; 0: not started
+   * @param completedAt end in milliseconds since the epoch; 0: not ended
+   * @param attempt number of the last attempt; 0: none yet
+   * @param result result as JSON, or null
+   * @param error last failure, or null
+   * @param demand if the task waits for a worker: which workers it can use; otherwise null
+   * @param waitingFor if the task waits for something else: a description; null if it does not, or
+   *     if the record is part of a list
+   */
+  public record TaskRecord(
+      UUID id,
+      String step,
+      String type,
+      Status status,
+      @Nullable String worker,
+      long startedAt,
+      long completedAt,
+      int attempt,
+      byte @Nullable [] result,
+      Event.@Nullable Failure error,
+      @Nullable TaskDemand demand,
+      @Nullable String waitingFor) {}
+}

@@ -1,0 +1,38 @@
+package io.distric.api;
+
+import io.distric.dsl.source.Diagnostic;
+import java.util.List;
+
+/**
+ * An error response (RFC 9457).
+ *
+ * @param status HTTP status
+ * @param code error code, {@code DC-nnnn}
+ * @param title short description, the same for all problems with this code
+ * @param detail sentence that explains the error and how to correct it
+ * @param pointer JSON pointer or position in the input; empty if unknown
+ * @param retryAfterSeconds delay before the next attempt; 0: not specified
+ * @param outcomeUnknown whether the request may have been accepted; the client should repeat it
+ *     with the same message id
+ * @param diagnostics errors in rules; can be empty
+ */
+public record Problem(
+    int status,
+    String code,
+    String title,
+    String detail,
+    String pointer,
+    int retryAfterSeconds,
+    boolean outcomeUnknown,
+    List<Diagnostic> diagnostics)
+    implements Reply {
+
+  public Problem {
+    diagnostics = List.copyOf(diagnostics);
+  }
+
+  /** Creates a problem without the optional fields. */
+  public static Problem of(int status, String code, String title, String detail) {
+    return new Problem(status, code, title, detail, "", 0, false, List.of());
+  }
+}

@@ -1,0 +1,31 @@
+package io.distric.api;
+
+import io.distric.dsl.match.Violation;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * The reply to a valid message. An accepted message is stored in the replicated log.
+ *
+ * @param messageId id from the client, or a generated one
+ * @param accepted false if no rule matched; the message is then not stored
+ * @param duplicate whether this is the receipt of an earlier message with the same id
+ * @param catalogVersion version of the catalog whose rules were evaluated
+ * @param matched ids of the matching rules, in evaluation order
+ * @param instances ids of the started workflow instances, in the order of the rules and their
+ *     actions
+ * @param partition number of the partition that stores the message
+ * @param position text of the {@link Cursor} after the message; empty if no rule matched
+ * @param violations how the message violates its schema; usually empty
+ */
+public record Receipt(
+    String messageId,
+    boolean accepted,
+    boolean duplicate,
+    long catalogVersion,
+    List<String> matched,
+    List<UUID> instances,
+    int partition,
+    String position,
+    List<Violation> violations)
+    implements Reply {}

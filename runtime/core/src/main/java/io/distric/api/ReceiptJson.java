@@ -1,0 +1,59 @@
+package io.distric.api;
+
+import io.distric.codec.JsonText;
+import io.distric.dsl.match.Violation;
+import java.util.List;
+
+/** Writes receipts as JSON. */
+public final class ReceiptJson {
+
+  private ReceiptJson() {}
+
+  public static void write(JsonText out, Receipt receipt) {
+    out.object();
+    fields(out, receipt);
+    out.endObject();
+  }
+
+  /** Writes the fields of a receipt into an object that the caller opens and closes. */
+  public static void fields(JsonText out, Receipt receipt) {
+    out.name("message_id").text(receipt.messageId());
+    out.name("status").text(receipt.accepted() ? "accepted" : "unmatched");
+    out.name("duplicate").bool(receipt.duplicate());
+    out.name("catalog_version").number(receipt.catalogVersion());
+    out.name("matched").texts(receipt.matched());
+    out.name("instances").ids(receipt.instances());
+    out.name("partition").number(receipt.partition());
+    out.name("position").text(receipt.position().isEmpty() ? null : receipt.position());
+    violations(out, receipt.violations());
+  }
+
+  /** Writes the field {@code violations}, unless there are none. */
+  static void violations(JsonText out, List<Violation> violations) {
+    if (!violations.isEmpty()) {
+      out.name("violations").list();
+      for (Violation violation : violations) {
+        out.object().name("pointer").text(violation.pointer());
+        out.name("reason").text(violation.reason()).endObject();
+      }
+      out.endList();
+    }
+  }
+
+  /**
+   * Writes the fields of one result of a batch into an object that the caller opens and closes.
+   *
+   * @param index position of the message in its batch
+   */
+  public static void itemFields(JsonText out, int index, Reply reply, String instance) {
+    out.name("index").number(index);
+    switch (reply) {
+      case Receipt receipt -> fields(out, receipt);
+      case Problem problem -> {
+        out.name("status").text("refused");
+        out.name("error");
+        ProblemJson.write(out, problem, instance);
+      }
+    }
+  }
+}

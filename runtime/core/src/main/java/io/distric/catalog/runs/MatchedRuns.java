@@ -1,0 +1,63 @@
+package io.distric.catalog.runs;
+
+import io.distric.catalog.ActiveCatalog;
+import io.distric.command.ChildWorkflows;
+import io.distric.command.Command;
+import io.distric.command.Entry;
+import io.distric.command.KeyText;
+import io.distric.command.TaggedFields;
+import io.distric.command.TaggedFields.Field;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.StartOptions;
+import io.distric.dsl.match.Matches;
+import io.distric.dsl.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the commands that start workflows, from the rules that have matched a message. */
+public final class MatchedRuns {
+
+  private MatchedRuns() {}
+
+  /**
+   * Converts the runs of a message.
+   *
+   * @param catalog the catalog whose rules have matched
+   * @param now time of the message in milliseconds since the epoch
+   * @throws InvalidStartException if the message has an invalid start time
+   */
+  public static List<Command.Run> of(Matches matches, ActiveCatalog catalog, long now)
+      throws InvalidStartException {
+    List<Command.Run> runs = new ArrayList<>(matches.runs());
+    for (int i = 0; i < matches.runs(); i++) {
+      Matches.Run run = matches.run(i);
+      ChildWorkflows children = catalog.children().get(run.workflow());
+      TaggedFields fields =
+          TaggedFields.NONE
+              .with(Field.AFFINITY, affinity(run.options()))
+              .with(Field.CHILD_WORKFLOWS, children == null ? null : children.toText());
+      Entry.Definition definition = catalog.workflows().get(run.workflow());
+      // Options whose values can depend on the message become fields. The others are usually equal
+      // for all messages, and then stored only once.
+      runs.add(
+          new Command.Run(
+              run.ruleId(),
+              run.workflow(),
+              definition == null ? Command.Run.NO_VERSION : definition.version(),
+              run.input(),
+              StartOptions.without(run.options()).withAffinity(Optional.empty()),
+              StartFields.add(fields, run.options(), now)));
+    }
+    return runs;
+  }
+
+  /** Returns the affinity. The matcher has replaced its expression by the value. */
+  private static @Nullable String affinity(Options options) {
+    return options.affinity().orElse(null) instanceof Expr.Literal(Value value, var _)
+        ? KeyText.of(value)
+        : null;
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Turns the rules that match a message into the starts of workflows, and remembers messages that no
+ * rule matches.
+ */
+@NullMarked
+package io.distric.catalog.runs;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Reads and writes the numbers, texts and JSON of which all formats consist. */
+@NullMarked
+package io.distric.codec;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,288 @@
+package io.distric.command;
+
+import io.distric.dsl.ast.Options;
+import io.distric.dsl.match.Violation;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A change of a partition's state that is requested in a log entry. {@link RaiseLevel} explains the
+ * engine levels.
+ */
+public sealed interface Command {
+
+  /**
+   * Accepts a message and runs the actions of the rules that matched it.
+   *
+   * @param client client that sent the message
+   * @param messageId id of the message; unique for each client
+   * @param bodyHash hash of the JSON value that the client sent, to detect another message with the
+   *     same id. The first release hashed the bytes instead.
+   * @param key partition key, or null
+   * @param type declared message type, or null
+   * @param receivedAt time of arrival in milliseconds since the epoch; {@code now()} in expressions
+   * @param catalogVersion version of the catalog whose rules were evaluated
+   * @param matched ids of the matching rules, in evaluation order
+   * @param payload the message after all changes by rules, as JSON
+   * @param changes fields that rules have changed
+   * @param runs workflows to start
+   * @param emits events to publish
+   * @param fields additional fields, such as the sender; empty below engine level 4
+   */
+  record AcceptMessage(
+      String client,
+      String messageId,
+      long bodyHash,
+      @Nullable String key,
+      @Nullable String type,
+      long receivedAt,
+      long catalogVersion,
+      List<String> matched,
+      byte[] payload,
+      FieldChanges changes,
+      List<Run> runs,
+      List<Emit> emits,
+      TaggedFields fields)
+      implements Command {
+
+    /** Returns how the message violates its schema. */
+    public List<Violation> violations() {
+      return ViolationText.read(fields.text(TaggedFields.Field.VIOLATIONS));
+    }
+
+    /** Returns the additional fields of a message. */
+    public static TaggedFields fields(@Nullable String sender, List<Violation> violations) {
+      return TaggedFields.NONE
+          .with(TaggedFields.Field.SENDER, sender)
+          .with(TaggedFields.Field.VIOLATIONS, ViolationText.write(violations));
+    }
+
+    /** Returns a copy with another hash. */
+    public AcceptMessage withBodyHash(long hash) {
+      return new AcceptMessage(
+          client,
+          messageId,
+          hash,
+          key,
+          type,
+          receivedAt,
+          catalogVersion,
+          matched,
+          payload,
+          changes,
+          runs,
+          emits,
+          fields);
+    }
+  }
+
+  /**
+   * A workflow to start.
+   *
+   * @param ruleId rule that starts the workflow
+   * @param version version of the workflow in the catalog that evaluated the message; {@link
+   *     #NO_VERSION} if that catalog does not contain the workflow
+   * @param input input of the workflow, a JSON object
+   * @param options options of the rule's action
+   * @param fields additional fields of the new instance, such as the affinity; empty below engine
+   *     level 4
+   */
+  record Run(
+      String ruleId,
+      String workflow,
+      long version,
+      byte[] input,
+      Options options,
+      TaggedFields fields) {
+    /** Version of a workflow that does not exist. */
+    public static final long NO_VERSION = 0;
+  }
+
+  /**
+   * An event to publish.
+   *
+   * @param ruleId rule that publishes the event
+   * @param data data of the event, a JSON object
+   */
+  record Emit(String ruleId, String topic, byte[] data) {}
+
+  /**
+   * Reports that a task attempt has completed.
+   *
+   * @param attempt number of the attempt; reports of earlier attempts are rejected
+   * @param result result of the task as JSON
+   */
+  record CompleteTask(UUID task, int attempt, byte[] result) implements Command {}
+
+  /**
+   * Reports that a task attempt has failed.
+   *
+   * @param attempt number of the attempt; reports of earlier attempts are rejected
+   * @param code error code that users see, such as {@code http_5xx}
+   * @param exactCode detailed error code, such as {@code http_503}, or {@code code} again; {@code
+   *     retry.on} accepts both
+   * @param message explanation in one sentence
+   * @param retryable false if another attempt would fail too
+   * @param retryAfterMillis shortest delay before the next attempt; ignored below engine level 3
+   */
+  record FailTask(
+      UUID task,
+      int attempt,
+      String code,
+      String exactCode,
+      String message,
+      boolean retryable,
+      long retryAfterMillis)
+      implements Command {
+
+    /** Reports a failure without a detailed error code. */
+    public FailTask(UUID task, int attempt, String code, String message, boolean retryable) {
+      this(task, attempt, code, code, message, retryable, 0);
+    }
+  }
+
+  /**
+   * Reports that a worker has not started an attempt. The task can be assigned again, and this does
+   * not count as a failure.
+   *
+   * @param attempt number of the attempt; reports of earlier attempts are rejected
+   */
+  record ReleaseTask(UUID task, int attempt) implements Command {}
+
+  /**
+   * Reports that workers have stopped or cannot be reached. Their tasks are assigned again as new
+   * attempts.
+   *
+   * @param sessions ids of the workers' sessions
+   * @param leaseMillis after this time, the workers have stopped their exclusive tasks
+   */
+  record LoseWorkers(List<String> sessions, long leaseMillis) implements Command {}
+
+  /** Runs the timers that are due. An entry without other commands needs it to assign tasks. */
+  record Advance() implements Command {}
+
+  /**
+   * Cancels a workflow instance. From engine level 4 on, it can be repeated without further effect.
+   *
+   * @param reason reason that users see in the error of the instance
+   * @param now whether the instance ends without undoing its tasks; ignored below engine level 4
+   */
+  record CancelInstance(UUID instance, String reason, boolean now) implements Command {
+
+    /** Creates the command for an instance whose tasks have to be undone. */
+    public CancelInstance(UUID instance, String reason) {
+      this(instance, reason, false);
+    }
+  }
+
+  /**
+   * Sends a signal to a workflow instance. The step that has waited longest for it completes, also
+   * in nested instances. If no step waits, the instance keeps the signal. Needs engine level 5.
+   *
+   * @param payload JSON, which becomes the result of the step
+   * @param sender name of the client that sends it
+   * @param key idempotency key, or null; see {@link EngineFeature#SIGNAL_KEYS}
+   * @param businessKey the business key by which the client has selected the instance, or null
+   */
+  record SendSignal(
+      UUID instance,
+      String name,
+      byte[] payload,
+      String sender,
+      @Nullable String key,
+      @Nullable String businessKey)
+      implements Command {
+
+    /** Creates the command for a signal without an idempotency key. */
+    public SendSignal(UUID instance, String name, byte[] payload, String sender) {
+      this(instance, name, payload, sender, null, null);
+    }
+  }
+
+  /**
+   * Continues a workflow instance that has failed. Its completed steps keep their results. Needs
+   * engine level 5.
+   *
+   * @param from id of a step that runs again with all steps after it; null: only the steps that did
+   *     not complete
+   */
+  record RetryInstance(UUID instance, @Nullable String from) implements Command {}
+
+  /**
+   * Moves an open or failed workflow instance to another version of its workflow. Needs engine
+   * level 5.
+   *
+   * @param definitions definitions that the partition may not know
+   */
+  record MoveInstance(UUID instance, long version, List<Entry.Definition> definitions)
+      implements Command {
+
+    public MoveInstance {
+      definitions = List.copyOf(definitions);
+    }
+  }
+
+  /** Removes a dead letter, so that it cannot be retried. Needs engine level 5. */
+  record DiscardDeadLetter(UUID instance) implements Command {}
+
+  /**
+   * Removes the oldest dead letters until the others need at most this much memory. Needs engine
+   * level 5.
+   */
+  record LimitDeadLetters(long bytesMax) implements Command {}
+
+  /**
+   * Limits the tasks of a type. Needs engine level 5.
+   *
+   * @param limit limit for the whole cluster; {@link TaskLimit#NONE} removes it
+   * @param partitions number of partitions, which share the limit
+   */
+  record LimitTasks(String type, TaskLimit limit, int partitions) implements Command {}
+
+  /**
+   * Sets a value of the cluster, such as a webhook. If the value changes, an event is published.
+   * Needs engine level 5.
+   *
+   * @param key name of the value
+   * @param value the new value; null: remove it
+   * @param notice the event; null: none
+   */
+  record SetValue(String key, byte @Nullable [] value, @Nullable Notice notice)
+      implements Command {}
+
+  /**
+   * An event about the cluster.
+   *
+   * @param type type of the event, such as {@code node.joined}
+   * @param subject id of the node, or number of the catalog version, that the event is about
+   * @param data data of the event, a JSON object
+   */
+  record Notice(String type, String subject, byte[] data) {}
+
+  /**
+   * Stores the offset up to which a part of a source was processed. Needs engine level 5.
+   *
+   * @param part part of the source, see {@link SourceOffset}
+   * @param next offset of the first record that is still to be processed
+   * @param refused records with a lower offset that were refused, with the reasons
+   */
+  record AdvanceSource(String part, long next, List<RefusedRecord> refused) implements Command {
+
+    public AdvanceSource {
+      refused = List.copyOf(refused);
+    }
+  }
+
+  /**
+   * Changes the limits of the engine. The leader sends this command if its configuration differs
+   * from the limits in the state.
+   */
+  record Configure(EngineLimits limits) implements Command {}
+
+  /**
+   * Raises the engine level, which is a version of the engine's behaviour, when all voting members
+   * of the log support it. A level below the current one is ignored.
+   */
+  record RaiseLevel(int level) implements Command {}
+}

@@ -1,0 +1,157 @@
+package io.distric.command;
+
+import io.distric.codec.Repeated;
+import io.distric.codec.WireReader;
+import io.distric.dsl.ast.Options;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Reads the parts of a log entry that {@link CommandWriter} has written: commands, workflow
+ * definitions and reserved worker slots. Used for one entry. The number in a call of {@link
+ * WireReader#list} is the minimum size of an element in bytes.
+ */
+final class CommandReader {
+
+  private final WireReader in;
+
+  // Values that were read before. Repetitions in the entry refer to them, see Repeated.
+  private final List<String> words = new ArrayList<>();
+  private final List<Options> options = new ArrayList<>();
+  private final List<TaggedFields> fields = new ArrayList<>();
+  private final boolean hasFields;
+
+  CommandReader(WireReader in, int format) {
+    this.in = in;
+    this.hasFields = format >= EntryCodec.FORMAT_2;
+  }
+
+  Command next() {
+    int tag = in.u8();
+    return switch (tag) {
+      case CommandWriter.ACCEPT -> accept(false);
+      case CommandWriter.ACCEPT_CHANGED -> accept(true);
+      case CommandWriter.LOSE -> new Command.LoseWorkers(words(), leaseMillis(fields()));
+      case CommandWriter.SIGNAL -> signal(in.uuid(), word(), in.bytes(), word(), fields());
+      default -> {
+        Command command = withoutFields(tag);
+        // This release uses no fields of these commands, but a later one can write some.
+        var _ = fields();
+        yield command;
+      }
+    };
+  }
+
+  private Command withoutFields(int tag) {
+    return switch (tag) {
+      case CommandWriter.COMPLETE -> new Command.CompleteTask(in.uuid(), number(), in.bytes());
+      case CommandWriter.FAIL ->
+          new Command.FailTask(in.uuid(), number(), word(), in.text(), in.flag());
+      case CommandWriter.FAIL_EXACTLY ->
+          new Command.FailTask(in.uuid(), number(), word(), word(), in.text(), in.flag(), 0);
+      case CommandWriter.FAIL_RETRY_AFTER ->
+          new Command.FailTask(
+              in.uuid(), number(), word(), word(), in.text(), in.flag(), in.varint());
+      case CommandWriter.RELEASE -> new Command.ReleaseTask(in.uuid(), number());
+      case CommandWriter.ADVANCE -> new Command.Advance();
+      case CommandWriter.CANCEL -> new Command.CancelInstance(in.uuid(), in.text());
+      case CommandWriter.CANCEL_NOW -> new Command.CancelInstance(in.uuid(), in.text(), true);
+      case CommandWriter.RETRY -> new Command.RetryInstance(in.uuid(), in.textOrNull());
+      case CommandWriter.MOVE -> new Command.MoveInstance(in.uuid(), in.varint(), definitions());
+      case CommandWriter.DISCARD ->
+          in.flag()
+              ? new Command.DiscardDeadLetter(in.uuid())
+              : new Command.LimitDeadLetters(in.varint());
+      case CommandWriter.LIMIT_TASKS ->
+          new Command.LimitTasks(word(), TaskLimit.readFrom(in), in.varintIn(1, Integer.MAX_VALUE));
+      case CommandWriter.SET_VALUE ->
+          new Command.SetValue(
+              in.text(),
+              in.bytesOrNull(),
+              in.flag() ? new Command.Notice(word(), in.text(), in.bytes()) : null);
+      case CommandWriter.ADVANCE_SOURCE ->
+          new Command.AdvanceSource(
+              word(), in.varint(), in.list(5, () -> RefusedRecord.readFrom(in)));
+      case CommandWriter.CONFIGURE -> new Command.Configure(EngineLimits.readFrom(in));
+      case CommandWriter.RAISE_LEVEL -> new Command.RaiseLevel(in.varintIn(1, Integer.MAX_VALUE));
+      default -> throw in.unknown("command " + tag);
+    };
+  }
+
+  private static Command signal(
+      UUID instance, String name, byte[] payload, String sender, TaggedFields fields) {
+    String key = fields.text(TaggedFields.Field.SIGNAL_KEY);
+    String businessKey = fields.text(TaggedFields.Field.BUSINESS_KEY);
+    return new Command.SendSignal(instance, name, payload, sender, key, businessKey);
+  }
+
+  private long leaseMillis(TaggedFields fields) {
+    String lease = fields.text(TaggedFields.Field.LEASE);
+    try {
+      return lease == null ? 0 : Long.parseLong(lease);
+    } catch (NumberFormatException e) {
+      throw in.damaged("'" + lease + "' is no time in milliseconds");
+    }
+  }
+
+  List<Entry.SlotReservation> reservations() {
+    return in.list(4, this::reservation);
+  }
+
+  private Entry.SlotReservation reservation() {
+    Entry.SlotReservation reservation =
+        new Entry.SlotReservation(word(), word(), words(), number());
+    var _ = fields();
+    return reservation;
+  }
+
+  List<Entry.Definition> definitions() {
+    return in.list(3, () -> new Entry.Definition(word(), in.varint(), in.bytes()));
+  }
+
+  private Command.AcceptMessage accept(boolean changed) {
+    return new Command.AcceptMessage(
+        word(),
+        in.text(),
+        in.i64(),
+        in.textOrNull(),
+        in.flag() ? word() : null,
+        in.signed(),
+        in.varint(),
+        words(),
+        in.bytes(),
+        changed ? new FieldChanges(words(), words()) : FieldChanges.NONE,
+        in.list(5, this::run),
+        in.list(3, () -> new Command.Emit(word(), word(), in.bytes())),
+        fields());
+  }
+
+  private Command.Run run() {
+    return new Command.Run(word(), word(), in.varint(), in.bytes(), options(), fields());
+  }
+
+  /** Reads the fields that follow in format 2. */
+  private TaggedFields fields() {
+    TaggedFields read =
+        hasFields ? Repeated.readOrNull(in, fields, TaggedFields::read) : TaggedFields.NONE;
+    return read == null ? TaggedFields.NONE : read;
+  }
+
+  private List<String> words() {
+    return in.list(1, this::word);
+  }
+
+  private int number() {
+    return in.varintIn(0, Integer.MAX_VALUE);
+  }
+
+  private String word() {
+    return Repeated.read(in, words, WireReader::text);
+  }
+
+  private Options options() {
+    Options read = Repeated.readOrNull(in, options, OptionsCodec::read);
+    return read == null ? Options.NONE : read;
+  }
+}

@@ -1,0 +1,288 @@
+package io.distric.command;
+
+import io.distric.codec.Repeated;
+import io.distric.codec.WireWriter;
+import io.distric.dsl.ast.Options;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Writes the commands of a log entry. Repeated texts, options and fields are written only once.
+ *
+ * <p>In format 2, each command, run and reservation ends with its {@link TaggedFields}. Format 1
+ * has no such fields.
+ */
+final class CommandWriter {
+
+  // The numbers are part of the format. Gaps between them have no meaning.
+  static final int ACCEPT = 1;
+  static final int COMPLETE = 2;
+  static final int FAIL = 3;
+  static final int RELEASE = 4;
+  static final int LOSE = 5;
+  static final int ADVANCE = 6;
+  static final int CANCEL = 7;
+  static final int CONFIGURE = 8;
+  static final int RAISE_LEVEL = 9;
+  static final int ACCEPT_CHANGED = 10;
+  static final int FAIL_EXACTLY = 11;
+  static final int FAIL_RETRY_AFTER = 12;
+
+  /** Only in format 2. */
+  static final int CANCEL_NOW = 13;
+
+  /** This command and those below need engine level 5, see {@link Command.RaiseLevel}. */
+  static final int SIGNAL = 14;
+
+  static final int RETRY = 15;
+
+  /** Followed by true and an instance, or by false and a number of bytes. */
+  static final int DISCARD = 16;
+
+  static final int MOVE = 19;
+
+  static final int LIMIT_TASKS = 23;
+
+  static final int SET_VALUE = 30;
+
+  static final int ADVANCE_SOURCE = 20;
+
+  private final WireWriter out;
+  private final Repeated<String> words = new Repeated<>();
+  private final Repeated<Options> options = new Repeated<>();
+  private final Repeated<TaggedFields> fields = new Repeated<>();
+  private boolean hasFields;
+
+  /** Sizes of the tables of repeated values, to remove a command that makes the entry too large. */
+  record Mark(int words, int options, int fields) {}
+
+  CommandWriter(WireWriter out) {
+    this.out = out;
+  }
+
+  /** Starts an entry. */
+  void begin(int format) {
+    hasFields = format >= EntryCodec.FORMAT_2;
+    reset(new Mark(0, 0, 0));
+  }
+
+  Mark mark() {
+    return new Mark(words.size(), options.size(), fields.size());
+  }
+
+  void reset(Mark mark) {
+    words.truncate(mark.words);
+    options.truncate(mark.options);
+    fields.truncate(mark.fields);
+  }
+
+  void write(Command command) {
+    writeContent(command);
+    fields(fieldsOf(command));
+  }
+
+  private static TaggedFields fieldsOf(Command command) {
+    if (command instanceof Command.LoseWorkers lose) {
+      return TaggedFields.NONE.with(TaggedFields.Field.LEASE, Long.toString(lose.leaseMillis()));
+    }
+    if (command instanceof Command.SendSignal signal) {
+      return TaggedFields.NONE
+          .with(TaggedFields.Field.SIGNAL_KEY, signal.key())
+          .with(TaggedFields.Field.BUSINESS_KEY, signal.businessKey());
+    }
+    return command instanceof Command.AcceptMessage accept ? accept.fields() : TaggedFields.NONE;
+  }
+
+  private void writeContent(Command command) {
+    switch (command) {
+      case Command.AcceptMessage accept -> writeAccept(accept);
+      case Command.CompleteTask complete -> writeComplete(complete);
+      case Command.FailTask fail -> writeFail(fail);
+      case Command.ReleaseTask release -> {
+        out.u8(RELEASE);
+        out.uuid(release.task());
+        out.varint(release.attempt());
+      }
+      case Command.LoseWorkers lose -> {
+        out.u8(LOSE);
+        writeWords(lose.sessions());
+      }
+      case Command.Advance() -> out.u8(ADVANCE);
+      case Command.CancelInstance cancel -> writeCancel(cancel);
+      case Command.SendSignal signal -> {
+        out.u8(SIGNAL);
+        out.uuid(signal.instance());
+        word(signal.name());
+        out.bytes(signal.payload());
+        word(signal.sender());
+      }
+      case Command.RetryInstance retry -> {
+        out.u8(RETRY);
+        out.uuid(retry.instance());
+        out.textOrNull(retry.from());
+      }
+      case Command.MoveInstance move -> {
+        out.u8(MOVE);
+        out.uuid(move.instance());
+        out.varint(move.version());
+        definitions(move.definitions());
+      }
+      case Command.DiscardDeadLetter(UUID instance) -> {
+        out.u8(DISCARD);
+        out.flag(true);
+        out.uuid(instance);
+      }
+      case Command.LimitDeadLetters(long bytesMax) -> {
+        out.u8(DISCARD);
+        out.flag(false);
+        out.varint(bytesMax);
+      }
+      case Command.LimitTasks limit -> writeLimit(limit);
+      case Command.SetValue set -> writeSet(set);
+      case Command.AdvanceSource advance -> writeAdvance(advance);
+      case Command.Configure(EngineLimits limits) -> {
+        out.u8(CONFIGURE);
+        limits.writeTo(out);
+      }
+      case Command.RaiseLevel(int level) -> {
+        out.u8(RAISE_LEVEL);
+        out.varint(level);
+      }
+    }
+  }
+
+  void reservations(List<Entry.SlotReservation> reservations) {
+    out.varint(reservations.size());
+    for (Entry.SlotReservation reservation : reservations) {
+      word(reservation.worker());
+      word(reservation.session());
+      writeWords(reservation.types());
+      out.varint(reservation.slots());
+      fields(TaggedFields.NONE);
+    }
+  }
+
+  void definitions(List<Entry.Definition> definitions) {
+    out.varint(definitions.size());
+    for (Entry.Definition definition : definitions) {
+      word(definition.workflow());
+      out.varint(definition.version());
+      out.bytes(definition.source());
+    }
+  }
+
+  private void writeLimit(Command.LimitTasks limit) {
+    out.u8(LIMIT_TASKS);
+    word(limit.type());
+    limit.limit().writeTo(out);
+    out.varint(limit.partitions());
+  }
+
+  private void writeAccept(Command.AcceptMessage accept) {
+    boolean changed = !accept.changes().isNone();
+    out.u8(changed ? ACCEPT_CHANGED : ACCEPT);
+    word(accept.client());
+    out.text(accept.messageId());
+    out.i64(accept.bodyHash());
+    out.textOrNull(accept.key());
+    out.flag(accept.type() != null);
+    if (accept.type() != null) {
+      word(accept.type());
+    }
+    out.signed(accept.receivedAt());
+    out.varint(accept.catalogVersion());
+    writeWords(accept.matched());
+    out.bytes(accept.payload());
+    if (changed) {
+      writeWords(accept.changes().added());
+      writeWords(accept.changes().lost());
+    }
+    out.varint(accept.runs().size());
+    for (Command.Run run : accept.runs()) {
+      word(run.ruleId());
+      word(run.workflow());
+      out.varint(run.version());
+      out.bytes(run.input());
+      options(run.options());
+      fields(run.fields());
+    }
+    out.varint(accept.emits().size());
+    for (Command.Emit emit : accept.emits()) {
+      word(emit.ruleId());
+      word(emit.topic());
+      out.bytes(emit.data());
+    }
+  }
+
+  private void writeSet(Command.SetValue set) {
+    out.u8(SET_VALUE);
+    out.text(set.key());
+    out.bytesOrNull(set.value());
+    Command.Notice notice = set.notice();
+    out.flag(notice != null);
+    if (notice != null) {
+      word(notice.type());
+      out.text(notice.subject());
+      out.bytes(notice.data());
+    }
+  }
+
+  private void writeCancel(Command.CancelInstance cancel) {
+    out.u8(cancel.now() && hasFields ? CANCEL_NOW : CANCEL);
+    out.uuid(cancel.instance());
+    out.text(cancel.reason());
+  }
+
+  private void writeAdvance(Command.AdvanceSource advance) {
+    out.u8(ADVANCE_SOURCE);
+    word(advance.part());
+    out.varint(advance.next());
+    out.varint(advance.refused().size());
+    advance.refused().forEach(record -> record.writeTo(out));
+  }
+
+  private void writeComplete(Command.CompleteTask complete) {
+    out.u8(COMPLETE);
+    out.uuid(complete.task());
+    out.varint(complete.attempt());
+    out.bytes(complete.result());
+  }
+
+  private void writeFail(Command.FailTask fail) {
+    boolean waits = fail.retryAfterMillis() > 0;
+    boolean exact = waits || !fail.exactCode().equals(fail.code());
+    out.u8(waits ? FAIL_RETRY_AFTER : exact ? FAIL_EXACTLY : FAIL);
+    out.uuid(fail.task());
+    out.varint(fail.attempt());
+    word(fail.code());
+    if (exact) {
+      word(fail.exactCode());
+    }
+    out.text(fail.message());
+    out.flag(fail.retryable());
+    if (waits) {
+      out.varint(fail.retryAfterMillis());
+    }
+  }
+
+  private void writeWords(List<String> texts) {
+    out.varint(texts.size());
+    for (String text : texts) {
+      word(text);
+    }
+  }
+
+  private void word(String text) {
+    words.write(out, text, WireWriter::text);
+  }
+
+  private void options(Options value) {
+    options.writeOrNull(out, value.equals(Options.NONE) ? null : value, OptionsCodec::write);
+  }
+
+  private void fields(TaggedFields value) {
+    if (hasFields) {
+      fields.writeOrNull(out, value.size() == 0 ? null : value, TaggedFields::write);
+    }
+  }
+}

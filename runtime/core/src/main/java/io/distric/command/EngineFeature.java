@@ -1,0 +1,211 @@
+package io.distric.command;
+
+/**
+ * A behaviour of the workflow engine, or a kind of stored data, that begins with an engine level.
+ *
+ * <p>An engine level is a version of the rules by which commands are processed. A log entry raises
+ * it after an upgrade, see {@link Command.RaiseLevel}, so that all replicas change their behaviour
+ * at the same point. Below the level of a feature, all nodes keep the behaviour of the older
+ * release.
+ *
+ * <p>Only levels are stored and sent, so the names and the order of the constants can change. The
+ * level of a released feature never changes.
+ */
+public enum EngineFeature {
+
+  /**
+   * If an internal error occurs while a task is processed, the task fails and completed tasks are
+   * undone. Without it, the report of the worker is dropped.
+   */
+  FAILURE_AFTER_INTERNAL_ERROR(2),
+
+  /** If a task cannot be undone, the other tasks are undone nevertheless. */
+  UNDO_AFTER_FAILED_UNDO(2),
+
+  /** The error of an instance that ends at once also names its earlier failure. */
+  EARLIER_FAILURE_IN_ERROR(2),
+
+  /**
+   * Compensation waits for running tasks, and undoes tasks that may have had an effect although
+   * they returned no result.
+   */
+  UNDO_OF_UNKNOWN_EFFECTS(3),
+
+  /** Compensation also runs after a cancellation. */
+  UNDO_AFTER_CANCELLATION(3),
+
+  /** {@code retry.on} alone decides which errors are retried. */
+  RETRY_BY_ERROR_CODE(3),
+
+  /** The delay before a retry respects {@code Retry-After}. */
+  RETRY_AFTER(3),
+
+  /** In {@code on_failure}, all steps that depend on a failed step are skipped. */
+  SKIP_AFTER_FAILED_STEP(3),
+
+  /** A message that starts an invalid workflow is accepted, and the instance fails. */
+  INVALID_WORKFLOW_FAILS_INSTANCE(3),
+
+  /** Values in the URLs of HTTP tasks are encoded, except for {@code http.request}. */
+  URL_ENCODING(3),
+
+  /** Tasks of the oldest instances start first. */
+  OLDEST_INSTANCE_FIRST(3),
+
+  /**
+   * Expressions accept timestamps without seconds or time, such as {@code 2026-01-15T12:00Z} and
+   * {@code 2026-01-15}.
+   */
+  SHORT_TIMESTAMPS(3),
+
+  /** Log entries, instances and snapshots can have {@link TaggedFields}. */
+  TAGGED_FIELDS(4),
+
+  /**
+   * Tasks run only on workers that fit their option {@code locality}, and retries run on other
+   * workers than the failed attempt, see {@code TaskDemand}.
+   */
+  TASK_LOCALITY(4),
+
+  /**
+   * A repeated cancellation has no effect. Without it, the instance ends before its tasks are
+   * undone.
+   */
+  REPEATED_CANCELLATION(4),
+
+  /** The error of an instance that ends at once names the tasks that were not undone. */
+  REMAINING_EFFECTS_IN_ERROR(4),
+
+  /** Workflows can contain {@code foreach}, {@code repeat}, {@code wait} and other workflows. */
+  ALL_STEPS(5),
+
+  /** A workflow continues after the failure of an {@code optional} step. */
+  OPTIONAL_STEPS(5),
+
+  /** Instances store their client, and clients share the worker slots. */
+  CLIENT_SHARES(5),
+
+  /** The next attempt of an {@code exclusive} task starts when the last one must have ended. */
+  EXCLUSIVE_TASKS(5),
+
+  /** Only an operator can start a task with the option {@code at_most_once} again. */
+  AT_MOST_ONCE(5),
+
+  /** Tasks with equal {@code affinity} prefer the same worker. */
+  TASK_AFFINITY(5),
+
+  /** Failed instances are kept as dead letters, so that an operator can retry them. */
+  DEAD_LETTERS(5),
+
+  /** Instances keep the earlier attempts of their tasks. */
+  PAST_ATTEMPTS(5),
+
+  /** Operators can signal, retry, move and discard instances, and limit the tasks of a type. */
+  OPERATOR_COMMANDS(5),
+
+  /** The start of an instance can wait for a time. */
+  DELAYED_STARTS(5),
+
+  /** Instances with the same business key wait for, skip or replace each other. */
+  BUSINESS_KEYS(5),
+
+  /** The engine accepts each {@link PlannedTime} of a schedule once. */
+  SCHEDULES(5),
+
+  /** The engine stores the positions of sources, and accepts each of their records once. */
+  SOURCE_POSITIONS(5),
+
+  /** Readers of Kafka store the leader epoch beside the position, to notice replaced records. */
+  SOURCE_EPOCHS(6),
+
+  /** The first partition stores values of the whole cluster, such as webhooks. */
+  CLUSTER_VALUES(5),
+
+  /** Values in the URL of {@code http.request} are encoded. */
+  URL_ENCODING_OF_REQUESTS(5),
+
+  /** Expressions read messages and results with more than 512 levels, instead of missing values. */
+  DEEP_VALUES(6),
+
+  /** The catalog stores large tables and lists in several parts. */
+  LARGE_CATALOG_ITEMS(6),
+
+  /** Compensation undoes tasks that fail with the code {@code effect_unknown}. */
+  EFFECT_UNKNOWN_CODE(6),
+
+  /** Cursors and ids of events name their cluster, see {@code ClusterCursors}. */
+  CLUSTER_IN_CURSORS(6),
+
+  /**
+   * An instance is {@code compensated} if tasks of its loops or child workflows were undone and it
+   * leaves no other effect. Otherwise the undone tasks get new idempotency keys for a retry.
+   */
+  NESTED_UNDOS(6),
+
+  /**
+   * A retry continues elements, rounds and child workflows where they stopped, and repeats their
+   * failed undo tasks.
+   */
+  NESTED_RETRIES(6),
+
+  /** After a retry from a step, tasks and elements with other data get other idempotency keys. */
+  KEYS_FOLLOW_DATA(6),
+
+  /** Tasks keep their idempotency keys when their instance moves to another version. */
+  KEYS_SURVIVE_MOVES(6),
+
+  /** Tasks of a schedule get their idempotency keys from the schedule and the planned time. */
+  KEYS_OF_SCHEDULES(6),
+
+  /** The deadline of an instance ends it before a running task reports a time-out. */
+  DEADLINE_BEFORE_TIMEOUT(6),
+
+  /** The steps of {@code on_failure} also run if the deadline passes before the start. */
+  ON_FAILURE_BEFORE_START(6),
+
+  /**
+   * A {@code foreach} whose results pass the size limit keeps only the parts that expressions read.
+   * If these are too large, it fails at once.
+   */
+  REDUCED_LOOP_RESULTS(6),
+
+  /** A child workflow stores how its input violates the declared types. */
+  CHILD_INPUT_VIOLATIONS(6),
+
+  /** A signal with an idempotency key has its effect once. */
+  SIGNAL_KEYS(6),
+
+  /** {@code wait} accepts timestamps and durations as text, which is their form in inputs. */
+  WAIT_FOR_TEXT(6),
+
+  /** Error messages write durations as the rule language does: {@code 12s}, not {@code PT12S}. */
+  DURATIONS_AS_IN_RULES(6),
+
+  /** A temporary error does not rule out the effect that an earlier attempt may have had. */
+  UNDO_OF_EARLIER_ATTEMPTS(6),
+
+  /** A value in the URL of an HTTP task cannot change the rest of the path. */
+  URL_PATH_PROTECTION(6);
+
+  /** The level of a new partition, before its first leader raises it. */
+  public static final int LEVEL_MIN = 1;
+
+  /** The highest level that this release supports. */
+  public static final int LEVEL_MAX = 6;
+
+  private final int level;
+
+  EngineFeature(int level) {
+    this.level = level;
+  }
+
+  /** Returns the lowest engine level that has this feature. */
+  public int level() {
+    return level;
+  }
+
+  /** Returns whether an engine level has this feature. */
+  public boolean isIn(int engineLevel) {
+    return engineLevel >= level;
+  }
+}

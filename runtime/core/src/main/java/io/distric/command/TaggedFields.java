@@ -1,0 +1,220 @@
+package io.distric.command;
+
+import io.distric.codec.DamagedBytesException;
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Additional fields of a command or a workflow instance. Releases can add fields without a new
+ * format: each field has a number and a value, and can be marked as required. Releases refuse data
+ * with an unknown required field. Other unknown fields have no effect, but are stored again.
+ * Immutable.
+ */
+public final class TaggedFields {
+
+  public static final TaggedFields NONE = new TaggedFields(new byte[0]);
+
+  /** A field that this release knows. */
+  public enum Field {
+    /** Who sent the message: the IP address of the client. */
+    SENDER(1),
+    /** Value of the option {@code affinity} of the rule's action. */
+    AFFINITY(2),
+    /** Name of the client that sent the message. Required, because clients share worker slots. */
+    CLIENT(3, true),
+    /** The child workflows of an instance, see {@link ChildWorkflows}. */
+    CHILD_WORKFLOWS(4),
+    /** The step that runs a nested instance, see {@code InstanceRecord.Parent}. */
+    PARENT(5),
+    /** Lease of lost workers in milliseconds. Only exclusive tasks need it. */
+    LEASE(6),
+    /** Earlier attempts of the tasks, as a JSON list. */
+    PAST_ATTEMPTS(10),
+    /** The maximum number of running instances with the same business key, see {@link KeyLimit}. */
+    KEY_LIMIT(7),
+    /** Time of a delayed start in milliseconds since the epoch. */
+    STARTS_AT(8),
+    /** The time for which a schedule planned the message, see {@link PlannedTime}. */
+    PLANNED_TIME(9),
+    /** The span of the message, see {@link TraceParent}. Only traced messages have it. */
+    TRACE(20),
+    /** The {@link TraceContext} of the client, if the span of the message does not replace it. */
+    CLIENT_TRACE(21),
+    /** How a message violates its schema, or the input of a child workflow its types. */
+    VIOLATIONS(18),
+    /** The record of a source that contained the message, see {@link SourceOffset}. */
+    SOURCE_OFFSET(24, true),
+    /** The idempotency key of a signal. Releases without it run at levels that ignore it. */
+    SIGNAL_KEY(41),
+    /** The message of a compensated or cancelled instance as JSON, for its retry. */
+    MESSAGE(42),
+    /** Why an open instance has not started, in query results. */
+    WAITING_FOR(16),
+    /** The business key of an instance. */
+    BUSINESS_KEY(17);
+
+    private final int number;
+    private final long key;
+
+    /** Creates an optional field. */
+    Field(int number) {
+      this(number, false);
+    }
+
+    /** Creates a field. Its number is part of the format and must not be changed or reused. */
+    Field(int number, boolean required) {
+      this.number = number;
+      this.key = 2L * number + (required ? 1 : 0);
+    }
+  }
+
+  /**
+   * The fields, ordered by their number: for each one the number times 2, plus 1 if the field is
+   * required, and then the value.
+   */
+  private final byte[] encoded;
+
+  private TaggedFields(byte[] encoded) {
+    this.encoded = encoded;
+  }
+
+  /** Returns a field as text, or null if it is absent. */
+  public @Nullable String text(Field field) {
+    WireReader in = new WireReader(encoded);
+    while (in.remaining() > 0) {
+      int number = number(in.varint());
+      if (number == field.number) {
+        return in.text();
+      }
+      in.skipBytes();
+    }
+    return null;
+  }
+
+  /** Returns a field as text, or an empty text if it is absent. */
+  public String textOrEmpty(Field field) {
+    String text = text(field);
+    return text == null ? "" : text;
+  }
+
+  /** Returns a copy with a field, or these fields if the value is null. */
+  public TaggedFields with(Field field, @Nullable String value) {
+    if (value == null) {
+      return this;
+    }
+    WireWriter out = new WireWriter(value.length() + 4);
+    out.varint(field.key);
+    out.text(value);
+    return with(new TaggedFields(out.toByteArray()));
+  }
+
+  /** Returns the fields of both objects. If both have a field, uses the value of {@code more}. */
+  public TaggedFields with(TaggedFields more) {
+    if (encoded.length == 0 || more.encoded.length == 0) {
+      return encoded.length == 0 ? more : this;
+    }
+    Map<Long, byte[]> all = new TreeMap<>();
+    addTo(all);
+    more.addTo(all);
+    return of(all);
+  }
+
+  public TaggedFields without(Field field) {
+    if (text(field) == null) {
+      return this;
+    }
+    Map<Long, byte[]> all = new TreeMap<>();
+    addTo(all);
+    all.remove(field.key);
+    return of(all);
+  }
+
+  private static TaggedFields of(Map<Long, byte[]> all) {
+    WireWriter out = new WireWriter(64);
+    all.forEach(
+        (key, value) -> {
+          out.varint(key);
+          out.bytes(value);
+        });
+    return new TaggedFields(out.toByteArray());
+  }
+
+  private void addTo(Map<Long, byte[]> all) {
+    WireReader in = new WireReader(encoded);
+    while (in.remaining() > 0) {
+      all.put(in.varint(), in.bytes());
+    }
+  }
+
+  /** Returns the size in bytes. */
+  public int size() {
+    return encoded.length;
+  }
+
+  /** Returns the fields in binary form. */
+  public byte[] toByteArray() {
+    return encoded.clone();
+  }
+
+  public static void write(WireWriter out, TaggedFields fields) {
+    out.bytes(fields.encoded);
+  }
+
+  /** Reads the fields that {@link #write} has written. */
+  public static TaggedFields read(WireReader in) {
+    return of(in.bytes());
+  }
+
+  /**
+   * Reads the fields from bytes that {@link #toByteArray} has returned.
+   *
+   * @throws DamagedBytesException if the bytes are invalid, or contain an unknown field that this
+   *     release must not ignore
+   */
+  public static TaggedFields of(byte[] bytes) {
+    WireReader in = new WireReader(bytes);
+    while (in.remaining() > 0) {
+      long key = in.varint();
+      if ((key & 1) == 1 && !isKnown(number(key))) {
+        throw in.unknown("field " + number(key));
+      }
+      in.skipBytes();
+    }
+    return bytes.length == 0 ? NONE : new TaggedFields(bytes);
+  }
+
+  private static int number(long key) {
+    return (int) (key >>> 1);
+  }
+
+  private static boolean isKnown(int number) {
+    return Arrays.stream(Field.values()).anyMatch(field -> field.number == number);
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof TaggedFields fields && Arrays.equals(encoded, fields.encoded);
+  }
+
+  @Override
+  public int hashCode() {
+    return Arrays.hashCode(encoded);
+  }
+
+  /** Returns the known fields. */
+  @Override
+  public String toString() {
+    Map<String, String> known = new TreeMap<>();
+    for (Field field : Field.values()) {
+      String value = text(field);
+      if (value != null) {
+        known.put(field.name(), value);
+      }
+    }
+    return known.toString();
+  }
+}

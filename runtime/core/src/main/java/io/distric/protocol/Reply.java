@@ -1,4 +1,0 @@
-package io.distric.protocol;
-
-/** The reply to a message: a receipt or a problem. */
-public sealed interface Reply permits Receipt, Problem {}

@@ -1,0 +1,38 @@
+package io.distric.verticle.authoring;
+
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.check.Checker;
+import io.distric.dsl.check.DeclarationFiles;
+import io.distric.dsl.read.ReadResult;
+import io.distric.dsl.source.Diagnostic;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Checks the files of a catalog separately and together. */
+public final class CatalogCheck {
+
+  private CatalogCheck() {}
+
+  /** Returns the diagnostics of each file. */
+  public static Map<String, List<Diagnostic>> of(Map<String, ReadResult> files) {
+    Map<String, List<Diagnostic>> found = new TreeMap<>();
+    DeclarationFiles declared = new DeclarationFiles();
+    List<Model> models = new ArrayList<>();
+    for (Map.Entry<String, ReadResult> file : files.entrySet()) {
+      ReadResult result = file.getValue();
+      found.put(file.getKey(), new ArrayList<>(result.diagnostics()));
+      models.add(result.model());
+      declared.add(file.getKey(), result.model());
+    }
+    for (Diagnostic diagnostic : Checker.check(Model.join(models), declared)) {
+      ReadResult file = files.get(diagnostic.file());
+      // Files with syntax errors are incomplete, so that further diagnostics could be wrong.
+      if (file != null && !file.hasErrors()) {
+        found.computeIfAbsent(diagnostic.file(), _ -> new ArrayList<>()).add(diagnostic);
+      }
+    }
+    return found;
+  }
+}

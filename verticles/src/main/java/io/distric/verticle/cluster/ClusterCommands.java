@@ -1,0 +1,242 @@
+package io.distric.verticle.cluster;
+
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.placement.WorkerLists;
+import io.distric.protocol.MemberChange;
+import io.distric.protocol.MemberChange.Action;
+import io.distric.replica.ReplicaGroup;
+import io.distric.verticle.FailureText;
+import io.distric.verticle.link.PeerStatus;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes the members of the cluster on request. Sends each change to the coordinator that can
+ * carry it out, and repeats it until it has an effect. Thread-safe; the methods block.
+ */
+public final class ClusterCommands implements MemberCommands {
+
+  private static final long TIMEOUT_SECONDS = 30;
+  private static final long POLL_MILLIS = 100;
+  private static final int RETRY_SECONDS = 5;
+
+  /** Time in which workers connect to a coordinator that has just started or joined. */
+  private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private final ClusterView cluster;
+  private final ClusterMember self;
+
+  public ClusterCommands(ClusterView cluster, ClusterMember self) {
+    this.cluster = cluster;
+    this.self = self;
+  }
+
+  @Override
+  public @Nullable Problem run(Action action, String node) throws InterruptedException {
+    if (action != Action.ADD && groupsOf(node).isEmpty()) {
+      return ProblemCode.COORDINATOR_NOT_FOUND.problem(
+          "'%s' is not a member of the cluster; see 'distric cluster status'".formatted(node));
+    }
+    if (action != Action.REMOVE && !cluster.connected().contains(node)) {
+      return ProblemCode.COORDINATOR_NOT_FOUND.problem(
+          "there is no connection to a coordinator '%s'; start it with the addresses of this cluster"
+                  .formatted(node)
+              + " in cluster.coordinators, and with the same coordinate.partitions. If it has"
+              + " stopped, its log gives the reason");
+    }
+    return switch (action) {
+      case ADD -> add(node);
+      case REMOVE -> remove(node);
+      case LEAD -> lead(node);
+      case DRAIN -> drain(node);
+    };
+  }
+
+  private @Nullable Problem add(String node) throws InterruptedException {
+    for (PeerStatus peer : cluster.link().peers()) {
+      if (peer.node().equals(node) && self.settings().hasOtherPartitions(peer)) {
+        return ProblemCode.MEMBER_CHANGE_REFUSED.problem(
+            ("coordinate.partitions is %d on '%s', but %d in the cluster. Set the number of the"
+                    + " cluster there, and start the node with an empty data folder")
+                .formatted(SharedSettings.partitions(peer), node, self.partitions()));
+      }
+    }
+    allow(node);
+    // The leaders add the node themselves, see MemberChanges.
+    return repeat(
+        () -> groupsOf(node).size() == cluster.replicas().groups().size(),
+        () -> {
+          allow(node);
+          return ("'%s' has not copied all data yet; check that the other coordinators can reach"
+                  + " its replica.advertise and replica.port")
+              .formatted(node);
+        });
+  }
+
+  /** Tells all coordinators that a node may join. Any of them may lead a log, or begin to. */
+  private void allow(String node) {
+    for (String coordinator : cluster.connected()) {
+      var _ = send(coordinator, new MemberChange(Action.ADD, "", node));
+    }
+  }
+
+  private @Nullable Problem remove(String node) throws InterruptedException {
+    List<String> connected = cluster.connected();
+    for (String group : groupsOf(node)) {
+      List<String> members = cluster.members(group);
+      List<String> rest = members.stream().filter(member -> !member.equals(node)).toList();
+      if (!isMajority(connected, members) || !isMajority(connected, rest)) {
+        return ProblemCode.MEMBER_CHANGE_REFUSED.problem(
+            ("a majority of the members of the replicated log '%s' must be reachable before and"
+                    + " after '%s' is removed. Its members are %s, and reachable are %s. Start or"
+                    + " add others first")
+                .formatted(group, node, members, connected));
+      }
+    }
+    for (String group : groupsOf(node)) {
+      Problem problem =
+          repeat(
+              () -> !cluster.members(group).contains(node),
+              () -> {
+                String leader = leader(group);
+                return leader.equals(node)
+                    ? send(leader, new MemberChange(Action.LEAD, group, other(group, node)))
+                    : send(leader, new MemberChange(Action.REMOVE, group, node));
+              });
+      if (problem != null) {
+        return problem;
+      }
+    }
+    return null;
+  }
+
+  private static boolean isMajority(List<String> connected, List<String> members) {
+    return 2 * members.stream().filter(connected::contains).count() > members.size();
+  }
+
+  /** A member other than the leader that can lead a log instead. */
+  private String other(String group, String leader) {
+    List<String> connected = cluster.connected();
+    return cluster.members(group).stream()
+        .filter(member -> !member.equals(leader) && connected.contains(member))
+        .min(Comparator.comparingInt(it -> cluster.link().workers().leftBehind(leader, it).size()))
+        .orElse("");
+  }
+
+  /** The workers that get tasks from a leader, and are not connected to a node. */
+  private List<String> leftBehind(String node) {
+    WorkerLists workers = cluster.link().workers();
+    return groupsOf(node).stream()
+        .filter(group -> !group.equals("catalog"))
+        .flatMap(group -> workers.leftBehind(leader(group), node).stream())
+        .distinct()
+        .toList();
+  }
+
+  private @Nullable Problem lead(String node) throws InterruptedException {
+    long deadline = System.nanoTime() + CONNECT_NANOS;
+    for (List<String> left = leftBehind(node); !left.isEmpty(); left = leftBehind(node)) {
+      if (System.nanoTime() - deadline > 0) {
+        return ProblemCode.MEMBER_CHANGE_REFUSED.problem(
+            ("'%s' cannot lead, because the workers %s are not connected to it and would get no"
+                    + " tasks. Check that they can reach it, or add its address to their"
+                    + " coordinators")
+                .formatted(node, left));
+      }
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+    for (String group : groupsOf(node)) {
+      Problem problem =
+          repeat(
+              () -> leader(group).equals(node),
+              () -> send(leader(group), new MemberChange(Action.LEAD, group, node)));
+      if (problem != null) {
+        return problem;
+      }
+    }
+    return null;
+  }
+
+  private @Nullable Problem drain(String node) throws InterruptedException {
+    if (cluster.members("catalog").size() == 1) {
+      return ProblemCode.MEMBER_CHANGE_REFUSED.problem(
+          "'%s' is the only member of the cluster; add others first".formatted(node));
+    }
+    String failure = send(node, new MemberChange(Action.DRAIN, "", node));
+    return failure.isEmpty() ? repeat(() -> othersLead(node), () -> "") : incomplete(failure);
+  }
+
+  /** Whether other members lead all logs of a node. During a transfer, a log has no leader. */
+  private boolean othersLead(String node) {
+    return groupsOf(node).stream()
+        .map(this::leader)
+        .noneMatch(leader -> leader.isEmpty() || leader.equals(node));
+  }
+
+  /**
+   * Repeats an attempt until a condition holds.
+   *
+   * @param attempt returns why it failed; empty: it succeeded
+   */
+  private static @Nullable Problem repeat(BooleanSupplier done, Supplier<String> attempt)
+      throws InterruptedException {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+    String failure = "";
+    while (!done.getAsBoolean()) {
+      if (System.nanoTime() - deadline > 0) {
+        return incomplete(failure.isEmpty() ? "it takes longer than usual" : failure);
+      }
+      failure = attempt.get();
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+    return null;
+  }
+
+  private static Problem incomplete(String why) {
+    return ProblemCode.NOT_READY.retry(
+        "the change is not complete: " + why + "; repeat the request", RETRY_SECONDS);
+  }
+
+  /** Sends a change to a coordinator. Returns why it failed; empty if it succeeded. */
+  private String send(String coordinator, MemberChange change) {
+    if (coordinator.isEmpty()) {
+      return "the replicated log '%s' has no leader".formatted(change.group());
+    }
+    CompletableFuture<Void> sent =
+        coordinator.equals(cluster.node())
+            ? self.change(change)
+            : cluster.link().send(coordinator, change);
+    try {
+      sent.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      return "";
+    } catch (ExecutionException failed) {
+      return FailureText.of(Objects.requireNonNullElse(failed.getCause(), failed));
+    } catch (TimeoutException late) {
+      return "coordinator '%s' has not answered".formatted(coordinator);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return "interrupted";
+    }
+  }
+
+  /** The replicated logs of which a node is a member. */
+  private List<String> groupsOf(String node) {
+    return cluster.replicas().groups().stream()
+        .map(ReplicaGroup::name)
+        .filter(group -> cluster.members(group).contains(node))
+        .toList();
+  }
+
+  private String leader(String group) {
+    return cluster.replicas().group(group).status().leader();
+  }
+}

@@ -1,0 +1,350 @@
+package io.distric.verticle.cluster;
+
+import io.distric.api.NodeResources;
+import io.distric.config.NodeConfig;
+import io.distric.protocol.JournalPart;
+import io.distric.protocol.MemberChange;
+import io.distric.replica.Member;
+import io.distric.replica.RelayedEntry;
+import io.distric.replica.ReplicaGroup;
+import io.distric.replica.Replicas;
+import io.distric.replica.SupervisedGroup;
+import io.distric.verticle.ResourceSampler;
+import io.distric.verticle.data.DataFolder;
+import io.distric.verticle.data.Partitions;
+import io.distric.verticle.link.LocalCoordinator;
+import io.distric.verticle.link.PeerStatus;
+import io.distric.verticle.link.ReplicaReport;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports the status of this coordinator to other nodes, and carries out their membership changes.
+ * Thread-safe.
+ */
+public final class ClusterMember implements LocalCoordinator {
+
+  private final NodeConfig config;
+  private final DataFolder folder;
+  private final BooleanSupplier diskIsFull;
+  private final int engineLevelMax;
+  private final Runnable onDrain;
+
+  /**
+   * Whether the node had replicated logs when it started. If not, it has no data until they are
+   * open.
+   */
+  private volatile boolean hadLogs;
+
+  private final SharedSettings settings;
+  private final OtherClocks clocks = new OtherClocks();
+  private final ResourceSampler resources = new ResourceSampler();
+
+  /** Ids of the nodes that an operator has allowed to join. */
+  private final Set<String> allowed = ConcurrentHashMap.newKeySet();
+
+  private final List<Supplier<Map<String, String>>> pausing = new CopyOnWriteArrayList<>();
+  private volatile boolean draining;
+  private volatile Supplier<List<PeerStatus>> others = List::of;
+  private volatile String address = "";
+  private volatile @Nullable Partitions partitions;
+  private volatile @Nullable Replicas replicas;
+
+  /**
+   * Creates a member whose logs are not open yet.
+   *
+   * @param diskIsFull whether this node has to refuse new messages
+   * @param engineLevelMax highest engine level that this node supports; a level is a version of the
+   *     rules by which commands are processed
+   * @param onDrain makes the worker of this node take no more tasks
+   */
+  public ClusterMember(
+      NodeConfig config,
+      DataFolder folder,
+      BooleanSupplier diskIsFull,
+      int engineLevelMax,
+      Runnable onDrain) {
+    this.config = config;
+    this.folder = folder;
+    this.diskIsFull = diskIsFull;
+    this.engineLevelMax = engineLevelMax;
+    this.onDrain = onDrain;
+    this.settings = new SharedSettings(config);
+    this.hadLogs = folder.hasLogs();
+  }
+
+  /** Sets a function that returns the status of the other coordinators. */
+  public void follow(Supplier<List<PeerStatus>> coordinators) {
+    others = coordinators;
+  }
+
+  /** The logs with which the node has started are not used. */
+  void forgetLogs() {
+    hadLogs = false;
+  }
+
+  SharedSettings settings() {
+    return settings;
+  }
+
+  /** The replicated logs are open. */
+  public void use(Replicas opened, Partitions all) {
+    partitions = all;
+    replicas = opened;
+  }
+
+  @Override
+  public PeerStatus status() {
+    DataFolder.Identity identity = folder.identity();
+    Replicas open = replicas;
+    return new PeerStatus(
+        identity.nodeId(),
+        (open != null || hadLogs) && identity.membership().hasData() ? identity.clusterId() : "",
+        identity.clusterId(),
+        open == null ? "" : open.address(),
+        identity.membership().hasData() ? List.of() : joining(open),
+        open == null ? Map.of() : led(open),
+        avoidsLeading(),
+        address,
+        engineLevelMax,
+        System.currentTimeMillis(),
+        pausedWorkers(),
+        open == null ? Map.of() : lastEntries(open),
+        resources.sample(),
+        replicaReport());
+  }
+
+  /** The settings and replicas of this coordinator. */
+  public ReplicaReport replicaReport() {
+    Replicas open = replicas;
+    Partitions all = partitions;
+    return open == null || all == null
+        ? new ReplicaReport(settings.values(), Map.of(), "")
+        : new ReplicaReport(settings.values(), all.replicas(open), open.recentFault());
+  }
+
+  private static Map<String, Long> lastEntries(Replicas open) {
+    Map<String, Long> last = new TreeMap<>();
+    for (SupervisedGroup group : open.groups()) {
+      last.put(group.name(), Math.max(0, group.lastEntry()));
+    }
+    return last;
+  }
+
+  /** CPU and memory of this coordinator. */
+  public NodeResources resources() {
+    return resources.sample();
+  }
+
+  /** The clocks of the other coordinators. */
+  public OtherClocks clocks() {
+    return clocks;
+  }
+
+  /** Adds a partition, with a function that returns the workers to which it gives no new tasks. */
+  public void addPartition(Supplier<Map<String, String>> paused) {
+    pausing.add(paused);
+  }
+
+  /** Returns workers that get no new tasks from this node, with the reason. */
+  public Map<String, String> pausedWorkers() {
+    Map<String, String> all = new TreeMap<>();
+    pausing.forEach(paused -> all.putAll(paused.get()));
+    return all;
+  }
+
+  /**
+   * The logs that this node has to join. They include those of which it is already a member, until
+   * it has stored that it has joined all: if it were removed before that, it would join again.
+   */
+  private List<String> joining(@Nullable Replicas open) {
+    if (open == null) {
+      return hadLogs ? List.of() : Partitions.groups(config);
+    }
+    return open.groups().stream()
+        .filter(group -> group.status().running())
+        .map(ReplicaGroup::name)
+        .toList();
+  }
+
+  /** The members of the logs that this node leads. */
+  private static Map<String, List<String>> led(Replicas open) {
+    Map<String, List<String>> led = new LinkedHashMap<>();
+    for (SupervisedGroup group : open.groups()) {
+      if (group.status().leads()) {
+        led.put(group.name(), group.members().stream().map(Member::nodeId).toList());
+      }
+    }
+    return led;
+  }
+
+  @Override
+  public int partitions() {
+    return config.coordinate().partitions();
+  }
+
+  @Override
+  public String leader(int partition) {
+    Replicas open = replicas;
+    return open == null ? "" : open.group(Partitions.group(partition)).status().leader();
+  }
+
+  @Override
+  public List<Integer> leads() {
+    Replicas open = replicas;
+    List<Integer> leads = new ArrayList<>();
+    for (int p = 0; open != null && p < partitions(); p++) {
+      if (open.group(Partitions.group(p)).status().leads()) {
+        leads.add(p);
+      }
+    }
+    return leads;
+  }
+
+  /**
+   * Whether other members should lead, because this node drains, its disk is full or hangs, or its
+   * clock is wrong.
+   */
+  boolean avoidsLeading() {
+    return avoidsWriting() || clocks.differTooMuch();
+  }
+
+  /** How long the leaders must stay the same before this node transfers a log to balance them. */
+  Duration balanceDelay() {
+    return config.cluster().balanceDelay();
+  }
+
+  /** After this time without a heartbeat, a worker is lost. */
+  Duration lease() {
+    return config.coordinate().leaseDuration();
+  }
+
+  /** Whether this node should write little, because it drains, or its disk is full or hangs. */
+  public boolean avoidsWriting() {
+    return draining || diskIsFull.getAsBoolean() || diskHangs();
+  }
+
+  private boolean diskHangs() {
+    Replicas open = replicas;
+    if (open == null) {
+      return false;
+    }
+    boolean hangs = false;
+    for (SupervisedGroup group : open.groups()) {
+      // Does not stop at the first one, because each log has to be checked regularly.
+      hangs |= group.writesHang();
+    }
+    return hangs;
+  }
+
+  /**
+   * Whether a coordinator may join: it has the same partitions, and the configuration lists it or
+   * somebody has asked for it.
+   */
+  boolean mayJoin(PeerStatus peer) {
+    return !settings.hasOtherPartitions(peer)
+        && (config.cluster().addresses().contains(peer.address()) || allowed.contains(peer.node()));
+  }
+
+  @Override
+  public void useAddress(String own) {
+    address = own;
+  }
+
+  @Override
+  public CompletableFuture<Void> change(MemberChange change) {
+    if (change.action() == MemberChange.Action.REMOVE && isJoining(change.node(), change.group())) {
+      return CompletableFuture.failedFuture(
+          new IOException(
+              "coordinator '%s' is still joining the replicated log '%s'; wait until it is ready, or stop it"
+                  .formatted(change.node(), change.group())));
+    }
+    if (change.action() == MemberChange.Action.LEAD && isStarting(change.node())) {
+      // The log would accept no entries until the transfer times out.
+      return CompletableFuture.failedFuture(
+          new IOException(
+              "coordinator '%s' is still starting; wait until it is ready"
+                  .formatted(change.node())));
+    }
+    Replicas open = replicas;
+    if (open == null) {
+      return CompletableFuture.failedFuture(notOpen());
+    }
+    return switch (change.action()) {
+      case ADD -> {
+        allowed.add(change.node());
+        yield CompletableFuture.completedFuture(null);
+      }
+      case REMOVE -> {
+        SupervisedGroup log = open.group(change.group());
+        yield log.setMembers(
+            log.members().stream().filter(m -> !m.nodeId().equals(change.node())).toList());
+      }
+      case LEAD -> open.group(change.group()).transferLeadership(change.node());
+      case DRAIN -> {
+        draining = true;
+        onDrain.run();
+        yield CompletableFuture.completedFuture(null);
+      }
+    };
+  }
+
+  /** Whether the leader of a log would add a coordinator again after its removal. */
+  private boolean isJoining(String node, String group) {
+    return others.get().stream()
+        .anyMatch(
+            peer -> peer.node().equals(node) && peer.joining().contains(group) && mayJoin(peer));
+  }
+
+  /** Whether a coordinator is connected, but has not opened its logs yet. */
+  private boolean isStarting(String node) {
+    return others.get().stream()
+        .anyMatch(peer -> peer.node().equals(node) && peer.raftAddress().isEmpty());
+  }
+
+  private static ReplicaGroup.NotLeadingException notOpen() {
+    return new ReplicaGroup.NotLeadingException(
+        "the replicated logs of this node are not open yet; try again");
+  }
+
+  @Override
+  public CompletableFuture<Void> submitFor(RelayedEntry entry) {
+    Replicas open = replicas;
+    return open == null
+        ? CompletableFuture.failedFuture(notOpen())
+        : open.group(entry.group()).submitFor(entry);
+  }
+
+  @Override
+  public CompletableFuture<JournalPart> journal(int partition, long from, long to) {
+    CompletableFuture<JournalPart> part = new CompletableFuture<>();
+    Partitions open = partitions;
+    if (open == null || partition >= open.size()) {
+      part.completeExceptionally(notOpen());
+      return part;
+    }
+    Thread.ofVirtual()
+        .name("journal-read")
+        .start(
+            () -> {
+              try {
+                part.complete(open.journal(partition).part(from, to));
+              } catch (IOException | RuntimeException unreadable) {
+                part.completeExceptionally(unreadable);
+              }
+            });
+    return part;
+  }
+}

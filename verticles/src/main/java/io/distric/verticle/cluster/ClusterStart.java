@@ -1,0 +1,190 @@
+package io.distric.verticle.cluster;
+
+import io.distric.config.NodeConfig;
+import io.distric.replica.LocalMember;
+import io.distric.replica.SoleMember;
+import io.distric.replica.StoredLogs;
+import io.distric.verticle.data.DataFolder;
+import io.distric.verticle.data.Partitions;
+import io.distric.verticle.link.LinkVerticle;
+import io.distric.verticle.link.PeerStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides how a coordinator opens its logs. A new cluster is created by one member only, after all
+ * others have answered that they have no data. All others join it, including those that lost their
+ * data: a member that votes without its data could make the cluster lose acknowledged messages. For
+ * the same reason, a member with an old copy of its data joins again.
+ */
+public final class ClusterStart {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterStart.class);
+  private static final long POLL_MILLIS = 50;
+  private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /** How long a node with data waits for coordinators that neither answer nor refuse. */
+  private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private final NodeConfig config;
+  private final DataFolder folder;
+  private final LinkVerticle link;
+  private final ClusterMember member;
+  private final OtherReplicas replicas;
+
+  public ClusterStart(
+      NodeConfig config,
+      DataFolder folder,
+      LinkVerticle link,
+      ClusterMember member,
+      OtherReplicas replicas) {
+    this.config = config;
+    this.folder = folder;
+    this.link = link;
+    this.member = member;
+    this.replicas = replicas;
+  }
+
+  /**
+   * Waits until the decision is possible, and stores it in the data folder.
+   *
+   * @throws IOException if the data folder cannot be written, or the other coordinators belong to
+   *     another cluster than {@code node.clusterId} or have another number of partitions
+   */
+  public LocalMember.Start decide() throws IOException, InterruptedException {
+    DataFolder.Identity identity = folder.identity();
+    if (!config.cluster().enabled()) {
+      if (identity.membership() == DataFolder.Membership.CREATING) {
+        // Without other coordinators, this node does not wait for a majority.
+        folder.setCluster(identity.clusterId(), DataFolder.Membership.FOUNDER);
+      }
+      return LocalMember.Start.ALONE;
+    }
+    if (folder.hasLogs()) {
+      awaitAnswers();
+      refuse(member.settings().refusalToRun(replicas.members()));
+      if (!setOldCopyAside(identity)) {
+        return identity.membership().start();
+      }
+    }
+    return joinOrCreate(folder.identity());
+  }
+
+  /** Gives the running coordinators time to report, because open logs can vote at once. */
+  private void awaitAnswers() throws InterruptedException {
+    long deadline = System.nanoTime() + ANSWER_NANOS;
+    while (link.coordinators().awaited() > 0 && System.nanoTime() - deadline < 0) {
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+  }
+
+  private static void refuse(Optional<String> reason) throws IOException {
+    if (reason.isPresent()) {
+      throw new IOException(reason.get());
+    }
+  }
+
+  /** Returns whether the data lacks entries that this node has confirmed, and was moved away. */
+  private boolean setOldCopyAside(DataFolder.Identity own) throws IOException {
+    Map<String, Long> confirmed = replicas.confirmed();
+    LocalMember local =
+        new LocalMember(
+            folder.raft(), own.clusterId(), own.nodeId(), own.membership().start(), null);
+    SoleMember.LastEntry last = StoredLogs.behind(local, confirmed).orElse(null);
+    if (last == null) {
+      return false;
+    }
+    member.forgetLogs();
+    // If the move is interrupted, the next start completes it.
+    folder.setCluster(own.clusterId(), DataFolder.Membership.REMOVED);
+    Path old = folder.setAside(config.node());
+    replicas.noteOldCopy(old);
+    LOG.warn(
+        "Replicated log '{}' ends with entry {}, but this node has confirmed entry {} earlier: its"
+            + " data folder is an old copy, or its disk has lost writes. The node joins again as a"
+            + " new member. Its old data is in {}; delete this folder if you do not need it",
+        last.log(),
+        last.index(),
+        confirmed.get(last.log()),
+        old);
+    return true;
+  }
+
+  private LocalMember.Start joinOrCreate(DataFolder.Identity identity)
+      throws IOException, InterruptedException {
+    long reportedAt = System.nanoTime();
+    while (true) {
+      LinkVerticle.Coordinators others = link.coordinators();
+      for (PeerStatus peer : others.peers()) {
+        if (!peer.cluster().isEmpty()) {
+          refuse(
+              member
+                  .settings()
+                  .refusalToJoin(
+                      others.peers().stream()
+                          .filter(it -> it.cluster().equals(peer.cluster()))
+                          .toList()));
+          folder.join(peer.cluster(), peer.node());
+          LOG.info("This node joins cluster {}", peer.cluster());
+          awaitRemoval(identity.nodeId());
+          return LocalMember.Start.JOIN;
+        }
+      }
+      if (others.unanswered().isEmpty()) {
+        refuse(member.settings().refusalToCreate(others.peers()));
+      }
+      String first = first(identity.nodeId(), others.peers());
+      if (others.unanswered().isEmpty() && first.equals(identity.nodeId())) {
+        LOG.info("This node creates cluster {}", identity.clusterId());
+        folder.setCluster(identity.clusterId(), DataFolder.Membership.CREATING);
+        return LocalMember.Start.CREATE;
+      }
+      if (System.nanoTime() - reportedAt > REPORT_NANOS) {
+        reportedAt = System.nanoTime();
+        if (others.unanswered().isEmpty()) {
+          LOG.info("Waiting for node {} to create the cluster", first);
+        } else {
+          LOG.info(
+              "The cluster is created when all coordinators have answered. Waiting for {}",
+              others.unanswered());
+        }
+      }
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+  }
+
+  /**
+   * Waits until the cluster does not count this node as a member. If it did, then this node has
+   * lost its data, and an open log would get a vote before it has all entries again.
+   */
+  private void awaitRemoval(String node) throws InterruptedException {
+    for (String group : Partitions.groups(config)) {
+      long reportedAt = System.nanoTime();
+      while (link.peers().stream().noneMatch(peer -> peer.excludes(node, group))) {
+        if (System.nanoTime() - reportedAt > REPORT_NANOS) {
+          reportedAt = System.nanoTime();
+          LOG.info(
+              "Waiting for the leader of replicated log '{}'. If this node was a member before it"
+                  + " lost its data, the leader removes the old member first. If the log has no"
+                  + " leader, start the other coordinators",
+              group);
+        }
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+      }
+    }
+  }
+
+  /** Returns the node that creates the cluster. All coordinators make the same choice. */
+  private static String first(String node, List<PeerStatus> peers) {
+    TreeSet<String> nodes = new TreeSet<>(List.of(node));
+    peers.forEach(peer -> nodes.add(peer.node()));
+    return nodes.getFirst();
+  }
+}

@@ -1,0 +1,170 @@
+package io.distric.verticle.cluster;
+
+import io.distric.api.ClusterStatus;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.Entry;
+import io.distric.command.EntryCodec;
+import io.distric.verticle.FailureText;
+import io.distric.verticle.data.Partitions;
+import io.distric.verticle.link.PeerStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when the data gets the engine level of a new release: a version of the rules by which
+ * commands are processed. Older releases cannot open it after that. A node that is alone, and a new
+ * cluster, raise the level by themselves. In other clusters, an operator does it when the new
+ * release has proved itself. Thread-safe.
+ */
+public final class ClusterUpgrade implements Upgrade {
+
+  private static final long TIMEOUT_SECONDS = 30;
+  private static final int RETRY_SECONDS = 5;
+
+  private final ClusterView cluster;
+  private final Partitions partitions;
+
+  public ClusterUpgrade(ClusterView cluster, Partitions partitions) {
+    this.cluster = cluster;
+    this.partitions = partitions;
+  }
+
+  /**
+   * Returns the engine level to which the leader of a partition has to raise it without being
+   * asked; 0: it must not raise the level.
+   */
+  public IntSupplier automaticLevel(int partition) {
+    return () -> levelToRaiseTo(partition);
+  }
+
+  private int levelToRaiseTo(int partition) {
+    String group = Partitions.group(partition);
+    Map<String, Integer> levels = memberLevels(group);
+    // The first leader of a partition raises its level. So data with a higher level is not new.
+    if (levels.size() > 1 && level(partition) > EngineFeature.LEVEL_MIN) {
+      return 0;
+    }
+    cluster.link().peers().stream()
+        .filter(peer -> peer.joining().contains(group))
+        .forEach(peer -> levels.put(peer.node(), peer.engineLevel()));
+    return levels.values().stream().mapToInt(Integer::intValue).min().orElse(0);
+  }
+
+  /** Returns whether the data of all partitions has a feature, or gets it without an operator. */
+  public boolean reaches(EngineFeature feature) {
+    for (int p = 0; p < partitions.size(); p++) {
+      if (!feature.isIn(level(p)) && !feature.isIn(levelToRaiseTo(p))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns the engine level of the data, and which members do not support the newest one. */
+  public ClusterStatus.EngineLevel status() {
+    Map<String, Integer> levels = new TreeMap<>();
+    int used = partitions.engineLevelMax();
+    for (int p = 0; p < partitions.size(); p++) {
+      levels.putAll(memberLevels(Partitions.group(p)));
+      // Before a new member has data, its state has the lowest level.
+      boolean empty = partitions.machine(p).gauges().index() == 0;
+      used = Math.min(used, empty ? 0 : level(p));
+    }
+    int newest = levels.values().stream().mapToInt(Integer::intValue).max().orElse(used);
+    List<String> older = new ArrayList<>();
+    List<String> unreachable = new ArrayList<>();
+    levels.forEach(
+        (member, level) -> {
+          if (level == 0) {
+            unreachable.add(member);
+          } else if (level < newest) {
+            older.add(member);
+          }
+        });
+    return new ClusterStatus.EngineLevel(used, newest, older, unreachable);
+  }
+
+  private int level(int partition) {
+    return partitions.machine(partition).gauges().level();
+  }
+
+  /** Returns the newest level that each member of a log supports; 0 if it does not answer. */
+  private Map<String, Integer> memberLevels(String group) {
+    Map<String, Integer> levels = new TreeMap<>();
+    cluster.members(group).forEach(member -> levels.put(member, 0));
+    for (PeerStatus peer : cluster.link().peers()) {
+      levels.computeIfPresent(peer.node(), (id, level) -> peer.engineLevel());
+    }
+    levels.put(cluster.node(), partitions.engineLevelMax());
+    return levels;
+  }
+
+  @Override
+  public @Nullable Problem finish() throws InterruptedException {
+    ClusterStatus.EngineLevel level = status();
+    if (level.used() == level.newest()) {
+      return null;
+    }
+    if (level.used() == 0) {
+      return ProblemCode.NOT_READY.retry(
+          "this coordinator has no data of the cluster yet; repeat the request, or send it to"
+              + " another coordinator",
+          RETRY_SECONDS);
+    }
+    if (!level.older().isEmpty() || !level.unreachable().isEmpty()) {
+      String older =
+          level.older().isEmpty()
+              ? ""
+              : " These coordinators run an older release: " + level.older() + ".";
+      String silent =
+          level.unreachable().isEmpty()
+              ? ""
+              : " These coordinators do not answer: " + level.unreachable() + ".";
+      return ProblemCode.UPGRADE_REFUSED.problem(
+          ("the upgrade cannot be finished yet.%s%s Upgrade or start them, or remove them with"
+                  + " 'distric cluster remove NAME'")
+              .formatted(older, silent));
+    }
+    for (int p = 0; p < partitions.size(); p++) {
+      String failure = raise(p, level.newest());
+      if (!failure.isEmpty()) {
+        return ProblemCode.NOT_READY.retry(
+            "the upgrade is not complete: %s; repeat the request".formatted(failure),
+            RETRY_SECONDS);
+      }
+    }
+    return null;
+  }
+
+  /** Raises the level of a partition. Returns why this failed; empty if it succeeded. */
+  private String raise(int partition, int level) throws InterruptedException {
+    long seed = ThreadLocalRandom.current().nextLong();
+    Entry entry = new Entry(0, seed, List.of(), List.of(), List.of(new Command.RaiseLevel(level)));
+    // An older release can read this entry, and then names the level that it does not support.
+    byte[] bytes = EntryCodec.encode(entry, EntryCodec.FORMAT_1);
+    try {
+      cluster
+          .replicas()
+          .group(Partitions.group(partition))
+          .submitToLeader(bytes)
+          .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      return "";
+    } catch (ExecutionException failed) {
+      return FailureText.of(Objects.requireNonNullElse(failed.getCause(), failed));
+    } catch (TimeoutException late) {
+      return "the leader of partition %d has not answered".formatted(partition);
+    }
+  }
+}

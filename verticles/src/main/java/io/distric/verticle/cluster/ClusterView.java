@@ -1,0 +1,33 @@
+package io.distric.verticle.cluster;
+
+import io.distric.replica.Member;
+import io.distric.replica.Replicas;
+import io.distric.verticle.link.LinkVerticle;
+import io.distric.verticle.link.PeerStatus;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The coordinators of a cluster, as this one sees them. Thread-safe.
+ *
+ * @param node id of this coordinator
+ * @param replicas the replicated logs
+ * @param link connections to the other coordinators
+ */
+public record ClusterView(String node, Replicas replicas, LinkVerticle link) {
+
+  /** Returns the other coordinators that answer. */
+  List<String> others() {
+    return link.peers().stream().map(PeerStatus::node).toList();
+  }
+
+  /** Returns this coordinator and the others that answer. */
+  List<String> connected() {
+    return Stream.concat(Stream.of(node), others().stream()).toList();
+  }
+
+  /** Returns the members of a replicated log. */
+  List<String> members(String group) {
+    return replicas.group(group).members().stream().map(Member::nodeId).toList();
+  }
+}

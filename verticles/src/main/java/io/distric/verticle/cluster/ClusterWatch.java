@@ -1,0 +1,157 @@
+package io.distric.verticle.cluster;
+
+import io.distric.catalog.CatalogService;
+import io.distric.telemetry.Health;
+import io.distric.verticle.data.DataFolder;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Does the regular work of a coordinator in a cluster, on a separate thread: notices when the
+ * cluster has accepted or removed this node, adds members, transfers leaderships, replaces stopped
+ * leaders and dead connections, loads the newest catalog, and checks the clock and the replicas.
+ */
+public final class ClusterWatch implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterWatch.class);
+  private static final long CHECK_MILLIS = 100;
+  private static final String REMOVED =
+      "the other coordinators have removed this node from the cluster; stop it, or restart it to"
+          + " join again as a new member";
+
+  /**
+   * Time without an answer after which the connections of the replicated logs are replaced. A
+   * member needs some seconds to write a received snapshot to disk.
+   */
+  private static final Duration SILENCE_MAX = Duration.ofSeconds(30);
+
+  private final int coordinators;
+  private final DataFolder folder;
+  private final ClusterView cluster;
+  private final CatalogService catalog;
+  private final OtherClocks clocks;
+  private final MemberChanges changes;
+  private final Leaderships leaderships;
+  private final StoppedLeaders stoppedLeaders;
+  private final RemovedMember removedMember;
+  private final ReplicaComparison comparison;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("cluster-watch").daemon().factory());
+
+  /**
+   * Creates a watch that has to be started.
+   *
+   * @param coordinators configured number of coordinators
+   */
+  public ClusterWatch(
+      int coordinators,
+      DataFolder folder,
+      ClusterView cluster,
+      ClusterMember self,
+      CatalogService catalog,
+      OtherReplicas others) {
+    this.coordinators = coordinators;
+    this.folder = folder;
+    this.cluster = cluster;
+    this.catalog = catalog;
+    this.clocks = self.clocks();
+    this.changes = new MemberChanges(cluster, folder.identity().clusterId(), self, thread);
+    this.leaderships = new Leaderships(cluster, self);
+    this.stoppedLeaders = new StoppedLeaders(cluster);
+    this.comparison = new ReplicaComparison(cluster, self.settings(), others, self::replicaReport);
+    this.removedMember = new RemovedMember(folder, cluster);
+  }
+
+  public void start(Health health) {
+    health.register("cluster", this::health);
+    comparison.register(health);
+    var _ =
+        thread.scheduleWithFixedDelay(
+            this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private Health.Result health() {
+    if (cluster.replicas().removed()) {
+      return Health.Result.down(REMOVED);
+    }
+    return switch (folder.identity().membership()) {
+      case CREATING ->
+          Health.Result.down(
+              "%d of %d coordinators have joined the new cluster; it accepts messages when %d have"
+                  .formatted(joined(), coordinators, majority()));
+      case JOINING -> Health.Result.down("the leader has not added this node to all logs yet");
+      case REMOVED -> Health.Result.down(REMOVED);
+      case FOUNDER, JOINED -> {
+        if (clocks.differTooMuch()) {
+          yield Health.Result.ok(
+              "the wall clock differs by more than a minute from those of most other coordinators;"
+                  + " correct it");
+        }
+        List<String> missing = missing();
+        yield missing.isEmpty()
+            ? Health.Result.ok()
+            : Health.Result.ok(
+                "members %s do not answer; start them, or remove them from the cluster"
+                    .formatted(missing));
+      }
+    };
+  }
+
+  private List<String> missing() {
+    List<String> connected = cluster.connected();
+    return cluster.members("catalog").stream().filter(node -> !connected.contains(node)).toList();
+  }
+
+  private int majority() {
+    return coordinators / 2 + 1;
+  }
+
+  /** Returns the number of connected coordinators of the cluster, including this one. */
+  private int joined() {
+    String id = folder.identity().clusterId();
+    return 1 + (int) cluster.link().peers().stream().filter(p -> p.cluster().equals(id)).count();
+  }
+
+  private void check() {
+    try {
+      catalog.catchUp();
+      stoppedLeaders.check(System.nanoTime());
+      changes.check();
+      leaderships.check();
+      clocks.compare(cluster.link().peers(), System.currentTimeMillis());
+      cluster.replicas().reconnect(cluster.others(), SILENCE_MAX);
+      removedMember.check();
+      comparison.check();
+      DataFolder.Identity identity = folder.identity();
+      if (identity.membership() == DataFolder.Membership.JOINING && isMember()) {
+        folder.setCluster(identity.clusterId(), DataFolder.Membership.JOINED);
+      }
+      if (identity.membership() == DataFolder.Membership.CREATING && joined() >= majority()) {
+        folder.setCluster(identity.clusterId(), DataFolder.Membership.FOUNDER);
+        cluster.replicas().acceptEntries();
+      }
+    } catch (IOException | RuntimeException | Error failed) {
+      LOG.error(
+          "The regular check of the cluster's members failed, and is repeated. If this goes on,"
+              + " check the disk of the data folder",
+          failed);
+    }
+  }
+
+  private boolean isMember() {
+    return cluster.replicas().groups().stream()
+        .allMatch(group -> cluster.members(group.name()).contains(cluster.node()));
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

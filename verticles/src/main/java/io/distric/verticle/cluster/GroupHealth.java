@@ -1,0 +1,110 @@
+package io.distric.verticle.cluster;
+
+import io.distric.replica.ReplicaGroup;
+import io.distric.telemetry.Health;
+import io.distric.verticle.coordinate.CoordinateVerticle;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks whether a replicated log works on this node. A follower under load is always a few entries
+ * behind, so that it is down only if it applies entries too late. Thread-safe.
+ */
+public final class GroupHealth {
+
+  /** Maximum time from the commit of an entry until a healthy follower has applied it. */
+  static final long DELAY_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
+  /**
+   * Maximum number of rounds after a start in which a follower may be late. In each round, it
+   * applies the entries that were committed when the round began. After the last one, it counts as
+   * started although it is behind: the leader commits entries as fast as this node applies them, so
+   * that waiting would not help.
+   */
+  static final int ROUNDS_MAX = 5;
+
+  private final LongSupplier nanoTime;
+  private final AtomicReference<@Nullable Progress> progress = new AtomicReference<>();
+
+  /**
+   * How a follower applies entries.
+   *
+   * @param inTime whether it reached the last target in time
+   * @param rounds number of rounds in which it may still be late after a start; 0: it has caught up
+   * @param target last entry that was committed when the round began: the follower has to apply it
+   * @param since time when the round began
+   */
+  private record Progress(boolean inTime, int rounds, long target, long since) {
+
+    static Progress begin(long applied, long commit, long now) {
+      boolean reached = applied >= commit;
+      return new Progress(reached, reached ? 0 : ROUNDS_MAX, commit, now);
+    }
+
+    Progress next(long applied, long commit, long now) {
+      // After the log was opened again, the known commit index can be lower than the target.
+      boolean reached = applied >= Math.min(target, commit);
+      boolean late = now - since >= DELAY_NANOS_MAX;
+      if (rounds == 0) {
+        // It has caught up since the start. Each target is replaced when it is reached or missed.
+        return reached || late ? new Progress(reached, 0, commit, now) : this;
+      }
+      if (!reached) {
+        return this;
+      }
+      int left = late ? rounds - 1 : 0;
+      return new Progress(left == 0, left, commit, now);
+    }
+  }
+
+  /**
+   * Creates the check of one log.
+   *
+   * @param nanoTime as {@link System#nanoTime}
+   */
+  GroupHealth(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
+
+  public static void register(ReplicaGroup group, Health health) {
+    GroupHealth check = new GroupHealth(System::nanoTime);
+    health.register("log-" + group.name(), () -> check.of(group.status()));
+  }
+
+  Health.Result of(ReplicaGroup.Status status) {
+    if (!status.running()) {
+      return Health.Result.down("the log does not run: " + status.detail());
+    }
+    if (status.leader().isEmpty()) {
+      return Health.Result.down("the log has no leader, or this node is not connected to it");
+    }
+    if (status.elected() && !status.leads()) {
+      return Health.Result.down(
+          "this node was elected, but has not applied all entries of the log yet");
+    }
+    return status.leads() || follows(status.applied(), status.commit())
+        ? Health.Result.ok()
+        : Health.Result.down(
+            "this node is behind: it has applied %d of %d entries"
+                .formatted(status.applied(), status.commit()));
+  }
+
+  private boolean follows(long applied, long commit) {
+    long now = nanoTime.getAsLong();
+    Progress latest =
+        progress.updateAndGet(
+            last ->
+                last == null
+                    ? Progress.begin(applied, commit, now)
+                    : last.next(applied, commit, now));
+    return latest != null && latest.inTime();
+  }
+
+  public static Health.Result of(CoordinateVerticle coordinator) {
+    return coordinator.isReady()
+        ? Health.Result.ok()
+        : Health.Result.down("this node was elected, but does not accept messages yet");
+  }
+}

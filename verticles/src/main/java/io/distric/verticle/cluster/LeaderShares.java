@@ -1,0 +1,52 @@
+package io.distric.verticle.cluster;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Chooses the members to which a coordinator transfers leaderships.
+ *
+ * @param node id of this coordinator
+ * @param others the other members that are connected and can lead
+ * @param leaders the leader of each replicated log; empty for a log without a leader
+ */
+record LeaderShares(String node, List<String> others, List<String> leaders) {
+
+  /** With a smaller difference, a transfer would only swap the numbers of two members. */
+  private static final int DIFFERENCE_MIN = 2;
+
+  LeaderShares {
+    others = List.copyOf(others);
+    leaders = List.copyOf(leaders);
+  }
+
+  /** The members that can lead instead of this node, the least busy first. */
+  List<String> successors() {
+    return others.stream().sorted(leastBusyFirst()).toList();
+  }
+
+  /**
+   * The members for which one leadership of this node makes the distribution more even, the least
+   * busy first. Only the busiest member has receivers. If several members transferred at once, they
+   * would choose the same receiver, which would then lead too many logs.
+   */
+  List<String> receivers() {
+    boolean busiest = others.stream().allMatch(other -> leastBusyFirst().compare(other, node) < 0);
+    if (!busiest || leaders.contains("")) {
+      return List.of();
+    }
+    return successors().stream()
+        .filter(other -> share(node) - share(other) >= DIFFERENCE_MIN)
+        .toList();
+  }
+
+  /** Ties are ordered by node id, so that all members find the same order. */
+  private Comparator<String> leastBusyFirst() {
+    return Comparator.comparingInt(this::share).thenComparing(Comparator.naturalOrder());
+  }
+
+  private int share(String member) {
+    return Collections.frequency(leaders, member);
+  }
+}

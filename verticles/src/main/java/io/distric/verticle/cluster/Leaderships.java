@@ -1,0 +1,158 @@
+package io.distric.verticle.cluster;
+
+import io.distric.placement.WorkerLists;
+import io.distric.replica.SupervisedGroup;
+import io.distric.verticle.link.PeerStatus;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Transfers leaderships of replicated logs to other members: all of them while this node should not
+ * lead, those of partitions while another member has more workers, and one at a time until they are
+ * distributed evenly, see {@link LeaderShares}. Confined to one thread.
+ */
+final class Leaderships {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Leaderships.class);
+
+  /** Time between a transfer that failed and the next one. */
+  private static final int RETRY_SECONDS = 5;
+
+  private final ClusterView cluster;
+  private final ClusterMember self;
+  private final long leaseNanos;
+
+  /** Completes when the next transfer can start. */
+  private CompletableFuture<Void> transfer = CompletableFuture.completedFuture(null);
+
+  private List<String> leaders = List.of();
+  private long steadySince;
+
+  Leaderships(ClusterView cluster, ClusterMember self) {
+    this.cluster = cluster;
+    this.self = self;
+    this.leaseNanos = self.lease().toNanos();
+  }
+
+  /** Starts a transfer if one is needed. Call it several times a second. */
+  void check() {
+    List<String> present =
+        cluster.replicas().groups().stream().map(group -> group.status().leader()).toList();
+    if (!present.equals(leaders) || !cluster.connected().containsAll(members())) {
+      leaders = present;
+      steadySince = System.nanoTime();
+    }
+    if (!leaders.contains(cluster.node()) || !transfer.isDone()) {
+      return;
+    }
+    WorkerLists workers = cluster.link().workers();
+    Predicate<String> hasWorkers = other -> workers.leftBehind(cluster.node(), other).isEmpty();
+    if (self.avoidsLeading()) {
+      List<String> successors = shares().successors();
+      if (!transferOne(successors, hasWorkers)) {
+        transferOne(successors, other -> true);
+      }
+    } else if (!followWorkers(workers)
+        && System.nanoTime() - steadySince > self.balanceDelay().toNanos()) {
+      transferOne(shares().receivers(), hasWorkers);
+      steadySince = System.nanoTime();
+    }
+  }
+
+  /** Transfers a partition if a worker has been connected only to other members for a lease. */
+  private boolean followWorkers(WorkerLists workers) {
+    long since = System.nanoTime() - leaseNanos;
+    List<String> missing = workers.missing(cluster.node(), since);
+    if (missing.isEmpty()) {
+      return false;
+    }
+    List<String> better =
+        shares().successors().stream()
+            .filter(other -> workers.hasMore(other, cluster.node(), since))
+            .toList();
+    for (SupervisedGroup group : cluster.replicas().groups()) {
+      if (isPartition(group) && transfer(group, better)) {
+        LOG.warn(
+            "Workers {} are not connected to this node, so that another coordinator takes over its"
+                + " partitions. Check that they can reach its address in cluster.coordinators",
+            missing);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Set<String> members() {
+    Set<String> members = new HashSet<>();
+    for (SupervisedGroup group : cluster.replicas().groups()) {
+      members.addAll(cluster.members(group.name()));
+    }
+    return members;
+  }
+
+  private LeaderShares shares() {
+    Set<String> members = members();
+    List<String> others =
+        cluster.link().peers().stream()
+            .filter(peer -> members.contains(peer.node()) && canLead(peer))
+            .map(PeerStatus::node)
+            .toList();
+    return new LeaderShares(cluster.node(), others, leaders);
+  }
+
+  /** A member that starts has no address until its logs are open. */
+  private static boolean canLead(PeerStatus peer) {
+    return !peer.draining() && !peer.raftAddress().isEmpty() && peer.joining().isEmpty();
+  }
+
+  /**
+   * Transfers the last log that this node leads to the first candidate that can lead it.
+   *
+   * @param forPartitions selects the candidates that can lead a partition
+   * @return whether a transfer has begun
+   */
+  private boolean transferOne(List<String> candidates, Predicate<String> forPartitions) {
+    List<String> withWorkers = candidates.stream().filter(forPartitions).toList();
+    for (SupervisedGroup group : cluster.replicas().groups().reversed()) {
+      if (transfer(group, isPartition(group) ? withWorkers : candidates)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isPartition(SupervisedGroup group) {
+    return !group.name().equals("catalog");
+  }
+
+  private boolean transfer(SupervisedGroup group, List<String> candidates) {
+    List<String> able = group.upToDate();
+    String next = candidates.stream().filter(able::contains).findFirst().orElse("");
+    if (!group.status().leads() || next.isEmpty()) {
+      return false;
+    }
+    LOG.info("Transferring the leadership of log '{}' to node {}", group.name(), next);
+    transfer =
+        group
+            .transferLeadership(next)
+            .exceptionallyCompose(failure -> waitAfter(failure, group.name()));
+    return true;
+  }
+
+  private static CompletableFuture<Void> waitAfter(Throwable failure, String group) {
+    LOG.warn(
+        "This node still leads replicated log '{}', because the transfer of the leadership failed:"
+            + " {}. It is tried again in {} s",
+        group,
+        failure.toString(),
+        RETRY_SECONDS);
+    return CompletableFuture.runAsync(
+        () -> {}, CompletableFuture.delayedExecutor(RETRY_SECONDS, TimeUnit.SECONDS));
+  }
+}

@@ -1,0 +1,112 @@
+package io.distric.verticle.cluster;
+
+import io.distric.replica.Member;
+import io.distric.replica.SupervisedGroup;
+import io.distric.verticle.link.PeerStatus;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Changes the members of the logs that this node leads: adds the coordinators that want to join,
+ * one after the other. A member that has lost its data is removed first, so that it cannot vote
+ * before it has all entries again. Confined to one thread.
+ */
+final class MemberChanges {
+
+  private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
+  private static final long RETRY_MILLIS = 1000;
+
+  private final ClusterView cluster;
+  private final String clusterId;
+  private final Executor thread;
+  private final ClusterMember self;
+
+  /** How often the members were changed for each coordinator. */
+  private final Map<String, Integer> turns = new HashMap<>();
+
+  private final Set<String> changing = new HashSet<>();
+
+  /**
+   * Creates an object that changes nothing yet.
+   *
+   * @param thread the thread that calls {@link #check}
+   */
+  MemberChanges(ClusterView cluster, String clusterId, ClusterMember self, Executor thread) {
+    this.cluster = cluster;
+    this.clusterId = clusterId;
+    this.self = self;
+    this.thread = thread;
+  }
+
+  /** Starts the changes that are needed. Call it several times a second. */
+  void check() {
+    for (SupervisedGroup group : cluster.replicas().groups()) {
+      if (group.status().leads() && !changing.contains(group.name())) {
+        List<String> members = cluster.members(group.name());
+        cluster.link().peers().stream()
+            .filter(peer -> peer.joining().contains(group.name()))
+            // A coordinator can also want to join another cluster.
+            .filter(peer -> peer.proposedCluster().equals(clusterId))
+            // A member that wants to join, but has no address, has lost its data.
+            .filter(
+                peer ->
+                    members.contains(peer.node()) ? peer.raftAddress().isEmpty() : mayJoin(peer))
+            // They take turns, because one that cannot be added must not block the others.
+            .min(Comparator.comparing(peer -> turns.getOrDefault(peer.node(), 0)))
+            .ifPresent(peer -> change(group, peer));
+      }
+    }
+  }
+
+  private boolean mayJoin(PeerStatus peer) {
+    return !peer.raftAddress().isEmpty() && self.mayJoin(peer);
+  }
+
+  /** Adds a coordinator, or removes it if it has lost its data and so has no address. */
+  private void change(SupervisedGroup log, PeerStatus peer) {
+    List<Member> members = new ArrayList<>();
+    // The stored address of a node that was alone may be out of date.
+    members.add(new Member(cluster.node(), cluster.replicas().address()));
+    for (Member member : log.members()) {
+      if (!member.nodeId().equals(cluster.node()) && !member.nodeId().equals(peer.node())) {
+        members.add(member);
+      }
+    }
+    if (!peer.raftAddress().isEmpty()) {
+      members.add(new Member(peer.node(), peer.raftAddress()));
+    }
+    LOG.info(
+        "Changing the members of replicated log '{}' to nodes {}",
+        log.name(),
+        members.stream().map(Member::nodeId).toList());
+    changing.add(log.name());
+    turns.merge(peer.node(), 1, Integer::sum);
+    var _ =
+        log.setMembers(members)
+            .whenCompleteAsync((done, failure) -> changed(log.name(), failure), thread);
+  }
+
+  private void changed(String group, @Nullable Throwable failure) {
+    if (failure == null) {
+      changing.remove(group);
+      return;
+    }
+    LOG.warn(
+        "Changing the members of replicated log '{}' failed, and is tried again: {}",
+        group,
+        failure.toString());
+    CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS, thread)
+        .execute(() -> changing.remove(group));
+  }
+}

@@ -1,0 +1,135 @@
+package io.distric.verticle.cluster;
+
+import io.distric.protocol.JournalPart;
+import io.distric.storage.EventJournal;
+import io.distric.storage.FileJournal;
+import io.distric.storage.GapFiller;
+import io.distric.verticle.data.Partitions;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies events and finished instances from other coordinators if this node does not have them,
+ * because it was restored from a snapshot or its journal was damaged. Works on a thread of its own.
+ */
+public final class MissingEvents implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(MissingEvents.class);
+  private static final long CHECK_SECONDS = 3;
+  private static final long ANSWER_SECONDS_MAX = 10;
+
+  private final Source source;
+  private final BooleanSupplier paused;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("missing-events").daemon().factory());
+
+  /** Where the events come from. */
+  public interface Source {
+    /** The other coordinators that answer. */
+    List<String> nodes();
+
+    /** Reads the beginning of a range of log entries. */
+    CompletableFuture<JournalPart> read(String node, int partition, long from, long to);
+  }
+
+  /**
+   * Creates an object that copies nothing yet.
+   *
+   * @param paused returns true while nothing should be copied, for example because the disk is full
+   */
+  public MissingEvents(Source source, BooleanSupplier paused) {
+    this.source = source;
+    this.paused = paused;
+  }
+
+  /** Begins to look for gaps regularly. */
+  public void start(Partitions partitions) {
+    var _ =
+        thread.scheduleWithFixedDelay(
+            () -> check(partitions), CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
+  }
+
+  private void check(Partitions partitions) {
+    for (int p = 0; p < partitions.size() && !paused.getAsBoolean(); p++) {
+      try {
+        fill(partitions.journal(p), p);
+      } catch (InterruptedException closed) {
+        Thread.currentThread().interrupt();
+        return;
+      } catch (IOException | RuntimeException failed) {
+        LOG.warn(
+            "Copying missing events of partition {} from other coordinators failed, and is tried"
+                + " again: {}",
+            p,
+            failed.toString());
+      }
+    }
+  }
+
+  /**
+   * Copies at most one segment, which is a file of the journal, for each gap. Stops earlier if no
+   * other coordinator has the next entry.
+   */
+  void fill(FileJournal journal, int partition) throws IOException, InterruptedException {
+    for (EventJournal.Gap gap : journal.gaps()) {
+      JournalPart part = read(partition, gap.from(), gap.to());
+      if (part == null) {
+        continue;
+      }
+      try (GapFiller filler = journal.fill(part.from())) {
+        while (part != null && part.from() == filler.next()) {
+          filler.add(part);
+          boolean ends = filler.next() > gap.to() || filler.isFull();
+          part = ends ? null : read(partition, filler.next(), gap.to());
+        }
+        filler.finish();
+        LOG.info(
+            "Copied the events of log entries up to {} of partition {} from other coordinators",
+            filler.next() - 1,
+            partition);
+      }
+    }
+  }
+
+  /** Returns the earliest part that another coordinator has; null if there is none. */
+  private @Nullable JournalPart read(int partition, long from, long to)
+      throws InterruptedException {
+    JournalPart earliest = null;
+    for (String node : source.nodes()) {
+      JournalPart part = read(node, partition, from, to);
+      if (part != null && !part.isEmpty() && (earliest == null || part.from() < earliest.from())) {
+        earliest = part;
+      }
+      if (earliest != null && earliest.from() == from) {
+        return earliest;
+      }
+    }
+    return earliest;
+  }
+
+  private @Nullable JournalPart read(String node, int partition, long from, long to)
+      throws InterruptedException {
+    try {
+      return source.read(node, partition, from, to).get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+    } catch (ExecutionException | TimeoutException | CancellationException unavailable) {
+      return null;
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

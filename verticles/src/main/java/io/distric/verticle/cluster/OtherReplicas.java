@@ -1,0 +1,121 @@
+package io.distric.verticle.cluster;
+
+import io.distric.replica.Peers;
+import io.distric.replica.Relay;
+import io.distric.replica.RelayedEntry;
+import io.distric.verticle.data.DataFolder;
+import io.distric.verticle.link.PeerStatus;
+import io.distric.verticle.link.ReplicaReport;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What the other coordinators that answer report about their replicas. Thread-safe. */
+public final class OtherReplicas implements Peers {
+
+  private final DataFolder folder;
+  private final Supplier<List<PeerStatus>> peers;
+  private final Relay relay;
+
+  /** Includes members that do not answer, because they have to store the entries later. */
+  private final Map<String, Integer> entryLimits = new ConcurrentHashMap<>();
+
+  /** Logs in which this node lacks entries that it has confirmed earlier. */
+  private volatile Set<String> behind = Set.of();
+
+  private volatile @Nullable Path oldCopy;
+
+  public OtherReplicas(DataFolder folder, Supplier<List<PeerStatus>> peers, Relay relay) {
+    this.folder = folder;
+    this.peers = peers;
+    this.relay = relay;
+  }
+
+  /** The coordinators that have data of the cluster of this node. */
+  List<PeerStatus> members() {
+    String cluster = folder.identity().clusterId();
+    return peers.get().stream().filter(peer -> peer.cluster().equals(cluster)).toList();
+  }
+
+  /** The coordinators that have data of the cluster of this node, or want to join it. */
+  List<PeerStatus> membersAndJoining() {
+    String cluster = folder.identity().clusterId();
+    return peers.get().stream().filter(peer -> peer.proposedCluster().equals(cluster)).toList();
+  }
+
+  /**
+   * For each log, the last entry that this node has confirmed, as far as the others know. Empty
+   * while the node joins, because their knowledge can be about a former member with its name.
+   */
+  Map<String, Long> confirmed() {
+    DataFolder.Identity own = folder.identity();
+    Map<String, Long> confirmed = new HashMap<>();
+    for (PeerStatus peer : own.membership().hasData() ? members() : List.<PeerStatus>of()) {
+      peer.replicas()
+          .logs()
+          .forEach(
+              (log, replica) -> {
+                long index = replica.progress().confirmed().getOrDefault(own.nodeId(), -1L);
+                confirmed.merge(log, index, Math::max);
+              });
+    }
+    return confirmed;
+  }
+
+  /** Notes where this node has moved its data, because it lacked confirmed entries. */
+  void noteOldCopy(Path moved) {
+    oldCopy = moved;
+  }
+
+  /** The folder of {@link #noteOldCopy}, until an operator deletes it. */
+  Optional<Path> oldCopy() {
+    return Optional.ofNullable(oldCopy).filter(Files::exists);
+  }
+
+  /** Sets the logs in which this node gives no vote, because it lacks confirmed entries. */
+  void setBehind(Set<String> logs) {
+    behind = Set.copyOf(logs);
+  }
+
+  /** Notes the limits that the coordinators report. Call it regularly. */
+  void noteLimits() {
+    for (PeerStatus peer : peers.get()) {
+      String limit = peer.replicas().settings().get(SharedSettings.ENTRY_BYTES_MAX);
+      if (limit == null) {
+        entryLimits.remove(peer.node());
+      } else {
+        entryLimits.put(peer.node(), Integer.valueOf(limit));
+      }
+    }
+  }
+
+  @Override
+  public Map<String, Integer> entryLimits() {
+    return entryLimits;
+  }
+
+  /** A candidate without a committed entry only wins if a voter has lost this entry. */
+  @Override
+  public boolean allowVote(String log, long term, long index) {
+    for (PeerStatus peer : members()) {
+      ReplicaReport.Replica replica = peer.replicas().logs().get(log);
+      if (replica != null && replica.progress().isAheadOf(term, index)) {
+        return false;
+      }
+    }
+    return !behind.contains(log);
+  }
+
+  @Override
+  public CompletableFuture<Void> send(String leader, RelayedEntry entry) {
+    return relay.send(leader, entry);
+  }
+}

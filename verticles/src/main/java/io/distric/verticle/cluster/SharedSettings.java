@@ -1,0 +1,139 @@
+package io.distric.verticle.cluster;
+
+import io.distric.config.NodeConfig;
+import io.distric.verticle.link.PeerStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The settings that must be equal on all coordinators. The number of partitions never changes, so a
+ * coordinator with another one is refused. Operators change the others on one node after the other,
+ * so a difference is only reported.
+ */
+final class SharedSettings {
+
+  static final String PARTITIONS = "coordinate.partitions";
+  static final String ENTRY_BYTES_MAX = "replica.entryBytesMax";
+
+  private final int partitions;
+  private final Map<String, String> values = new TreeMap<>();
+
+  SharedSettings(NodeConfig config) {
+    partitions = config.coordinate().partitions();
+    values.put(PARTITIONS, Integer.toString(partitions));
+    // With other values, a replica cannot store, apply or compile what the leader has accepted.
+    values.put(ENTRY_BYTES_MAX, Integer.toString(config.replica().entryBytesMax()));
+    values.put("replica.skipEntries", sorted(config.replica().skipEntries()));
+    values.put("catalog.mvel", Boolean.toString(config.catalog().mvel()));
+    // The values of the leader apply to the whole partition, so each election would change them.
+    values.put("coordinate.dedupWindow", config.coordinate().dedupWindow().toMillis() + "ms");
+    values.put("coordinate.leaseDuration", config.coordinate().leaseDuration().toMillis() + "ms");
+    values.put("execute.timeout", config.execute().timeout().toMillis() + "ms");
+    values.put("execute.resultBytesMax", Long.toString(config.execute().resultBytesMax()));
+  }
+
+  private static String sorted(String list) {
+    return Stream.of(list.split(",")).sorted().collect(Collectors.joining(","));
+  }
+
+  /** The values of this node, by their configuration key. */
+  Map<String, String> values() {
+    return Map.copyOf(values);
+  }
+
+  /** The number of partitions of another coordinator; 0: unknown. */
+  static int partitions(PeerStatus peer) {
+    String reported = peer.replicas().settings().get(PARTITIONS);
+    if (reported != null) {
+      return Integer.parseInt(reported);
+    }
+    // Older releases only name their logs. One of these is the catalog.
+    int logs = peer.raftAddress().isEmpty() ? peer.joining().size() : peer.lastEntries().size();
+    return Math.max(0, logs - 1);
+  }
+
+  /** Whether another coordinator is known to have another number of partitions than this node. */
+  boolean hasOtherPartitions(PeerStatus peer) {
+    return partitions(peer) != 0 && partitions(peer) != partitions;
+  }
+
+  /** Describes each setting that has another value on another coordinator. */
+  List<String> differences(String node, PeerStatus peer) {
+    Map<String, String> others = new TreeMap<>(peer.replicas().settings());
+    if (hasOtherPartitions(peer)) {
+      others.put(PARTITIONS, Integer.toString(partitions(peer)));
+    }
+    List<String> differences = new ArrayList<>();
+    values.forEach(
+        (key, own) -> {
+          String other = others.getOrDefault(key, own);
+          if (!other.equals(own)) {
+            // The order is the same on both nodes, so that 'distric doctor' prints one finding.
+            Map<String, String> byNode = new TreeMap<>(Map.of(node, own, peer.node(), other));
+            differences.add(
+                byNode.entrySet().stream()
+                    .map(value -> "'%s' on %s".formatted(value.getValue(), value.getKey()))
+                    .collect(Collectors.joining(" and ", key + " is ", "")));
+          }
+        });
+    return differences;
+  }
+
+  /**
+   * Returns why this node, which has no data, must not join a cluster.
+   *
+   * @param members coordinators that have data of the cluster
+   */
+  Optional<String> refusalToJoin(List<PeerStatus> members) {
+    int most = mostPartitions(members);
+    return most == 0 || most == partitions
+        ? Optional.empty()
+        : Optional.of(
+            ("%s is %d on this node, but %d in the cluster, so this node does not join it. The"
+                    + " number cannot change; set %s=%d")
+                .formatted(PARTITIONS, partitions, most, PARTITIONS, most));
+  }
+
+  /**
+   * Returns why this node must not use its data. Older releases let a node with too few partitions
+   * join. A node with too many never completed its join, so the highest number is the right one.
+   *
+   * @param members other coordinators that have data of the cluster
+   */
+  Optional<String> refusalToRun(List<PeerStatus> members) {
+    int most = mostPartitions(members);
+    return most <= partitions
+        ? Optional.empty()
+        : Optional.of(
+            ("%s is %d on this node, but %d in its cluster, so this node lacks data and would run"
+                    + " messages twice. Set %s=%d, and start the node with an empty data folder")
+                .formatted(PARTITIONS, partitions, most, PARTITIONS, most));
+  }
+
+  /**
+   * Returns why this node must not take part in a new cluster.
+   *
+   * @param others all other coordinators
+   */
+  Optional<String> refusalToCreate(List<PeerStatus> others) {
+    List<String> differing =
+        others.stream()
+            .filter(this::hasOtherPartitions)
+            .map(peer -> partitions(peer) + " on " + peer.node())
+            .toList();
+    return 2 * differing.size() <= others.size()
+        ? Optional.empty()
+        : Optional.of(
+            "%s is %d on this node, but %s. Set the same number on all coordinators of the new cluster"
+                .formatted(PARTITIONS, partitions, String.join(" and ", differing)));
+  }
+
+  private static int mostPartitions(List<PeerStatus> members) {
+    return members.stream().mapToInt(SharedSettings::partitions).max().orElse(0);
+  }
+}

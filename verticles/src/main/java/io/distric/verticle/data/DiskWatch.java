@@ -1,0 +1,132 @@
+package io.distric.verticle.data;
+
+import io.distric.telemetry.Health;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks the free space on the disk of the data folder. If the disk is nearly full, old data is
+ * deleted. Thread-safe.
+ */
+public final class DiskWatch implements BooleanSupplier {
+
+  private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
+  private static final long CHECK_MILLIS = 1000;
+  private static final long POLL_MILLIS = 100;
+  private static final int RESERVE_PARTS = 4;
+
+  private final Path dir;
+  private final long freeSpaceMin;
+  private volatile boolean full;
+  private volatile long free = Long.MAX_VALUE;
+
+  /** Deletes data that has expired, and more if the disk is nearly full. */
+  @FunctionalInterface
+  public interface Retention {
+    /**
+     * Deletes old data.
+     *
+     * @param missing number of bytes to free for other data; 0 if the disk has enough space
+     */
+    void run(long missing) throws IOException;
+  }
+
+  public DiskWatch(Path dir, long freeSpaceMin) {
+    this.dir = dir;
+    this.freeSpaceMin = freeSpaceMin;
+  }
+
+  /**
+   * Waits until the disk has enough free space.
+   *
+   * @param timeout maximum time to wait
+   * @param retention called repeatedly to free space
+   * @throws IOException if the time is over; its message is for the operator
+   */
+  public void awaitSpace(Duration timeout, Retention retention)
+      throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    while (check()) {
+      retention.run(missing());
+      if (System.nanoTime() - deadline > 0) {
+        throw new IOException(shortage().orElseThrow());
+      }
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+  }
+
+  public void start(Vertx vertx, Health health, Retention retention) {
+    health.register("disk", () -> shortage().map(Health.Result::down).orElseGet(Health.Result::ok));
+    vertx.setPeriodic(
+        0,
+        CHECK_MILLIS,
+        timer -> {
+          try {
+            vertx.executeBlocking(() -> checkAndRetain(retention));
+          } catch (RejectedExecutionException closing) {
+            // While Vert.x closes, its timers run for longer than its threads.
+            vertx.cancelTimer(timer);
+          }
+        });
+  }
+
+  private boolean checkAndRetain(Retention retention) throws IOException {
+    boolean nowFull = check();
+    try {
+      retention.run(missing());
+    } catch (IOException | RuntimeException failed) {
+      LOG.warn("Deleting old data in {} failed, and is tried again: {}", dir, failed.toString());
+    }
+    return nowFull;
+  }
+
+  /**
+   * Returns how many bytes to free until 25 % more than the minimum are free, so that the disk is
+   * not full again immediately; 0 if it is not full.
+   */
+  private long missing() {
+    return full ? freeSpaceMin + freeSpaceMin / RESERVE_PARTS - free : 0;
+  }
+
+  /** Describes the problem if the disk is nearly full. */
+  public Optional<String> shortage() {
+    return full
+        ? Optional.of(
+            "the disk of '%s' has %d bytes free, but replica.freeSpaceMin is %d; free some space"
+                .formatted(dir, free, freeSpaceMin))
+        : Optional.empty();
+  }
+
+  /** Whether the disk is nearly full, so that new messages have to be refused. */
+  @Override
+  public boolean getAsBoolean() {
+    return full;
+  }
+
+  /** Measures the free space. Returns whether the disk is nearly full. */
+  public boolean check() throws IOException {
+    free = Files.getFileStore(dir).getUsableSpace();
+    boolean nowFull = free < freeSpaceMin;
+    if (nowFull && !full) {
+      LOG.warn(
+          "The disk of {} is nearly full: {} bytes are free. Free some space; this node refuses new"
+              + " messages until {} bytes are free (replica.freeSpaceMin)",
+          dir,
+          free,
+          freeSpaceMin);
+    } else if (full && !nowFull) {
+      LOG.info("The disk of {} has enough space again: {} bytes are free", dir, free);
+    }
+    full = nowFull;
+    return full;
+  }
+}

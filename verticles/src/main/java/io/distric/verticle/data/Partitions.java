@@ -1,0 +1,315 @@
+package io.distric.verticle.data;
+
+import io.distric.api.ClusterCursors;
+import io.distric.catalog.CatalogMachine;
+import io.distric.command.Hold;
+import io.distric.config.NodeConfig;
+import io.distric.partition.DefinitionReader;
+import io.distric.partition.PartitionMachine;
+import io.distric.partition.PartitionQueries;
+import io.distric.replica.GroupSpec;
+import io.distric.replica.LocalMember;
+import io.distric.replica.LogProgress;
+import io.distric.replica.Peers;
+import io.distric.replica.Replicas;
+import io.distric.security.NodeTls;
+import io.distric.storage.DatabaseHistory;
+import io.distric.storage.EventJournal;
+import io.distric.storage.FileHistory;
+import io.distric.storage.FileJournal;
+import io.distric.storage.HistoryBackend;
+import io.distric.storage.HistoryPackage;
+import io.distric.storage.HistoryProvider;
+import io.distric.storage.HistoryStore;
+import io.distric.telemetry.Health;
+import io.distric.telemetry.Metrics;
+import io.distric.verticle.link.ReplicaReport;
+import io.distric.workflow.EngineGauges;
+import io.distric.workflow.PartitionEngine;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The journals and state machines of all partitions. They are open before the partition's verticle
+ * is deployed, and after it is undeployed.
+ */
+public final class Partitions implements AutoCloseable {
+
+  private static final int JOURNAL_DISK_PARTS = 8;
+
+  private final List<FileJournal> journals = new ArrayList<>();
+  private final List<PartitionMachine> machines = new ArrayList<>();
+
+  private final AtomicBoolean noting = new AtomicBoolean();
+  private final DataFolder data;
+  private final int listScanMax;
+  private final int engineLevelMax;
+  private @Nullable DatabaseHistory database;
+
+  private Partitions(DataFolder data, int listScanMax, int engineLevelMax) {
+    this.data = data;
+    this.listScanMax = listScanMax;
+    this.engineLevelMax = engineLevelMax;
+  }
+
+  /**
+   * Opens the journals.
+   *
+   * @param engineLevelMax highest engine level that this node supports; a level is a version of the
+   *     rules by which commands are processed
+   */
+  public static Partitions open(
+      DataFolder folder,
+      NodeConfig config,
+      int engineLevelMax,
+      Health health,
+      MeterRegistry registry)
+      throws IOException {
+    Partitions partitions = new Partitions(folder, config.journal().listScanMax(), engineLevelMax);
+    for (int p = 0; p < config.coordinate().partitions(); p++) {
+      PartitionEngine engine = new PartitionEngine(p, DefinitionReader::read, engineLevelMax);
+      // Unlike the wall clock, engine time does not jump when somebody sets a wrong time.
+      InstantSource clock = () -> Instant.ofEpochMilli(engine.gauges().now());
+      // If there is a database, expired events are kept until they have been copied to it.
+      FileJournal journal =
+          config.history().enabled()
+              ? FileJournal.openHeld(folder.journal(p), p, config.journal(), clock)
+              : FileJournal.open(folder.journal(p), p, config.journal(), clock);
+      partitions.journals.add(journal);
+      partitions.machines.add(new PartitionMachine(p, engine, journal));
+      health.register("journal-" + p, () -> health(journal));
+      Tags tags = Tags.of(Metrics.PARTITION, Integer.toString(p));
+      registry.gauge(Metrics.JOURNAL_BYTES, tags, journal, FileJournal::bytes);
+    }
+    return partitions;
+  }
+
+  /**
+   * Deletes old segments of journals that are not open yet.
+   *
+   * @param missing number of bytes to free
+   */
+  public static void makeRoom(DataFolder folder, NodeConfig config, long missing)
+      throws IOException {
+    int partitions = config.coordinate().partitions();
+    for (int p = 0; p < partitions; p++) {
+      Path dir = folder.journal(p);
+      if (Files.exists(dir)) {
+        long bytesMax = bytesMax(dir, partitions, bytes(dir), missing);
+        FileJournal.retain(dir, config.journal(), bytesMax);
+      }
+    }
+  }
+
+  /**
+   * Deletes old segments of the journals, and notes the engine level. Call it regularly.
+   *
+   * @param missing number of bytes to free; 0 if the disk has enough space
+   */
+  public void retain(DataFolder folder, long missing) throws IOException {
+    for (FileJournal journal : journals) {
+      journal.retain(bytesMax(folder.dir(), size(), journal.bytes(), missing));
+    }
+    noteLevel();
+  }
+
+  private void noteLevel() throws IOException {
+    // The last regular call can overlap with the call at the end.
+    if (noting.compareAndSet(false, true)) {
+      try {
+        int level = machines.stream().mapToInt(it -> it.gauges().level()).max().orElse(0);
+        StoredData.noteLevel(data, level);
+      } finally {
+        noting.set(false);
+      }
+    }
+  }
+
+  /**
+   * Maximum size of a journal. If the disk is nearly full, journals shrink, but may always take 1/8
+   * of the disk in total, because other programs may have filled it.
+   */
+  private static long bytesMax(Path dir, int partitions, long bytes, long missing)
+      throws IOException {
+    if (missing == 0) {
+      return Long.MAX_VALUE;
+    }
+    long share = Files.getFileStore(dir).getTotalSpace() / JOURNAL_DISK_PARTS / partitions;
+    return Math.max(share, bytes - missing / partitions);
+  }
+
+  private static long bytes(Path dir) throws IOException {
+    long bytes = 0;
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(dir)) {
+      for (Path file : files) {
+        bytes += Files.size(file);
+      }
+    }
+    return bytes;
+  }
+
+  /** Name of a partition's log. */
+  public static String group(int partition) {
+    return "tasks-" + partition;
+  }
+
+  /** Names of all replicated logs: the catalog's and those of the partitions. */
+  public static List<String> groups(NodeConfig config) {
+    List<String> groups = new ArrayList<>(List.of("catalog"));
+    for (int p = 0; p < config.coordinate().partitions(); p++) {
+      groups.add(group(p));
+    }
+    return groups;
+  }
+
+  /** Opens the logs of the catalog and of all partitions. */
+  public Replicas openLogs(
+      DataFolder folder,
+      NodeConfig config,
+      CatalogMachine catalog,
+      LocalMember.Start start,
+      @Nullable NodeTls tls,
+      Peers peers)
+      throws IOException {
+    List<GroupSpec> groups = new ArrayList<>();
+    groups.add(new GroupSpec("catalog", catalog));
+    for (int p = 0; p < machines.size(); p++) {
+      groups.add(new GroupSpec(group(p), machines.get(p)));
+    }
+    DataFolder.Identity identity = folder.identity();
+    LocalMember local =
+        new LocalMember(folder.raft(), identity.clusterId(), identity.nodeId(), start, tls);
+    Duration timeout = config.coordinate().proposalTimeout();
+    Replicas replicas =
+        Replicas.open(config.replica(), local, groups, timeout, folder::fault, peers);
+    folder.watch(folder.raft());
+    folder.watch(folder.journal());
+    return replicas;
+  }
+
+  /** The progress of each log that runs, with the hash of the state if it is a partition. */
+  public Map<String, ReplicaReport.Replica> replicas(Replicas open) {
+    Map<String, ReplicaReport.Replica> all = new HashMap<>();
+    open.group("catalog")
+        .progress()
+        .ifPresent(it -> all.put("catalog", new ReplicaReport.Replica(it, 0, 0)));
+    for (int p = 0; p < size(); p++) {
+      LogProgress progress = open.group(group(p)).progress().orElse(null);
+      if (progress != null) {
+        // The state is read second, so it includes all entries of the progress.
+        EngineGauges state = machine(p).gauges();
+        long index = Math.max(progress.index(), state.index());
+        all.put(
+            group(p), new ReplicaReport.Replica(progress, index, state.hash() + state.entries()));
+      }
+    }
+    return all;
+  }
+
+  /** The highest engine level that this node supports. */
+  public int engineLevelMax() {
+    return engineLevelMax;
+  }
+
+  /** Whether a partition has a {@link Hold}. */
+  public boolean isHeld() {
+    return IntStream.range(0, size()).anyMatch(p -> Hold.isIn(machine(p).engine().values()));
+  }
+
+  /** Whether each partition has applied an entry or a snapshot. */
+  boolean haveState() {
+    return IntStream.range(0, size()).allMatch(p -> machine(p).gauges().index() > 0);
+  }
+
+  /** Returns the cursors of the cluster. */
+  public ClusterCursors cursors(String clusterId) {
+    return new ClusterCursors(clusterId, () -> machine(0).gauges().level());
+  }
+
+  public int size() {
+    return machines.size();
+  }
+
+  public PartitionMachine machine(int partition) {
+    return machines.get(partition);
+  }
+
+  /** Returns whether this node has the receipt of a message. */
+  public boolean hasAccepted(int partition, String client, String messageId) {
+    return machines.get(partition).engine().hasAccepted(client, messageId);
+  }
+
+  public FileJournal journal(int partition) {
+    return journals.get(partition);
+  }
+
+  public List<EventJournal> journals() {
+    return List.copyOf(journals);
+  }
+
+  public PartitionQueries queries() {
+    return new PartitionQueries(machines, history());
+  }
+
+  /** Finished instances in the journals, and in the database if there is one. */
+  public HistoryStore history() {
+    return database == null ? new FileHistory(journals, listScanMax) : database;
+  }
+
+  /**
+   * Starts to copy finished instances to the database of {@code history.store}, if one is set.
+   *
+   * @throws IOException if it cannot be opened; the message is for the operator
+   */
+  public void openDatabase(
+      DataFolder folder, NodeConfig config, Health health, MeterRegistry registry)
+      throws IOException {
+    if (!config.history().enabled()) {
+      return;
+    }
+    HistoryProvider.NodeContext context =
+        new HistoryProvider.NodeContext(
+            folder.dir().resolve("history"), folder.identity().clusterId(), listScanMax);
+    HistoryBackend backend = HistoryPackage.open(config.history(), context);
+    InstantSource clock = () -> Instant.ofEpochMilli(machines.getFirst().gauges().now());
+    DatabaseHistory opened =
+        new DatabaseHistory(
+            config.history(), backend, journals, listScanMax, clock, !config.cluster().enabled());
+    database = opened;
+    health.register("history", () -> Health.Result.ok(opened.state()));
+    Gauge.builder(Metrics.HISTORY_LAG, opened, DatabaseHistory::lagSeconds).register(registry);
+    Gauge.builder(Metrics.HISTORY_LOST, opened, DatabaseHistory::entriesLost).register(registry);
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (database != null) {
+      database.close();
+    }
+    for (FileJournal journal : journals) {
+      journal.close();
+    }
+    noteLevel();
+  }
+
+  private static Health.Result health(FileJournal journal) {
+    return journal.failure().isEmpty()
+        ? Health.Result.ok()
+        : Health.Result.down("the event journal stopped: " + journal.failure());
+  }
+}

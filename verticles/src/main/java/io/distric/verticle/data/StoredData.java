@@ -1,0 +1,64 @@
+package io.distric.verticle.data;
+
+import io.distric.config.NodeConfig;
+import io.distric.replica.StoredLogs;
+import io.distric.storage.DurableFile;
+import io.distric.workflow.UnknownLevelException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Checks that a node can use its data folder, before the node changes anything in it. */
+public final class StoredData {
+
+  private StoredData() {}
+
+  /**
+   * Checks the ids, the number of partitions and the engine level.
+   *
+   * @param engineLevelMax highest engine level that this node supports
+   * @throws IOException if the data does not fit; the message is for the operator
+   */
+  public static void check(DataFolder folder, NodeConfig config, int engineLevelMax)
+      throws IOException {
+    if (!folder.hasLogs()
+        || folder.identity(config.node()).membership() == DataFolder.Membership.REMOVED) {
+      return;
+    }
+    // One of the logs is the catalog.
+    int stored = StoredLogs.names(folder.raft()).size() - 1;
+    int configured = config.coordinate().partitions();
+    if (stored != configured) {
+      throw new IOException(
+          ("coordinate.partitions is %d, but the data in '%s' has %d. The number cannot change"
+               + " after the creation of a cluster. Set coordinate.partitions=%d, or give the node"
+               + " another data folder")
+              .formatted(configured, folder.dir(), stored, stored));
+    }
+    int level = level(folder);
+    if (level > engineLevelMax) {
+      throw new IOException(
+          "'%s' was not opened: %s"
+              .formatted(folder.dir(), UnknownLevelException.message(level, engineLevelMax)));
+    }
+  }
+
+  /** Notes the engine level that the data has reached, unless the note has it already. */
+  static void noteLevel(DataFolder folder, int level) throws IOException {
+    if (folder.hasLogs() && level > level(folder)) {
+      DurableFile.replace(levelFile(folder), level + "\n");
+    }
+  }
+
+  /** The noted level; 0: none. Then the engine refuses a higher level when it reads the data. */
+  private static int level(DataFolder folder) throws IOException {
+    Path file = levelFile(folder);
+    String text = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+    return text.matches("\\d{1,9}\n") ? Integer.parseInt(text.strip()) : 0;
+  }
+
+  private static Path levelFile(DataFolder folder) {
+    return folder.raft().resolve("engine-level");
+  }
+}

@@ -1,0 +1,81 @@
+package io.distric.verticle.http;
+
+import io.distric.api.ProblemCode;
+import io.distric.codec.JsonText;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.SocketAddress;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+
+/** Runs blocking reads on threads of their own, and limits how many run at once. Thread-safe. */
+public final class BlockingReads {
+
+  private final int inflightMax;
+
+  /** The permits of each HTTP port, so that reads on one port do not delay operators on another. */
+  private final Map<Integer, Semaphore> permits = new ConcurrentHashMap<>();
+
+  // Platform threads, because virtual threads would have to wait while those of tasks compute.
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(
+          Thread.ofPlatform().name("distric-read-", 0).daemon().factory());
+
+  public BlockingReads(int inflightMax) {
+    this.inflightMax = inflightMax;
+  }
+
+  /**
+   * Reads on another thread, then answers on the event loop of the request.
+   *
+   * @param context context of the request
+   * @param read may block
+   * @param answer sends the result
+   */
+  public <T> void run(RoutingContext context, Callable<T> read, Consumer<T> answer) {
+    SocketAddress server = context.request().localAddress();
+    Semaphore permit =
+        permits.computeIfAbsent(
+            server == null ? 0 : server.port(), port -> new Semaphore(inflightMax));
+    if (!permit.tryAcquire()) {
+      HttpResponses.problem(
+          context.request(),
+          ProblemCode.OVERLOADED.retry(
+              "the node already reads data for as many requests as http.readsInflightMax allows;"
+                  + " try again",
+              1));
+      return;
+    }
+    Context loop = Objects.requireNonNull(Vertx.currentContext(), "not on an event loop");
+    threads.execute(
+        () -> {
+          try {
+            read(context, loop, read, answer);
+          } finally {
+            permit.release();
+          }
+        });
+  }
+
+  /** Like {@link #run}, and sends the result as JSON with status 200. */
+  public void json(RoutingContext context, Callable<JsonText> read) {
+    run(context, read, body -> HttpResponses.json(context.request(), 200, body));
+  }
+
+  private static <T> void read(
+      RoutingContext context, Context loop, Callable<T> read, Consumer<T> answer) {
+    try {
+      T result = read.call();
+      loop.runOnContext(done -> answer.accept(result));
+    } catch (Exception e) {
+      loop.runOnContext(done -> context.fail(e));
+    }
+  }
+}

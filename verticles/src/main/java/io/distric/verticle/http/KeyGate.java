@@ -1,0 +1,230 @@
+package io.distric.verticle.http;
+
+import io.distric.access.Client;
+import io.distric.access.Role;
+import io.distric.access.Tickets;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.config.IngestConfig;
+import io.distric.security.NodeTls;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.grpc.server.GrpcServerRequest;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Identifies clients by their key, {@code Authorization: Bearer dk_…} or {@code X-API-Key}, or by
+ * their certificate. Browsers cannot add a key when they open a stream, so they send a {@link
+ * Tickets ticket} in the URL. If the node has no key, all clients are {@code anonymous}. One object
+ * for each node. Thread-safe.
+ */
+public final class KeyGate {
+
+  private static final CharSequence API_KEY = HttpHeaders.createOptimized("x-api-key");
+  private static final String BEARER = "bearer ";
+  private static final String TICKET = "ticket";
+
+  private final byte @Nullable [] key;
+  private final Client holder;
+  private final Function<String, @Nullable Client> tokens;
+  private final Tickets tickets;
+  private final @Nullable NodeTls tls;
+  private final RateLimits rates;
+  private final NodeMemory memory;
+
+  /**
+   * Creates the gate of a node.
+   *
+   * @param key the key with all roles; null: clients need no key
+   * @param tokens finds clients by other keys; returns null if a key is invalid, and {@link
+   *     Client#UNCHECKED} if this is not known yet
+   * @param tickets finds clients by their tickets
+   * @param tls finds clients by their certificates; null if the node has no TLS
+   * @param config configuration with the limits
+   */
+  public KeyGate(
+      @Nullable String key,
+      Function<String, @Nullable Client> tokens,
+      Tickets tickets,
+      @Nullable NodeTls tls,
+      IngestConfig config) {
+    this.key = key == null ? null : key.getBytes(StandardCharsets.UTF_8);
+    this.holder = holder(key);
+    this.tokens = tokens;
+    this.tickets = tickets;
+    this.tls = tls;
+    this.rates = new RateLimits(config.ratePerSecond(), config.rateBurst());
+    this.memory = new NodeMemory(config);
+  }
+
+  /** Returns the client that has the key of the node. If the key is null, this is each client. */
+  public static Client holder(@Nullable String key) {
+    return new Client(key == null ? Client.ANONYMOUS : Client.WITH_NODE_KEY, Role.all());
+  }
+
+  /** Returns the certificate of the node. Call it only if {@code http.tls} is set. */
+  public NodeTls tls() {
+    return Objects.requireNonNull(tls, "http.tls is set, but the certificate was not loaded");
+  }
+
+  /** Returns true if clients need a key. */
+  public boolean asksForKey() {
+    return key != null;
+  }
+
+  /** Returns whether a request has a key or ticket, valid or not. */
+  boolean hasKey(HttpServerRequest request) {
+    return given(request) != null || ticketOf(request).isPresent();
+  }
+
+  /** Returns the rate limits of the clients, which all servers of the node share. */
+  public RateLimits rates() {
+    return rates;
+  }
+
+  /** Returns the memory for messages, which all servers of the node share. */
+  public NodeMemory memory() {
+    return memory;
+  }
+
+  /** Returns the client of a request, or null if its key or ticket is invalid. */
+  public @Nullable Client identify(HttpServerRequest request) {
+    return identify(request, false);
+  }
+
+  /** Returns the client that opened a stream, or null if its key has become invalid. */
+  public @Nullable Client identifyAgain(HttpServerRequest request) {
+    return identify(request, true);
+  }
+
+  /** Also accepts an expired ticket if the request has {@code opened} its stream. */
+  private @Nullable Client identify(HttpServerRequest request, boolean opened) {
+    Optional<String> ticket = ticketOf(request);
+    if (ticket.isPresent()) {
+      Tickets.Stream stream = Tickets.Stream.find(HttpResponses.path(request)).orElseThrow();
+      return tickets.client(ticket.get(), stream, opened);
+    }
+    return key == null
+        ? holder
+        : identify(
+            request.getHeader(HttpHeaders.AUTHORIZATION),
+            request.getHeader(API_KEY),
+            request.connection()::sslSession);
+  }
+
+  /** Returns the client of a gRPC call, or null if its key is invalid. */
+  public @Nullable Client identify(GrpcServerRequest<?, ?> request) {
+    return identify(
+        request.headers().get("authorization"),
+        request.headers().get("x-api-key"),
+        request.connection()::sslSession);
+  }
+
+  /**
+   * Returns the valid key of a request, or an empty text if clients need none. Returns no value if
+   * the client has a certificate instead.
+   */
+  public Optional<String> keyOf(HttpServerRequest request) {
+    return key == null ? Optional.of("") : Optional.ofNullable(given(request));
+  }
+
+  /**
+   * Returns why the sender of a request may not send messages, or null if it may.
+   *
+   * @param client the sender, see {@link #identify(HttpServerRequest)}
+   */
+  public @Nullable Problem refusal(HttpServerRequest request, @Nullable Client client) {
+    Problem refusal = refusal(client);
+    if (refusal == null && client != null && request.query() != null) {
+      // An explanation shows the conditions of rules.
+      return "true".equals(request.getParam("explain")) ? client.refusal(Role.READERS) : null;
+    }
+    return refusal;
+  }
+
+  /** Returns why a client may not send messages, or null if it may. */
+  public @Nullable Problem refusal(@Nullable Client client) {
+    return client == null ? unauthorized() : client.refusal(Role.SENDERS);
+  }
+
+  /** Returns the name of a client. Throws if the client may not send messages. */
+  public String requireSender(@Nullable Client client) throws Refused {
+    if (client == null) {
+      throw new Refused(unauthorized());
+    }
+    Refused.ifPresent(client.refusal(Role.SENDERS));
+    return client.name();
+  }
+
+  /** Returns the error for clients without a valid key. */
+  public Problem unauthorized() {
+    return ProblemCode.UNAUTHORIZED.problem(
+        "the request has no valid key; send Authorization: Bearer dk_… or X-API-Key: dk_… with the"
+            + " key that distric dev prints, or with one from distric token create. A ticket is"
+            + " valid for one minute, and only for streams");
+  }
+
+  /**
+   * Returns the name of the client that sent these headers, or null if it may not send messages.
+   */
+  public @Nullable String client(@Nullable String authorization, @Nullable String apiKey) {
+    Client client = identify(authorization, apiKey);
+    return client == null || client.refusal(Role.SENDERS) != null ? null : client.name();
+  }
+
+  /**
+   * Returns the client with these headers, or with the certificate of the connection if there is no
+   * key. Null if neither is valid.
+   *
+   * @param session returns the TLS session of the connection, or null
+   */
+  public @Nullable Client identify(
+      @Nullable String authorization,
+      @Nullable String apiKey,
+      Supplier<@Nullable SSLSession> session) {
+    Client client = identify(authorization, apiKey);
+    return client == null && tls != null && given(authorization, apiKey) == null
+        ? tls.client(session.get())
+        : client;
+  }
+
+  private @Nullable Client identify(@Nullable String authorization, @Nullable String apiKey) {
+    if (key == null) {
+      return holder;
+    }
+    String given = given(authorization, apiKey);
+    if (given == null) {
+      return null;
+    }
+    boolean known = MessageDigest.isEqual(key, given.getBytes(StandardCharsets.UTF_8));
+    return known ? holder : tokens.apply(given);
+  }
+
+  /** Returns the ticket of a request that opens a stream. Other requests have none. */
+  private static Optional<String> ticketOf(HttpServerRequest request) {
+    boolean possible =
+        request.query() != null
+            && HttpMethod.GET.equals(request.method())
+            && Tickets.Stream.find(HttpResponses.path(request)).isPresent();
+    return possible ? Optional.ofNullable(request.getParam(TICKET)) : Optional.empty();
+  }
+
+  private static @Nullable String given(HttpServerRequest request) {
+    return given(request.getHeader(HttpHeaders.AUTHORIZATION), request.getHeader(API_KEY));
+  }
+
+  private static @Nullable String given(@Nullable String authorization, @Nullable String apiKey) {
+    if (authorization != null && authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+      return authorization.substring(BEARER.length()).trim();
+    }
+    return apiKey;
+  }
+}

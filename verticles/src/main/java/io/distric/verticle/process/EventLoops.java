@@ -1,0 +1,172 @@
+package io.distric.verticle.process;
+
+import io.distric.verticle.FailureText;
+import io.netty.channel.EventLoopGroup;
+import io.vertx.core.Context;
+import io.vertx.core.Deployable;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.dns.AddressResolverOptions;
+import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.impl.VertxThread;
+import io.vertx.core.internal.CloseFuture;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.spi.transport.Transport;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The event loops of a node. The methods block until Vert.x has finished, so they must not be
+ * called on an event loop.
+ */
+public final class EventLoops {
+
+  private static final int BLOCKED_CHECK_SECONDS = 5;
+
+  /** One second. Vert.x documents this option in milliseconds, but counts nanoseconds. */
+  private static final int HOSTS_NANOS_MAX = 1_000_000_000;
+
+  /** Default of Netty: share of the time of an event loop for network traffic. */
+  private static final int IO_PERCENT = 50;
+
+  private final Vertx vertx;
+  private final EventLoopWatch watch;
+  private final List<EventLoopGroup> reserved = new CopyOnWriteArrayList<>();
+
+  private EventLoops(Vertx vertx, int loops) {
+    this.vertx = vertx;
+    this.watch = new EventLoopWatch(vertx, loops);
+  }
+
+  /** Starts Vert.x for a process that clients cannot connect to. */
+  public static EventLoops start(int configured) {
+    return start(configured, Integer.MAX_VALUE);
+  }
+
+  /**
+   * Starts Vert.x.
+   *
+   * @param configured number of event loops; 0: half of the processors, at least one
+   * @param handshakesMax maximum number of connections to a port that have not finished their
+   *     handshake
+   */
+  public static EventLoops start(int configured, int handshakesMax) {
+    int processors = Runtime.getRuntime().availableProcessors();
+    int loops = configured > 0 ? configured : Math.max(1, processors / 2);
+    VertxOptions options =
+        new VertxOptions()
+            .setEventLoopPoolSize(loops)
+            .setBlockedThreadCheckInterval(BLOCKED_CHECK_SECONDS)
+            .setBlockedThreadCheckIntervalUnit(TimeUnit.SECONDS)
+            .setAddressResolverOptions(resolver())
+            .setFileSystemOptions(
+                new FileSystemOptions()
+                    .setClassPathResolvingEnabled(false)
+                    .setFileCachingEnabled(false));
+    Vertx vertx =
+        Vertx.builder().with(options).withTransport(ServerTransport.limited(handshakesMax)).build();
+    LocalCodec.register(vertx.eventBus());
+    return new EventLoops(vertx, loops);
+  }
+
+  /**
+   * Options for finding addresses. By default, Vert.x reads the hosts file only once, and would not
+   * find a node that has moved to another address.
+   */
+  public static AddressResolverOptions resolver() {
+    return new AddressResolverOptions().setHostsRefreshPeriod(HOSTS_NANOS_MAX);
+  }
+
+  public EventLoopWatch watch() {
+    return watch;
+  }
+
+  public Vertx vertx() {
+    return vertx;
+  }
+
+  /** Deploys a verticle. Closing the result undeploys it. */
+  public AutoCloseable deploy(Deployable verticle) throws IOException, InterruptedException {
+    String id = await(vertx.deployVerticle(verticle));
+    return () -> await(vertx.undeploy(id));
+  }
+
+  /**
+   * Deploys a verticle on an event loop of its own, so that it answers operators while the others
+   * are blocked. Closing the result undeploys it. The event loop ends with {@link #close}, or at
+   * once if the verticle does not start.
+   */
+  public AutoCloseable deployAlone(VerticleBase verticle) throws IOException, InterruptedException {
+    VertxInternal internal = (VertxInternal) vertx;
+    EventLoopGroup loop =
+        internal
+            .transport()
+            .eventLoopGroup(
+                Transport.IO_EVENT_LOOP_GROUP,
+                1,
+                task -> new VertxThread(task, "operators", false, 1, TimeUnit.SECONDS),
+                IO_PERCENT);
+    reserved.add(loop);
+    // Vert.x adds what the verticle opens, such as its server.
+    CloseFuture open = new CloseFuture();
+    ContextInternal context =
+        internal.contextBuilder().withEventLoop(loop.next()).withCloseFuture(open).build();
+    try {
+      await(call(context, verticle::deploy));
+    } catch (IOException failed) {
+      var _ = open.close().onComplete(closed -> end(loop));
+      throw failed;
+    }
+    // Without this counter, the watch would not notice that the event loop is blocked.
+    await(call(context, watch.counter()::deploy));
+    return () -> {
+      await(call(context, verticle::undeploy));
+      await(open.close());
+    };
+  }
+
+  /** A method of a verticle that must run on its event loop. */
+  private interface Step {
+    Future<?> on(Context context) throws Exception;
+  }
+
+  private static Future<?> call(ContextInternal context, Step step) {
+    Promise<Object> done = context.promise();
+    context.runOnContext(
+        begin -> {
+          try {
+            var _ = step.on(context).<Object>mapEmpty().onComplete(done);
+          } catch (Exception e) {
+            done.fail(e);
+          }
+        });
+    return done.future();
+  }
+
+  public void close() throws IOException, InterruptedException {
+    await(vertx.close());
+    reserved.forEach(this::end);
+  }
+
+  private void end(EventLoopGroup loop) {
+    reserved.remove(loop);
+    var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+  }
+
+  private static <T> T await(Future<T> future) throws IOException, InterruptedException {
+    try {
+      return future.toCompletionStage().toCompletableFuture().get();
+    } catch (ExecutionException e) {
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      throw new IOException(FailureText.of(cause), cause);
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package io.distric.verticle.process;
+
+import io.distric.config.TelemetryConfig;
+
+/**
+ * Settings of the whole process: its log, its standard streams, and its end when the heap is full.
+ */
+public final class ProcessSettings {
+
+  private static volatile boolean startedByMain;
+
+  private ProcessSettings() {}
+
+  /** Remembers that {@code Main} started the process, so that all settings apply. */
+  public static void setStartedByMain() {
+    startedByMain = true;
+  }
+
+  public static void apply(TelemetryConfig config) {
+    Logging.apply(config);
+    Logging.queueStandardStreams();
+    OutOfMemory.exitWhenHeapIsFull();
+  }
+
+  /**
+   * Applies all settings if {@code Main} started the process. Other applications keep their own
+   * settings. If such an application has not configured Logback, only the log is configured,
+   * because Logback would print debug messages.
+   */
+  public static void applyToOwnProcess(TelemetryConfig config) {
+    if (startedByMain) {
+      apply(config);
+    } else if (Logging.hasDefaults()) {
+      Logging.apply(config);
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package io.distric.verticle.process;
+
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+
+/**
+ * Writes lines to a {@link LogQueue}. Not thread-safe: only for a {@code PrintStream}, which has a
+ * lock.
+ */
+final class QueuedStream extends OutputStream {
+
+  private static final int LINE_BYTES_MAX = 16 << 10;
+
+  private final LogQueue queue;
+  private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+
+  QueuedStream(LogQueue queue) {
+    this.queue = queue;
+  }
+
+  @Override
+  public void write(int one) {
+    line.write(one);
+    if (one == '\n' || line.size() >= LINE_BYTES_MAX) {
+      queue.add(line.toByteArray());
+      line.reset();
+    }
+  }
+
+  @Override
+  public void write(byte[] bytes, int from, int length) {
+    for (int i = from; i < from + length; i++) {
+      write(bytes[i]);
+    }
+  }
+}

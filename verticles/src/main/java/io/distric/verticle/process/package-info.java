@@ -1,0 +1,5 @@
+/** The Java process of a node: its log, event loops and metrics, and the checks that end it. */
+@NullMarked
+package io.distric.verticle.process;
+
+import org.jspecify.annotations.NullMarked;

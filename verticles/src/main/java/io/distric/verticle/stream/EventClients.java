@@ -1,0 +1,61 @@
+package io.distric.verticle.stream;
+
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.command.TaggedFields;
+import io.distric.protocol.EventBatch;
+import io.distric.workflow.InstanceQueries;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * Finds the client whose message has caused an event. Different clients can use the same message
+ * id.
+ *
+ * @param stored fields of the instances whose events were read from the journal
+ */
+record EventClients(Map<UUID, TaggedFields> stored) {
+
+  /** For events that come from the engine, which have the fields of their instance. */
+  static final EventClients LIVE = new EventClients(Map.of());
+
+  /** Looks up the instances of events from the journal, if a filter needs their clients. Blocks. */
+  static EventClients read(List<EventBatch> page, StreamFilter filter, InstanceQueries queries)
+      throws IOException {
+    if (filter.client() == null) {
+      return LIVE;
+    }
+    Map<UUID, TaggedFields> stored = new HashMap<>();
+    for (EventBatch batch : page) {
+      for (Event event : batch.events()) {
+        UUID id = event.instance();
+        if (id != null && filter.passes(event) && !stored.containsKey(id)) {
+          stored.put(id, queries.find(id).map(InstanceRecord::fields).orElse(TaggedFields.NONE));
+        }
+      }
+    }
+    return new EventClients(stored);
+  }
+
+  /** Returns whether the event at a position of its batch belongs to a client. */
+  boolean belongsTo(String client, List<Event> events, int position) {
+    int cause = position;
+    // The events that rules emit follow the event of their message.
+    while (cause > 0 && events.get(cause) instanceof Event.RuleEmitted) {
+      cause--;
+    }
+    return switch (events.get(cause)) {
+      case Event.MessageAccepted accepted -> client.equals(accepted.client());
+      case Event.InstanceChanged changed -> owns(client, changed.instance(), changed.fields());
+      case Event.TaskChanged changed -> owns(client, changed.instance(), changed.fields());
+      case Event.RuleEmitted _, Event.ClusterChanged _ -> false;
+    };
+  }
+
+  private boolean owns(String client, UUID instance, TaggedFields live) {
+    return client.equals(stored.getOrDefault(instance, live).text(TaggedFields.Field.CLIENT));
+  }
+}

@@ -1,0 +1,90 @@
+package io.distric.verticle.stream;
+
+import io.distric.api.Event;
+import io.distric.api.Event.ClusterChanged;
+import io.distric.api.Event.InstanceChanged;
+import io.distric.api.Event.MessageAccepted;
+import io.distric.api.Event.RuleEmitted;
+import io.distric.api.Event.TaskChanged;
+import io.distric.api.EventJson;
+import io.distric.api.EventTypes;
+import io.distric.api.ProblemCode;
+import io.distric.verticle.RefusedException;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The events that a subscription selects. A component that is null selects all.
+ *
+ * @param messageId id of the message concerned
+ * @param client client that sent the message; {@link EventClients} checks it
+ * @param workflow workflow of the instance concerned
+ * @param instance id of the instance concerned
+ * @param topic topic of an event that a rule emits
+ * @param types types of the events
+ */
+record StreamFilter(
+    @Nullable String messageId,
+    @Nullable String client,
+    @Nullable String workflow,
+    @Nullable UUID instance,
+    @Nullable String topic,
+    @Nullable EventTypes types) {
+
+  /** Selects all events. */
+  static final StreamFilter ALL = new StreamFilter(null, null, null, null, null, null);
+
+  /** Returns whether an event passes all parts except the client. */
+  boolean passes(Event event) {
+    return (messageId == null || messageId.equals(event.messageId()))
+        && (workflow == null || workflow.equals(workflowOf(event)))
+        && (topic == null || topic.equals(topicOf(event)))
+        && (types == null || types.includes(EventJson.type(event)))
+        && (instance == null || instance.equals(event.instance()));
+  }
+
+  /** Returns whether events of a type can pass that describe the cluster, and are not stored. */
+  boolean includes(String type) {
+    return client == null && (types == null || types.includes(type));
+  }
+
+  /**
+   * Returns the filter for a client that may follow only some events.
+   *
+   * @throws RefusedException if this filter selects others
+   */
+  StreamFilter within(StreamFilter scope) {
+    return new StreamFilter(
+        both("message_id", messageId, scope.messageId),
+        both("client", client, scope.client),
+        both("workflow_id", workflow, scope.workflow),
+        both("workflow_instance_id", instance, scope.instance),
+        both("topic", topic, scope.topic),
+        both("type", types, scope.types));
+  }
+
+  private static <T> @Nullable T both(String key, @Nullable T wanted, @Nullable T allowed) {
+    if (wanted != null && allowed != null && !wanted.equals(allowed)) {
+      throw new RefusedException(
+          ProblemCode.ROLE_MISSING.at(
+              "the ticket shows only events with the %s '%s', not '%s'"
+                  .formatted(key, allowed, wanted),
+              "/filter/" + key));
+    }
+    return allowed == null ? wanted : allowed;
+  }
+
+  static @Nullable String topicOf(Event event) {
+    return event instanceof RuleEmitted emitted ? emitted.topic() : null;
+  }
+
+  static @Nullable String workflowOf(Event event) {
+    return switch (event) {
+      case InstanceChanged changed -> changed.workflow();
+      case TaskChanged changed -> changed.workflow();
+      case MessageAccepted accepted -> null;
+      case RuleEmitted emitted -> null;
+      case ClusterChanged changed -> null;
+    };
+  }
+}

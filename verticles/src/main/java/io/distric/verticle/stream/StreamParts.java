@@ -1,0 +1,39 @@
+package io.distric.verticle.stream;
+
+import io.distric.access.Client;
+import io.distric.api.ClusterCursors;
+import io.distric.config.NodeConfig;
+import io.distric.replica.ReplicaGroup;
+import io.distric.storage.EventJournal;
+import io.distric.workflow.InstanceQueries;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Services that the event streams of a node use. All are thread-safe.
+ *
+ * @param config configuration of the node
+ * @param streamClients returns the client that opened a stream; null if its key has become invalid
+ * @param queries reads running and finished workflow instances
+ * @param journals the event journal of each partition, in order
+ * @param cursors writes the cursors that clients get
+ * @param logs state of the replicated log of a partition. Does not block
+ * @param registry metrics of the node
+ */
+public record StreamParts(
+    NodeConfig config,
+    Function<HttpServerRequest, @Nullable Client> streamClients,
+    InstanceQueries queries,
+    List<EventJournal> journals,
+    ClusterCursors cursors,
+    IntFunction<ReplicaGroup.Status> logs,
+    PrometheusMeterRegistry registry) {
+
+  public StreamParts {
+    journals = List.copyOf(journals);
+  }
+}
