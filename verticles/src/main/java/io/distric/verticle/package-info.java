@@ -1,4 +1,4 @@
-/** Code that several verticles share. */
+/** Code that the packages of all layers share. */
 @NullMarked
 package io.distric.verticle;
 

@@ -44,7 +44,7 @@ final class ArchitectureTest {
   void shouldLetLaunchWireTheVerticles() {
     // when
     EvaluationResult result =
-        new DependencyRules(PLANTED).verticlesUseOnlyProtocol().evaluate(PLANTED_CLASSES);
+        new DependencyRules(PLANTED).verticlesUseLowerLayers().evaluate(PLANTED_CLASSES);
 
     // then
     assertTrue(result.getFailureReport().getDetails().stream().noneMatch(d -> d.contains("Wires")));
@@ -66,7 +66,8 @@ final class ArchitectureTest {
 
   private static Stream<Case> dependencyCases() {
     return Stream.of(
-        dependency("direction of dependencies", DependencyRules::direction, "UsesVerticle"),
+        dependency(
+            "direction of dependencies", DependencyRules::direction, "UsesVerticle", "UsesCore"),
         dependency("no threads in rule-dsl", DependencyRules::ruleDslStandsAlone, "UsesThread"),
         dependency(
             "task-api uses only the JDK", DependencyRules::taskApiNeedsOnlyTheJdk, "UsesLogger"),
@@ -74,7 +75,14 @@ final class ArchitectureTest {
         dependency("Ratis only in replica", DependencyRules::ratisOnlyInReplica, "UsesRatis"),
         dependency("ANTLR only in readers", DependencyRules::antlrOnlyInReaders, "UsesAntlr"),
         dependency("MVEL only in its adapter", DependencyRules::mvelOnlyInAdapter, "UsesMvel"),
-        dependency("separate verticles", DependencyRules::verticlesUseOnlyProtocol, "UsesIngest"),
+        dependency(
+            "layers of verticles",
+            DependencyRules::verticlesUseLowerLayers,
+            "UsesIngest",
+            "UsesOwnLayer"),
+        dependency("each package has a layer", DependencyRules::verticlesAreInLayers, "HasNoLayer"),
+        dependency("layers of formats", DependencyRules::formatsUseLowerLayers, "UsesMessage"),
+        dependency("no server in commands", DependencyRules::commandLineUsesNoServer, "UsesServer"),
         dependency(
             "no package cycles",
             DependencyRules::noPackageCycles,

@@ -26,6 +26,7 @@ record BannedUse(Pattern use, String where, List<String> except, String instead)
               "take a java.time.InstantSource as a constructor parameter",
               "/verticle/launch/",
               "/verticle/cli/",
+              "/verticle/cluster/",
               "/telemetry/"),
           ban(
               "^System\\.(out|err)$",
@@ -34,7 +35,8 @@ record BannedUse(Pattern use, String where, List<String> except, String instead)
               "/peers/",
               "/task/host/",
               "/verticle/cli/",
-              "/verticle/launch/"),
+              "/verticle/launch/",
+              "/verticle/process/"),
           ban("^String\\.format\\((?!(Locale\\.)?ROOT)", "/src/main/", "give Locale.ROOT first"),
           ban(
               "^(new (java\\.util\\.)?Random\\($|Math\\.random\\()",

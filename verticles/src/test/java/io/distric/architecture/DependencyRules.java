@@ -1,9 +1,9 @@
 package io.distric.architecture;
 
-import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 record DependencyRules(String root) {
 
   private static final String[] CORE = {
+    "codec",
+    "command",
+    "api",
     "protocol",
     "message",
     "access",
@@ -39,7 +42,10 @@ record DependencyRules(String root) {
     "webhook"
   };
 
-  /** In the order grammar, rule-dsl, runtime, verticles, only later modules use earlier ones. */
+  /**
+   * In the order grammar, rule-dsl, runtime, verticles, only later modules use earlier ones. The
+   * client uses none of them.
+   */
   ArchRule direction() {
     return layeredArchitecture()
         .consideringOnlyDependenciesInLayers()
@@ -53,10 +59,14 @@ record DependencyRules(String root) {
         .layer("core")
         .definedBy(
             resideInAnyPackage(packages(CORE)).and(resideOutsideOfPackage(packageOf("task.api"))))
+        .layer("client")
+        .definedBy(packages("client"))
         .layer("verticles")
         .definedBy(packages("verticle"))
         .whereLayer("verticles")
         .mayNotBeAccessedByAnyLayer()
+        .whereLayer("client")
+        .mayOnlyBeAccessedByLayers("verticles")
         .whereLayer("core")
         .mayOnlyBeAccessedByLayers("verticles")
         .whereLayer("task-api")
@@ -147,15 +157,27 @@ record DependencyRules(String root) {
         .allowEmptyShould(true);
   }
 
-  /** Only {@code launch}, which starts the verticles, uses their classes. */
-  ArchRule verticlesUseOnlyProtocol() {
-    return slices()
-        .matching(root + ".verticle.(*)..")
+  ArchRule verticlesUseLowerLayers() {
+    return Layers.ofVerticles(root).useOnlyLowerLayers();
+  }
+
+  ArchRule verticlesAreInLayers() {
+    return Layers.ofVerticles(root).containAllPackages();
+  }
+
+  ArchRule formatsUseLowerLayers() {
+    return Layers.ofFormats(root).useOnlyLowerLayers();
+  }
+
+  ArchRule commandLineUsesNoServer() {
+    return noClasses()
+        .that()
+        .resideInAPackage(packageOf("verticle.cli"))
         .should()
-        .notDependOnEachOther()
-        .ignoreDependency(resideInAPackage(packageOf("verticle.launch")), alwaysTrue())
-        .because("verticles communicate through io.distric.protocol")
-        .allowEmptyShould(true);
+        .dependOnClassesThat(
+            resideInAPackage(packageOf("verticle.*"))
+                .and(resideOutsideOfPackages(packages("verticle.cli", "verticle.authoring"))))
+        .because("commands reach a node through its API");
   }
 
   ArchRule noPackageCycles() {

@@ -1,7 +1,4 @@
-/**
- * HTTP routes to read instances, tasks, events, health, metrics and the cluster, and to change the
- * catalog.
- */
+/** The HTTP routes for instances, tasks, the catalog, keys, the cluster, health and metrics. */
 @NullMarked
 package io.distric.verticle.admin;
 

@@ -1,4 +1,4 @@
 package io.distric.architecture.planted.verticle.ingest;
 
-/** A class that only its own verticle may use. */
+/** A class that only its own package and higher layers may use. */
 public final class Inner {}

@@ -1,0 +1,99 @@
+package io.distric.architecture;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.lang.ArchCondition;
+import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.ConditionEvents;
+import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * An order of packages. A package can use the packages of lower layers, but not the other packages
+ * of its own layer. A subpackage counts as its parent.
+ *
+ * @param parent the package that contains the ordered ones
+ * @param layers names of the packages in each layer, from the highest layer to the lowest
+ */
+record Layers(String parent, List<Set<String>> layers) {
+
+  private static final int UNDECLARED = -1;
+
+  /** The empty name is the package {@code verticle} itself. */
+  static Layers ofVerticles(String root) {
+    return new Layers(
+        root + ".verticle",
+        List.of(
+            Set.of("launch"),
+            Set.of("admin", "cli"),
+            Set.of("ingest", "stream"),
+            Set.of("http"),
+            Set.of("service"),
+            Set.of("authoring", "news"),
+            Set.of("cluster"),
+            Set.of("data"),
+            Set.of("coordinate", "evaluate", "execute", "gossip", "link"),
+            Set.of("process"),
+            Set.of("")));
+  }
+
+  /** Stored formats do not depend on public JSON, and neither depends on internal messages. */
+  static Layers ofFormats(String root) {
+    return new Layers(
+        root, List.of(Set.of("protocol"), Set.of("api"), Set.of("command"), Set.of("codec")));
+  }
+
+  ArchRule useOnlyLowerLayers() {
+    return rule(
+        new ArchCondition<>("use only packages of lower layers, see Layers") {
+          @Override
+          public void check(JavaClass type, ConditionEvents events) {
+            for (Dependency use : type.getDirectDependenciesFromSelf()) {
+              if (!mayUse(type, use.getTargetClass().getBaseComponentType())) {
+                events.add(SimpleConditionEvent.violated(use, use.getDescription()));
+              }
+            }
+          }
+        });
+  }
+
+  ArchRule containAllPackages() {
+    return rule(
+        new ArchCondition<>("be in a package that Layers declares") {
+          @Override
+          public void check(JavaClass type, ConditionEvents events) {
+            if (layer(type) == UNDECLARED) {
+              events.add(SimpleConditionEvent.violated(type, type.getName() + " is in no layer"));
+            }
+          }
+        });
+  }
+
+  private ArchRule rule(ArchCondition<JavaClass> condition) {
+    return classes().that().resideInAPackage(parent + "..").should(condition);
+  }
+
+  private boolean mayUse(JavaClass user, JavaClass used) {
+    return layer(used) == UNDECLARED || layer(user) < layer(used) || name(user).equals(name(used));
+  }
+
+  private int layer(JavaClass type) {
+    if (type.getName().startsWith(parent + ".")) {
+      String name = name(type);
+      for (int i = 0; i < layers.size(); i++) {
+        if (layers.get(i).contains(name)) {
+          return i;
+        }
+      }
+    }
+    return UNDECLARED;
+  }
+
+  private String name(JavaClass type) {
+    String below = type.getName().substring(parent.length() + 1);
+    return below.substring(0, Math.max(0, below.indexOf('.')));
+  }
+}

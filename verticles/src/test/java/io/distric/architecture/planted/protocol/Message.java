@@ -1,0 +1,4 @@
+package io.distric.architecture.planted.protocol;
+
+/** A message between verticles. */
+public final class Message {}
