@@ -12,25 +12,23 @@ import io.distric.codec.JsonText;
 import io.distric.dsl.value.Value;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.JsonBody;
-import io.distric.verticle.http.RequestGate;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
+import io.distric.verticle.http.Routes;
 import java.security.SecureRandom;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.HexFormat;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Routes for access keys and the audit log. */
-public final class AccessRoutes {
+public final class AccessRoutes implements Routes {
 
-  private static final String TOKENS = "/api/v1/tokens";
   private static final int BODY_BYTES_MAX = 4 << 10;
   private static final Set<String> BODY_KEYS = Set.of("client", "roles", "expires_at");
   private static final int TOKENS_MAX = 1_000;
@@ -48,11 +46,12 @@ public final class AccessRoutes {
     this.access = access;
   }
 
-  public void mount(Router router) {
-    router.get(TOKENS).handler(context -> threads.json(context, this::tokens));
-    router.post(TOKENS).handler(this::create);
-    router.delete(TOKENS + "/:id").handler(this::revoke);
-    router.get("/api/v1/audit").handler(this::audit);
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("listTokens", call -> threads.json(call, this::tokens));
+    handlers.on("createToken", this::create);
+    handlers.on("revokeToken", this::revoke);
+    handlers.on("listAudit", this::audit);
   }
 
   private JsonText tokens() {
@@ -61,9 +60,9 @@ public final class AccessRoutes {
     return out.endList().endObject();
   }
 
-  private void create(RoutingContext context) {
-    Author author = RequestGate.author(context);
-    JsonBody.read(context, BODY_BYTES_MAX, BODY_KEYS, threads, body -> create(author, body));
+  private void create(Call call) {
+    Author author = call.author();
+    JsonBody.read(call, BODY_BYTES_MAX, BODY_KEYS, threads, body -> create(author, body));
   }
 
   private JsonText create(Author author, JsonBody body) throws InterruptedException {
@@ -124,11 +123,11 @@ public final class AccessRoutes {
     }
   }
 
-  private void revoke(RoutingContext context) {
-    Author author = RequestGate.author(context);
-    String id = Objects.requireNonNull(context.pathParam("id"));
+  private void revoke(Call call) {
+    Author author = call.author();
+    String id = call.pathParam("id");
     threads.json(
-        context,
+        call,
         () -> {
           Token token =
               access
@@ -145,10 +144,10 @@ public final class AccessRoutes {
         });
   }
 
-  private void audit(RoutingContext context) {
-    int limit = CatalogRequest.limit(context.request());
-    long after = CatalogRequest.after(context.request(), 0);
-    threads.json(context, () -> audit(after, limit));
+  private void audit(Call call) {
+    int limit = CatalogRequest.limit(call.request());
+    long after = CatalogRequest.after(call.request(), 0);
+    threads.json(call, () -> audit(after, limit));
   }
 
   private JsonText audit(long after, int limit) {

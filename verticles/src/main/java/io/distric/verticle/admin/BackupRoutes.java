@@ -2,11 +2,12 @@ package io.distric.verticle.admin;
 
 import io.distric.api.ProblemCode;
 import io.distric.verticle.FailureText;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.ResponseStream;
+import io.distric.verticle.http.Routes;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.Semaphore;
@@ -14,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The route that writes a backup. Thread-safe. */
-public final class BackupRoutes {
+public final class BackupRoutes implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupRoutes.class);
   private static final int RETRY_SECONDS = 10;
@@ -37,30 +38,31 @@ public final class BackupRoutes {
     this.source = source;
   }
 
-  public void mount(Router router) {
-    router.get("/api/v1/backup").handler(this::backup);
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("backup", this::backup);
   }
 
-  private void backup(RoutingContext context) {
+  private void backup(Call call) {
     boolean history =
-        context.request().getParam("history") == null
-            || CatalogRequest.flag(context.request(), "history");
-    if (context.request().method().equals(HttpMethod.HEAD)) {
-      context.response().end();
+        call.request().getParam("history") == null
+            || CatalogRequest.flag(call.request(), "history");
+    if (call.request().method().equals(HttpMethod.HEAD)) {
+      call.response().end();
       return;
     }
     if (!permit.tryAcquire()) {
       HttpResponses.problem(
-          context.request(),
+          call.request(),
           ProblemCode.OVERLOADED.retry(
               "this node is writing another backup; wait until it is complete", RETRY_SECONDS));
       return;
     }
-    ResponseStream out = new ResponseStream(context.response(), "application/zip");
-    Thread.ofVirtual().name("distric-backup").start(() -> write(context, out, history));
+    ResponseStream out = new ResponseStream(call.response(), "application/zip");
+    Thread.ofVirtual().name("distric-backup").start(() -> write(call, out, history));
   }
 
-  private void write(RoutingContext context, ResponseStream out, boolean history) {
+  private void write(Call call, ResponseStream out, boolean history) {
     try {
       source.writeTo(out, history);
       out.close();
@@ -71,7 +73,7 @@ public final class BackupRoutes {
       out.fail(
           () ->
               HttpResponses.problem(
-                  context.request(),
+                  call.request(),
                   ProblemCode.OVERLOADED.retry(
                       "the backup failed: " + FailureText.of(failed), RETRY_SECONDS)));
     } finally {

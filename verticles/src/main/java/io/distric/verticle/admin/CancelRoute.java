@@ -7,17 +7,18 @@ import io.distric.codec.JsonText;
 import io.distric.command.Command;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.PathIds;
+import io.distric.verticle.http.Routes;
 import io.distric.workflow.InstanceQueries;
 import io.vertx.core.eventbus.EventBus;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.UUID;
 
 /** The route that cancels a workflow instance. Thread-safe. */
-final class CancelRoute {
+public final class CancelRoute implements Routes {
 
   /** Error code of a cancelled instance. */
   private static final String CANCELLED = "cancelled";
@@ -26,24 +27,24 @@ final class CancelRoute {
   private final InstanceRoutes instances;
   private final BlockingReads threads;
 
-  CancelRoute(InstanceQueries queries, InstanceRoutes instances, BlockingReads threads) {
+  public CancelRoute(InstanceQueries queries, InstanceRoutes instances, BlockingReads threads) {
     this.queries = queries;
     this.instances = instances;
     this.threads = threads;
   }
 
-  void mount(Router router) {
-    router.post("/api/v1/instances/:id/cancel").handler(this::cancel);
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("cancelInstance", this::cancel);
   }
 
-  private void cancel(RoutingContext context) {
-    EventBus bus = context.vertx().eventBus();
-    UUID id = PathIds.parse(Objects.requireNonNull(context.pathParam("id")));
+  private void cancel(Call call) {
+    EventBus bus = call.vertx().eventBus();
+    UUID id = PathIds.parse(call.pathParam("id"));
     String reason =
-        Objects.requireNonNullElse(
-            context.request().getParam("reason"), "an operator cancelled it");
-    boolean now = CatalogRequest.flag(context.request(), "now");
-    threads.json(context, () -> cancel(bus, new Command.CancelInstance(id, reason, now)));
+        Objects.requireNonNullElse(call.request().getParam("reason"), "an operator cancelled it");
+    boolean now = CatalogRequest.flag(call.request(), "now");
+    threads.json(call, () -> cancel(bus, new Command.CancelInstance(id, reason, now)));
   }
 
   /** Cancels an instance, and waits until this node shows the change. */

@@ -6,11 +6,11 @@ import io.distric.config.CatalogConfig;
 import io.distric.dsl.source.SourceText;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.BodyPieces;
+import io.distric.verticle.http.Call;
 import io.distric.verticle.http.HttpResponses;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.ext.web.RoutingContext;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +37,7 @@ final class CatalogBody {
 
   private static final int RETRY_SECONDS = 1;
 
-  private final RoutingContext context;
+  private final Call call;
   private final long bytesMax;
   private final UploadBudget budget;
   private final Function<byte[], SourceText> decoder;
@@ -47,17 +47,17 @@ final class CatalogBody {
   private boolean refused;
 
   private CatalogBody(
-      RoutingContext context,
+      Call call,
       long bytesMax,
       UploadBudget budget,
       Function<byte[], SourceText> decoder,
       Consumer<SourceText> taker) {
     this.decoder = decoder;
-    this.context = context;
+    this.call = call;
     this.bytesMax = bytesMax;
     this.budget = budget;
     this.taker = taker;
-    this.bytes = new BodyPieces(expected(context.request().getHeader(HttpHeaders.CONTENT_LENGTH)));
+    this.bytes = new BodyPieces(expected(call.request().getHeader(HttpHeaders.CONTENT_LENGTH)));
   }
 
   private int expected(@Nullable String contentLength) {
@@ -68,16 +68,15 @@ final class CatalogBody {
   }
 
   /** Reads a body with a text in YAML, JSON or the rule language. */
-  static void read(
-      RoutingContext context, long bytesMax, UploadBudget budget, Consumer<SourceText> taker) {
-    String type = context.request().getHeader(HttpHeaders.CONTENT_TYPE);
-    read(context, bytesMax, budget, body -> source(type, body), taker);
+  static void read(Call call, long bytesMax, UploadBudget budget, Consumer<SourceText> taker) {
+    String type = call.request().getHeader(HttpHeaders.CONTENT_TYPE);
+    read(call, bytesMax, budget, body -> source(type, body), taker);
   }
 
   /**
    * Reads a body.
    *
-   * @param context context of the request
+   * @param call the request
    * @param bytesMax maximum length
    * @param budget memory limit for all requests
    * @param decoder converts the body to a text, possibly on another thread. Throws {@link
@@ -85,14 +84,14 @@ final class CatalogBody {
    * @param taker gets the text on the event loop
    */
   static void read(
-      RoutingContext context,
+      Call call,
       long bytesMax,
       UploadBudget budget,
       Function<byte[], SourceText> decoder,
       Consumer<SourceText> taker) {
-    CatalogBody body = new CatalogBody(context, bytesMax, budget, decoder, taker);
-    HttpServerRequest request = context.request();
-    context.addEndHandler(_ -> body.release());
+    CatalogBody body = new CatalogBody(call, bytesMax, budget, decoder, taker);
+    HttpServerRequest request = call.request();
+    call.onEnd(body::release);
     request.handler(body::chunk);
     request.endHandler(_ -> body.end());
   }
@@ -128,11 +127,10 @@ final class CatalogBody {
       return;
     }
     if (bytes.size() > SHORT_BYTES) {
-      context
-          .vertx()
+      call.vertx()
           .executeBlocking(this::decode, false)
           .onSuccess(text -> passOn(() -> Objects.requireNonNull(text)))
-          .onFailure(context::fail);
+          .onFailure(call::fail);
     } else {
       passOn(this::decode);
     }
@@ -142,7 +140,7 @@ final class CatalogBody {
     try {
       taker.accept(text.get());
     } catch (RuntimeException e) {
-      context.fail(e);
+      call.fail(e);
     }
   }
 
@@ -188,7 +186,7 @@ final class CatalogBody {
   private void refuse(Problem problem) {
     refused = true;
     bytes.clear();
-    HttpResponses.problem(context.request(), problem);
+    HttpResponses.problem(call.request(), problem);
   }
 
   /** Returns {@code json}, {@code yaml} or {@code distric}, or an empty text for other types. */

@@ -15,22 +15,20 @@ import io.distric.dsl.source.SourceText;
 import io.distric.message.InvalidDescriptorsException;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.HttpResponses;
+import io.distric.verticle.http.Routes;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.util.Objects;
+import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** Routes to list, read and change single items of a kind, such as rules. */
-final class CatalogItemRoutes {
+final class CatalogItemRoutes implements Routes {
 
   private final ItemKind kind;
-  private final String path;
   private final CatalogService service;
   private final CatalogWrites writes;
   private final BlockingReads reads;
@@ -45,7 +43,6 @@ final class CatalogItemRoutes {
       long bytesMax,
       UploadBudget budget) {
     this.kind = kind;
-    this.path = "/api/v1/" + kind.word() + "s";
     this.service = service;
     this.writes = writes;
     this.reads = reads;
@@ -53,21 +50,28 @@ final class CatalogItemRoutes {
     this.budget = budget;
   }
 
-  void mount(Router router) {
-    router.get(path).handler(this::list);
+  @Override
+  public void bind(Handlers handlers) {
+    String name = name();
+    handlers.on("list" + name + "s", this::list);
     // A descriptor set contains no id, so that only PUT can store it.
     if (kind != ItemKind.DESCRIPTOR) {
-      router.post(path).handler(this::create);
+      handlers.on("create" + name, this::create);
     }
-    router.get(path + "/:id").handler(this::get);
-    router.put(path + "/:id").handler(this::put);
-    router.delete(path + "/:id").handler(this::delete);
+    handlers.on("get" + name, this::get);
+    handlers.on("put" + name, this::put);
+    handlers.on("delete" + name, this::delete);
   }
 
-  private void list(RoutingContext context) {
-    int limit = CatalogRequest.limit(context.request());
-    String after = CatalogRequest.after(context.request());
-    reads.json(context, () -> page(after, limit));
+  /** Returns the kind as the ids of operations contain it. */
+  private String name() {
+    return kind.word().substring(0, 1).toUpperCase(Locale.ROOT) + kind.word().substring(1);
+  }
+
+  private void list(Call call) {
+    int limit = CatalogRequest.limit(call.request());
+    String after = CatalogRequest.after(call.request());
+    reads.json(call, () -> page(after, limit));
   }
 
   private JsonText page(String after, int limit) {
@@ -84,9 +88,9 @@ final class CatalogItemRoutes {
         item -> item.key().id());
   }
 
-  private void get(RoutingContext context) {
-    ItemKey key = key(context);
-    reads.run(context, () -> find(key), item -> answer(context, item));
+  private void get(Call call) {
+    ItemKey key = key(call);
+    reads.run(call, () -> find(key), item -> answer(call, item));
   }
 
   private CatalogItem find(ItemKey key) {
@@ -97,28 +101,25 @@ final class CatalogItemRoutes {
             () -> new RefusedException(ProblemCode.ITEM_NOT_FOUND.problem("there is no " + key)));
   }
 
-  private void create(RoutingContext context) {
-    CatalogRequest.checkWait(context.request());
+  private void create(Call call) {
+    CatalogRequest.checkWait(call.request());
     // The id is in the body.
     ItemKey any = new ItemKey(kind, "");
     CatalogBody.read(
-        context,
-        bytesMax,
-        budget,
-        source -> store(context, any, source, true, OptionalLong.empty()));
+        call, bytesMax, budget, source -> store(call, any, source, true, OptionalLong.empty()));
   }
 
-  private void put(RoutingContext context) {
-    HttpServerRequest request = context.request();
+  private void put(Call call) {
+    HttpServerRequest request = call.request();
     CatalogRequest.checkWait(request);
-    ItemKey key = key(context);
+    ItemKey key = key(call);
     OptionalLong expected = CatalogRequest.ifMatch(request);
     boolean create = "*".equals(request.getHeader(HttpHeaders.IF_NONE_MATCH));
-    Consumer<SourceText> taker = source -> store(context, key, source, create, expected);
+    Consumer<SourceText> taker = source -> store(call, key, source, create, expected);
     if (kind == ItemKind.DESCRIPTOR) {
-      CatalogBody.read(context, bytesMax, budget, set -> descriptors(key.id(), set), taker);
+      CatalogBody.read(call, bytesMax, budget, set -> descriptors(key.id(), set), taker);
     } else {
-      CatalogBody.read(context, bytesMax, budget, taker);
+      CatalogBody.read(call, bytesMax, budget, taker);
     }
   }
 
@@ -132,54 +133,46 @@ final class CatalogItemRoutes {
   }
 
   private void store(
-      RoutingContext context,
-      ItemKey key,
-      SourceText source,
-      boolean create,
-      OptionalLong expected) {
+      Call call, ItemKey key, SourceText source, boolean create, OptionalLong expected) {
     writes.apply(
-        context, new CatalogChange.Put(key, source, create, expected), done -> stored(key, done));
+        call, new CatalogChange.Put(key, source, create, expected), done -> stored(key, done));
   }
 
-  private Consumer<RoutingContext> stored(ItemKey asked, Done done) {
+  private Consumer<Call> stored(ItemKey asked, Done done) {
     ItemKey key = done.changes().isEmpty() ? asked : done.changes().getFirst().key();
     boolean created =
         !done.changes().isEmpty() && done.changes().getFirst().type() == ChangeType.CREATED;
     CatalogItem item = DescriptorItem.brief(done.stored().orElseGet(() -> find(key)));
     JsonText body = CatalogJson.stored(item, done);
-    return context -> {
+    return call -> {
       if (!done.dryRun()) {
-        context.response().putHeader(HttpHeaders.LOCATION, path + "/" + encoded(key.id()));
-        context.response().putHeader(HttpHeaders.ETAG, etag(item));
+        call.response().putHeader(HttpHeaders.LOCATION, call.pathOf("get" + name(), key.id()));
+        call.response().putHeader(HttpHeaders.ETAG, etag(item));
       }
-      HttpResponses.json(context.request(), created && !done.dryRun() ? 201 : 200, body);
+      HttpResponses.json(call.request(), created && !done.dryRun() ? 201 : 200, body);
     };
   }
 
-  private void delete(RoutingContext context) {
-    ItemKey key = key(context);
-    OptionalLong expected = CatalogRequest.ifMatch(context.request());
+  private void delete(Call call) {
+    ItemKey key = key(call);
+    OptionalLong expected = CatalogRequest.ifMatch(call.request());
     writes.apply(
-        context,
+        call,
         new CatalogChange.Delete(key, expected),
         done -> it -> HttpResponses.json(it.request(), 200, CatalogJson.done(done)));
   }
 
-  private static void answer(RoutingContext context, CatalogItem item) {
-    context.response().putHeader(HttpHeaders.ETAG, etag(item));
+  private static void answer(Call call, CatalogItem item) {
+    call.response().putHeader(HttpHeaders.ETAG, etag(item));
     JsonText out = new JsonText(item.content().length() + 256);
-    HttpResponses.json(context.request(), 200, CatalogJson.item(out, item));
+    HttpResponses.json(call.request(), 200, CatalogJson.item(out, item));
   }
 
   private static String etag(CatalogItem item) {
     return "\"" + item.version() + "\"";
   }
 
-  private ItemKey key(RoutingContext context) {
-    return new ItemKey(kind, Objects.requireNonNull(context.pathParam("id")));
-  }
-
-  private static String encoded(String id) {
-    return URLEncoder.encode(id, StandardCharsets.UTF_8).replace("+", "%20");
+  private ItemKey key(Call call) {
+    return new ItemKey(kind, call.pathParam("id"));
   }
 }

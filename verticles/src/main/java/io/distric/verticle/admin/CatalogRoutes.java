@@ -11,12 +11,13 @@ import io.distric.config.NodeConfig;
 import io.distric.dsl.source.SourceText;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.Handlers;
+import io.distric.verticle.http.Routes;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.OptionalLong;
@@ -24,7 +25,7 @@ import java.util.OptionalLong;
 /**
  * HTTP routes for rules, workflows and catalog versions. Each event loop adds them to its router.
  */
-public final class CatalogRoutes {
+public final class CatalogRoutes implements Routes {
 
   private final CatalogService service;
   private final CatalogWrites writes;
@@ -49,40 +50,40 @@ public final class CatalogRoutes {
     this.budget = new UploadBudget(config.catalog().uploadBytesMax().bytes(), registry);
   }
 
-  public void mount(Router router) {
+  @Override
+  public void bind(Handlers handlers) {
     for (ItemKind kind :
         List.of(ItemKind.RULE, ItemKind.WORKFLOW, ItemKind.SCHEDULE, ItemKind.DESCRIPTOR)) {
-      new CatalogItemRoutes(kind, service, writes, reads, bodyBytesMax, budget).mount(router);
+      new CatalogItemRoutes(kind, service, writes, reads, bodyBytesMax, budget).bind(handlers);
     }
-    router.post("/api/v1/catalog").handler(this::apply);
-    router.get("/api/v1/catalog/versions").handler(this::versions);
-    router.get("/api/v1/catalog/versions/:version").handler(this::version);
-    router.post("/api/v1/catalog/rollback").handler(this::rollback);
-    router.post("/api/v1/catalog/emergency").handler(new EmergencyRoute(writes, budget)::handle);
-    new ProposalRoutes(service, writes, reads).mount(router);
+    handlers.on("applyCatalog", this::apply);
+    handlers.on("listCatalogVersions", this::versions);
+    handlers.on("getCatalogVersion", this::version);
+    handlers.on("rollbackCatalog", this::rollback);
+    handlers.on("changeInEmergency", new EmergencyRoute(writes, budget)::handle);
+    new ProposalRoutes(service, writes, reads).bind(handlers);
   }
 
-  private void apply(RoutingContext context) {
-    HttpServerRequest request = context.request();
+  private void apply(Call call) {
+    HttpServerRequest request = call.request();
     boolean prune = CatalogRequest.flag(request, "prune");
     CatalogRequest.checkWait(request);
     OptionalLong expected = CatalogRequest.catalogVersion(request);
     CatalogBody.read(
-        context,
+        call,
         bundleBytesMax,
         budget,
-        source ->
-            writes.apply(context, new CatalogChange.Bundle(List.of(source), prune, expected)));
+        source -> writes.apply(call, new CatalogChange.Bundle(List.of(source), prune, expected)));
   }
 
-  private void rollback(RoutingContext context) {
-    CatalogRequest.checkWait(context.request());
-    OptionalLong expected = CatalogRequest.catalogVersion(context.request());
+  private void rollback(Call call) {
+    CatalogRequest.checkWait(call.request());
+    OptionalLong expected = CatalogRequest.catalogVersion(call.request());
     CatalogBody.read(
-        context,
+        call,
         bodyBytesMax,
         budget,
-        source -> writes.apply(context, new CatalogChange.Rollback(target(source), expected)));
+        source -> writes.apply(call, new CatalogChange.Rollback(target(source), expected)));
   }
 
   private static long target(SourceText source) {
@@ -95,10 +96,10 @@ public final class CatalogRoutes {
     }
   }
 
-  private void versions(RoutingContext context) {
-    int limit = CatalogRequest.limit(context.request());
-    long before = CatalogRequest.after(context.request(), Long.MAX_VALUE);
-    reads.json(context, () -> versions(before, limit));
+  private void versions(Call call) {
+    int limit = CatalogRequest.limit(call.request());
+    long before = CatalogRequest.after(call.request(), Long.MAX_VALUE);
+    reads.json(call, () -> versions(before, limit));
   }
 
   private JsonText versions(long before, int limit) {
@@ -114,12 +115,11 @@ public final class CatalogRoutes {
         CatalogVersion::version);
   }
 
-  private void version(RoutingContext context) {
-    long number =
-        CatalogRequest.number(context.pathParam("version"), "the version must be a number");
-    String content = context.request().getParam("content");
+  private void version(Call call) {
+    long number = CatalogRequest.number(call.pathParam("version"), "the version must be a number");
+    String content = call.request().getParam("content");
     boolean bare = "false".equals(content);
-    reads.json(context, () -> version(number, bare));
+    reads.json(call, () -> version(number, bare));
   }
 
   /** Returns the metadata of a version, and its content unless {@code bare}. */

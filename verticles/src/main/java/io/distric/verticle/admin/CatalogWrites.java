@@ -10,13 +10,12 @@ import io.distric.catalog.CatalogOutcome.Refused;
 import io.distric.catalog.CatalogOutcome.Waiting;
 import io.distric.catalog.CatalogService;
 import io.distric.codec.JsonText;
+import io.distric.verticle.http.Call;
 import io.distric.verticle.http.HttpResponses;
-import io.distric.verticle.http.RequestGate;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.ext.web.RoutingContext;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -34,9 +33,9 @@ final class CatalogWrites {
   }
 
   /** Changes the catalog, and answers with the outcome. */
-  void apply(RoutingContext context, CatalogChange change) {
+  void apply(Call call, CatalogChange change) {
     apply(
-        context,
+        call,
         change,
         done -> {
           JsonText body = CatalogJson.done(done);
@@ -47,20 +46,17 @@ final class CatalogWrites {
   /**
    * Changes the catalog.
    *
-   * @param context context of the request
+   * @param call the request
    * @param change the change
    * @param prepare creates the response on the thread of the catalog. The response is sent on the
    *     event loop
    */
-  void apply(
-      RoutingContext context,
-      CatalogChange change,
-      Function<Done, Consumer<RoutingContext>> prepare) {
-    HttpServerRequest request = context.request();
+  void apply(Call call, CatalogChange change, Function<Done, Consumer<Call>> prepare) {
+    HttpServerRequest request = call.request();
     CatalogRequest.checkWait(request);
     boolean dryRun = CatalogRequest.flag(request, "dry_run");
     Context loop = Objects.requireNonNull(Vertx.currentContext(), "not on an event loop");
-    Author author = RequestGate.author(context);
+    Author author = call.author();
     CompletableFuture<?> _ =
         service
             .apply(change, author, dryRun)
@@ -70,31 +66,31 @@ final class CatalogWrites {
                     loop.runOnContext(
                         _ -> {
                           if (answer == null) {
-                            context.fail(fault);
+                            call.fail(fault);
                           } else {
-                            answer.accept(context);
+                            answer.accept(call);
                           }
                         }));
   }
 
-  private static Consumer<RoutingContext> answer(
-      CatalogOutcome outcome, Function<Done, Consumer<RoutingContext>> prepare) {
+  private static Consumer<Call> answer(
+      CatalogOutcome outcome, Function<Done, Consumer<Call>> prepare) {
     return switch (outcome) {
       case Done done -> prepare.apply(done);
       case Waiting waiting -> {
         JsonText body = ProposalJson.waiting(waiting);
-        yield context -> HttpResponses.json(context.request(), 202, body);
+        yield call -> HttpResponses.json(call.request(), 202, body);
       }
       case Refused refused ->
-          context -> HttpResponses.problem(context.request(), answer(context, refused.problem()));
+          call -> HttpResponses.problem(call.request(), answer(call, refused.problem()));
     };
   }
 
   /** Changes the status to 412 if the request has {@code If-None-Match} and the item exists. */
-  private static Problem answer(RoutingContext context, Problem problem) {
+  private static Problem answer(Call call, Problem problem) {
     boolean failed =
         problem.code().equals(ProblemCode.ITEM_EXISTS.code())
-            && context.request().headers().contains(HttpHeaders.IF_NONE_MATCH);
+            && call.request().headers().contains(HttpHeaders.IF_NONE_MATCH);
     return failed
         ? Problem.of(PRECONDITION_FAILED, problem.code(), problem.title(), problem.detail())
         : problem;

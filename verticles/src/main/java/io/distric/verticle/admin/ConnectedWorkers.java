@@ -5,6 +5,8 @@ import io.distric.api.InstanceRecord.TaskRecord;
 import io.distric.api.Status;
 import io.distric.api.TaskDemand;
 import io.distric.protocol.WorkerHello;
+import io.distric.telemetry.Metrics;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 
 /** The workers that send heartbeats to this node. Thread-safe. */
-final class ConnectedWorkers {
+public final class ConnectedWorkers {
 
   private final ConcurrentSkipListMap<String, Heartbeat> byName = new ConcurrentSkipListMap<>();
   private final long leaseNanos;
@@ -26,11 +28,17 @@ final class ConnectedWorkers {
    *
    * @param lease how long a worker counts as connected after its last heartbeat
    */
-  ConnectedWorkers(Duration lease) {
+  public ConnectedWorkers(Duration lease) {
     this.leaseNanos = lease.toNanos();
   }
 
   private record Heartbeat(WorkerHello hello, long nanos) {}
+
+  /** Adds the metrics of the connected workers. */
+  public void register(MeterRegistry registry) {
+    registry.gauge(Metrics.WORKERS_SLOTS, this, it -> it.sum(WorkerHello::capacity));
+    registry.gauge(Metrics.WORKERS_RUNNING, this, it -> it.sum(WorkerHello::running));
+  }
 
   /**
    * Stores the heartbeat of a worker. A new worker removes the silent ones, which limits the table.

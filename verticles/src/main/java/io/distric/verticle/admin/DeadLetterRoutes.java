@@ -8,14 +8,15 @@ import io.distric.command.Command;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.AuditedActions;
 import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.JsonBody;
+import io.distric.verticle.http.Routes;
 import io.distric.workflow.DeadLetter;
 import io.distric.workflow.InstanceQueries;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -34,9 +35,8 @@ import org.jspecify.annotations.Nullable;
  * Routes for dead letters: workflow instances that ended as {@code failed}, and were neither
  * retried nor discarded. Thread-safe.
  */
-final class DeadLetterRoutes {
+public final class DeadLetterRoutes implements Routes {
 
-  private static final String PATH = "/api/v1/dead-letters";
   private static final int BODY_BYTES_MAX = 64 << 10;
 
   /** Maximum number of instances in one record of the audit log. */
@@ -48,20 +48,19 @@ final class DeadLetterRoutes {
   private final InstanceQueries queries;
   private final BlockingReads threads;
 
-  DeadLetterRoutes(InstanceQueries queries, BlockingReads threads) {
+  public DeadLetterRoutes(InstanceQueries queries, BlockingReads threads) {
     this.queries = queries;
     this.threads = threads;
   }
 
-  void mount(Router router) {
-    router.get(PATH).handler(this::causes);
-    router.get(PATH + "/instances").handler(this::instances);
-    router
-        .post(PATH + "/retry")
-        .handler(context -> each(context, "retry", id -> new Command.RetryInstance(id, null)));
-    router
-        .post(PATH + "/discard")
-        .handler(context -> each(context, "discard", Command.DiscardDeadLetter::new));
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("listDeadLetterCauses", this::causes);
+    handlers.on("listDeadLetters", this::instances);
+    handlers.on(
+        "retryDeadLetters", call -> each(call, "retry", id -> new Command.RetryInstance(id, null)));
+    handlers.on(
+        "discardDeadLetters", call -> each(call, "discard", Command.DiscardDeadLetter::new));
   }
 
   /** Dead letters of one cause are shown as one row. */
@@ -85,9 +84,9 @@ final class DeadLetterRoutes {
     return wanted == null || wanted.equals(found);
   }
 
-  private void causes(RoutingContext context) {
-    Predicate<DeadLetter> filter = filter(context.request());
-    threads.json(context, () -> causes(filter));
+  private void causes(Call call) {
+    Predicate<DeadLetter> filter = filter(call.request());
+    threads.json(call, () -> causes(filter));
   }
 
   private JsonText causes(Predicate<DeadLetter> filter) {
@@ -114,11 +113,11 @@ final class DeadLetterRoutes {
     return out.endList().endObject();
   }
 
-  private void instances(RoutingContext context) {
-    Predicate<DeadLetter> filter = filter(context.request());
-    int limit = PageRequest.limit(context.request());
-    Predicate<DeadLetter> rest = behind(CatalogRequest.after(context.request()));
-    threads.json(context, () -> instances(filter.and(rest), limit));
+  private void instances(Call call) {
+    Predicate<DeadLetter> filter = filter(call.request());
+    int limit = PageRequest.limit(call.request());
+    Predicate<DeadLetter> rest = behind(CatalogRequest.after(call.request()));
+    threads.json(call, () -> instances(filter.and(rest), limit));
   }
 
   /** Selects the dead letters behind the last one of the previous page. */
@@ -163,16 +162,16 @@ final class DeadLetterRoutes {
     out.endObject();
   }
 
-  private void each(RoutingContext context, String action, Function<UUID, Command> command) {
-    EventBus bus = context.vertx().eventBus();
+  private void each(Call call, String action, Function<UUID, Command> command) {
+    EventBus bus = call.vertx().eventBus();
     JsonBody.read(
-        context,
+        call,
         BODY_BYTES_MAX,
         Set.of("instances"),
         threads,
         body -> {
           Map<UUID, @Nullable Problem> outcomes = each(bus, body.instances(), command);
-          AuditedActions.describe(context, records(action, outcomes));
+          AuditedActions.describe(call, records(action, outcomes));
           JsonText out = new JsonText(1024).object().name("results").list();
           outcomes.forEach((id, problem) -> write(out, id, problem));
           return out.endList().endObject();

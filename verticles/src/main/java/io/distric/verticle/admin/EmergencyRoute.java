@@ -4,10 +4,10 @@ import io.distric.catalog.CatalogChange;
 import io.distric.catalog.CatalogChange.Emergency;
 import io.distric.catalog.CatalogChange.Reversal;
 import io.distric.dsl.source.SourceText;
+import io.distric.verticle.http.Call;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.RoutingContext;
 
 /** Route that disables rules or rolls back at once, also if changes need approval. */
 final class EmergencyRoute {
@@ -22,9 +22,8 @@ final class EmergencyRoute {
     this.budget = budget;
   }
 
-  void handle(RoutingContext context) {
-    CatalogBody.read(
-        context, BODY_BYTES_MAX, budget, source -> writes.apply(context, change(source)));
+  void handle(Call call) {
+    CatalogBody.read(call, BODY_BYTES_MAX, budget, source -> writes.apply(call, change(source)));
   }
 
   private static Emergency change(SourceText source) {

@@ -10,13 +10,13 @@ import io.distric.api.Status;
 import io.distric.codec.JsonText;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.PathIds;
+import io.distric.verticle.http.Routes;
 import io.distric.workflow.InstanceIds;
 import io.distric.workflow.InstanceQueries;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
@@ -24,7 +24,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Routes to read workflow instances and tasks. */
-final class InstanceRoutes {
+public final class InstanceRoutes implements Routes {
 
   private final InstanceQueries queries;
   private final BlockingReads reads;
@@ -36,7 +36,7 @@ final class InstanceRoutes {
    *
    * @param cluster returns the state of the cluster
    */
-  InstanceRoutes(
+  public InstanceRoutes(
       InstanceQueries queries,
       BlockingReads reads,
       ConnectedWorkers workers,
@@ -47,16 +47,17 @@ final class InstanceRoutes {
     this.reads = reads;
   }
 
-  void mount(Router router) {
-    router.get("/api/v1/instances").handler(this::listInstances);
-    router.get("/api/v1/instances/:id").handler(this::instance);
-    router.get("/api/v1/tasks").handler(this::listTasks);
-    router.get("/api/v1/tasks/:id").handler(this::task);
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("listInstances", this::listInstances);
+    handlers.on("getInstance", this::instance);
+    handlers.on("listTasks", this::listTasks);
+    handlers.on("getTask", this::task);
   }
 
-  private void instance(RoutingContext context) {
-    UUID id = PathIds.parse(Objects.requireNonNull(context.pathParam("id")));
-    reads.json(context, () -> json(find(id)));
+  private void instance(Call call) {
+    UUID id = PathIds.parse(call.pathParam("id"));
+    reads.json(call, () -> json(find(id)));
   }
 
   /** Returns an open or finished instance. Blocks. */
@@ -102,9 +103,9 @@ final class InstanceRoutes {
     return missing.isEmpty() ? "" : "; " + missing;
   }
 
-  private void task(RoutingContext context) {
-    UUID id = PathIds.parse(Objects.requireNonNull(context.pathParam("id")));
-    reads.json(context, () -> task(id));
+  private void task(Call call) {
+    UUID id = PathIds.parse(call.pathParam("id"));
+    reads.json(call, () -> task(id));
   }
 
   private JsonText task(UUID id) throws IOException {
@@ -124,9 +125,9 @@ final class InstanceRoutes {
     return out;
   }
 
-  private void listInstances(RoutingContext context) {
-    PageRequest page = PageRequest.instances(context.request());
-    reads.json(context, () -> instances(page));
+  private void listInstances(Call call) {
+    PageRequest page = PageRequest.instances(call.request());
+    reads.json(call, () -> instances(page));
   }
 
   private JsonText instances(PageRequest request) throws IOException {
@@ -137,9 +138,9 @@ final class InstanceRoutes {
     return end(out, page.next());
   }
 
-  private void listTasks(RoutingContext context) {
-    PageRequest page = PageRequest.tasks(context.request());
-    reads.json(context, () -> tasks(page));
+  private void listTasks(Call call) {
+    PageRequest page = PageRequest.tasks(call.request());
+    reads.json(call, () -> tasks(page));
   }
 
   private JsonText tasks(PageRequest request) throws IOException {

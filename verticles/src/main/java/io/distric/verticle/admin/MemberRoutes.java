@@ -9,25 +9,17 @@ import io.distric.verticle.RefusedException;
 import io.distric.verticle.cluster.MemberCommands;
 import io.distric.verticle.cluster.Upgrade;
 import io.distric.verticle.http.BlockingReads;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
-import java.util.Map;
-import java.util.Objects;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.Handlers;
+import io.distric.verticle.http.Routes;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Routes that change the members of a cluster. They answer with its new state. */
-public final class MemberRoutes {
+public final class MemberRoutes implements Routes {
 
   private static final int INFLIGHT_MAX = 8;
-
-  private static final Map<String, Action> ACTIONS =
-      Map.of(
-          "add", Action.ADD,
-          "remove", Action.REMOVE,
-          "transfer-leader", Action.LEAD,
-          "drain", Action.DRAIN);
 
   private final MemberCommands commands;
   private final Upgrade upgrade;
@@ -45,24 +37,23 @@ public final class MemberRoutes {
     this.cluster = cluster;
   }
 
-  public void mount(Router router) {
-    ACTIONS.forEach(
-        (name, action) ->
-            router
-                .post("/api/v1/cluster/nodes/:id/" + name)
-                .handler(
-                    context -> {
-                      String node = Objects.requireNonNull(context.pathParam("id"));
-                      change(context, () -> commands.run(action, node));
-                    }));
-    router
-        .post("/api/v1/cluster/finish-upgrade")
-        .handler(context -> change(context, upgrade::finish));
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("addCoordinator", call -> change(call, Action.ADD));
+    handlers.on("removeCoordinator", call -> change(call, Action.REMOVE));
+    handlers.on("transferLeader", call -> change(call, Action.LEAD));
+    handlers.on("drainCoordinator", call -> change(call, Action.DRAIN));
+    handlers.on("finishUpgrade", call -> change(call, upgrade::finish));
   }
 
-  private void change(RoutingContext context, Callable<@Nullable Problem> change) {
+  private void change(Call call, Action action) {
+    String node = call.pathParam("id");
+    change(call, () -> commands.run(action, node));
+  }
+
+  private void change(Call call, Callable<@Nullable Problem> change) {
     threads.json(
-        context,
+        call,
         () -> {
           RefusedException.ifPresent(change.call());
           JsonText out = new JsonText(1024);

@@ -14,9 +14,9 @@ import io.distric.protocol.Refusals;
 import io.distric.storage.HistoryStore;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.BlockingReads;
-import io.distric.verticle.http.RequestGate;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.Handlers;
+import io.distric.verticle.http.Routes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * HTTP route that explains why rules match a stored message or not. Each event loop adds it to its
  * router.
  */
-public final class MessageRoutes {
+public final class MessageRoutes implements Routes {
 
   private static final int NEAR_MISSES_MAX = 20;
 
@@ -59,17 +59,20 @@ public final class MessageRoutes {
     this.reads = new BlockingReads(config.http().readsInflightMax());
   }
 
-  public void mount(Router router) {
-    router.get("/api/v1/messages/:id/explain").handler(this::explain);
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("explainMessage", this::explain);
+    handlers.onFastPath("sendMessages");
+    handlers.onFastPath("runWorkflow");
   }
 
-  private void explain(RoutingContext context) {
-    String id = Objects.requireNonNull(context.pathParam("id"));
-    Optional<String> rule = Optional.ofNullable(context.request().getParam("rule"));
-    boolean all = CatalogRequest.flag(context.request(), "all");
-    String client = context.request().getParam("client");
-    String own = RequestGate.client(context).name();
-    reads.json(context, () -> explain(find(id, client, own), rule, all));
+  private void explain(Call call) {
+    String id = call.pathParam("id");
+    Optional<String> rule = Optional.ofNullable(call.request().getParam("rule"));
+    boolean all = CatalogRequest.flag(call.request(), "all");
+    String client = call.request().getParam("client");
+    String own = call.client().name();
+    reads.json(call, () -> explain(find(id, client, own), rule, all));
   }
 
   /** Without a client, prefers the message of the client that asks to those of others. */

@@ -1,18 +1,26 @@
 package io.distric.verticle.admin;
 
+import io.distric.access.Client;
+import io.distric.access.Role;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.codec.JsonText;
 import io.distric.config.TracingConfig;
 import io.distric.telemetry.Health;
+import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.ClientAddress;
+import io.distric.verticle.http.Clients;
 import io.distric.verticle.http.HttpResponses;
+import io.distric.verticle.http.Routes;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
+import org.jspecify.annotations.Nullable;
 
 /** Sends the results of the health checks, and the metrics in the format of Prometheus. */
-final class MonitoringRoutes {
+public final class MonitoringRoutes {
 
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
   private static final String OPEN_METRICS =
@@ -29,7 +37,7 @@ final class MonitoringRoutes {
    * @param tracing whether the metrics can contain exemplars, which are the traces of some values
    * @param reads runs the collection of the metrics
    */
-  MonitoringRoutes(
+  public MonitoringRoutes(
       Health health, PrometheusMeterRegistry registry, TracingConfig tracing, BlockingReads reads) {
     this.health = health;
     this.registry = registry;
@@ -37,12 +45,47 @@ final class MonitoringRoutes {
     this.reads = reads;
   }
 
-  void mountHealth(Router router) {
-    router.get("/health/live").handler(context -> send(context, health.vitalReport()));
-    router.get("/health/ready").handler(context -> send(context, health.report()));
+  /**
+   * Returns the routes for the port of clients, on which other machines need a key for the metrics.
+   *
+   * @param clients returns the client that sent a request; null if its key is invalid
+   */
+  public Routes forClients(Clients clients) {
+    return handlers -> {
+      handlers.on("getLiveness", this::live);
+      handlers.on("getReadiness", this::ready);
+      handlers.on(
+          "getMetrics",
+          call -> {
+            RefusedException.ifPresent(
+                local(call) ? null : refusal(clients.identify(call.request())));
+            metrics(call);
+          });
+    };
   }
 
-  private static void send(RoutingContext context, Health.Report report) {
+  private static boolean local(Call call) {
+    String host = ClientAddress.of(call.request());
+    return host != null && (host.startsWith("127.") || host.equals("0:0:0:0:0:0:0:1"));
+  }
+
+  private static @Nullable Problem refusal(@Nullable Client client) {
+    return client == null
+        ? ProblemCode.UNAUTHORIZED.problem(
+            "requests for metrics from other hosts need a valid key; send it in the header"
+                + " Authorization: Bearer dk_…")
+        : client.refusal(Role.CLIENTS);
+  }
+
+  void live(Call call) {
+    send(call, health.vitalReport());
+  }
+
+  void ready(Call call) {
+    send(call, health.report());
+  }
+
+  private static void send(Call call, Health.Report report) {
     JsonText out = new JsonText(256);
     out.object().name("status").text(word(report.up())).name("checks").list();
     for (Health.Check check : report.checks()) {
@@ -53,20 +96,20 @@ final class MonitoringRoutes {
       out.endObject();
     }
     out.endList().endObject();
-    HttpResponses.json(context.request(), report.up() ? 200 : 503, out);
+    HttpResponses.json(call.request(), report.up() ? 200 : 503, out);
   }
 
-  void metrics(RoutingContext context) {
+  void metrics(Call call) {
     // Only OpenMetrics can contain exemplars.
-    String accepted = context.request().getHeader(HttpHeaders.ACCEPT);
+    String accepted = call.request().getHeader(HttpHeaders.ACCEPT);
     String type =
         exemplars && accepted != null && accepted.contains("application/openmetrics-text")
             ? OPEN_METRICS
             : PROMETHEUS;
     reads.run(
-        context,
+        call,
         () -> Buffer.buffer(registry.scrape(type)),
-        text -> context.response().putHeader(HttpHeaders.CONTENT_TYPE, type).end(text));
+        text -> call.response().putHeader(HttpHeaders.CONTENT_TYPE, type).end(text));
   }
 
   private static String word(boolean up) {

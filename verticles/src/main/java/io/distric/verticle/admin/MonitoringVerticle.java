@@ -7,6 +7,7 @@ import io.distric.security.NodeTls;
 import io.distric.telemetry.Health;
 import io.distric.verticle.ServerTls;
 import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.Call;
 import io.distric.verticle.http.HttpResponses;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
@@ -79,9 +80,10 @@ public final class MonitoringVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     Router router = Router.router(vertx);
-    routes.mountHealth(router);
+    router.get("/health/live").handler(context -> routes.live(Call.withoutKey(context)));
+    router.get("/health/ready").handler(context -> routes.ready(Call.withoutKey(context)));
     if (!starting) {
-      router.get("/metrics").handler(routes::metrics);
+      router.get("/metrics").handler(context -> routes.metrics(Call.withoutKey(context)));
     }
     for (Route route : router.getRoutes()) {
       route.method(HttpMethod.HEAD);

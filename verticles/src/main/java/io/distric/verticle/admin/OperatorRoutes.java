@@ -10,11 +10,12 @@ import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.PathIds;
+import io.distric.verticle.http.Routes;
 import io.distric.workflow.InstanceQueries;
 import io.vertx.core.eventbus.EventBus;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Routes that send a signal to a workflow instance, retry it, or move it to another version of its
  * workflow. Thread-safe.
  */
-final class OperatorRoutes {
+public final class OperatorRoutes implements Routes {
 
   /**
    * Client name of the messages that start a new instance as a retry. The same for all operators,
@@ -49,7 +50,7 @@ final class OperatorRoutes {
    * @param workflows returns the current definitions of a workflow and its child workflows
    * @param signalNames returns the names of the signals for which they wait
    */
-  OperatorRoutes(
+  public OperatorRoutes(
       InstanceQueries queries,
       InstanceRoutes instances,
       Function<String, List<Entry.Definition>> workflows,
@@ -62,22 +63,23 @@ final class OperatorRoutes {
     this.signals = new SignalRequests(queries, instances, signalNames, threads);
   }
 
-  void mount(Router router) {
-    router.post("/api/v1/instances/:id/signals").handler(signals::toInstance);
-    router.post("/api/v1/workflows/:id/signals").handler(signals::toBusinessKey);
-    router.post("/api/v1/instances/:id/retry").handler(this::retry);
-    router.post("/api/v1/instances/:id/move").handler(this::move);
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("sendSignal", signals::toInstance);
+    handlers.on("sendSignalByKey", signals::toBusinessKey);
+    handlers.on("retryInstance", this::retry);
+    handlers.on("moveInstance", this::move);
   }
 
-  static UUID id(RoutingContext context) {
-    return PathIds.parse(Objects.requireNonNull(context.pathParam("id")));
+  static UUID id(Call call) {
+    return PathIds.parse(call.pathParam("id"));
   }
 
-  private void retry(RoutingContext context) {
-    EventBus bus = context.vertx().eventBus();
-    UUID id = id(context);
-    String from = context.request().getParam("from");
-    threads.json(context, () -> retry(bus, id, from));
+  private void retry(Call call) {
+    EventBus bus = call.vertx().eventBus();
+    UUID id = id(call);
+    String from = call.request().getParam("from");
+    threads.json(call, () -> retry(bus, id, from));
   }
 
   private JsonText retry(EventBus bus, UUID id, @Nullable String from) throws Exception {
@@ -124,11 +126,11 @@ final class OperatorRoutes {
         .with(Field.KEY_LIMIT, fields.text(Field.KEY_LIMIT));
   }
 
-  private void move(RoutingContext context) {
-    EventBus bus = context.vertx().eventBus();
-    UUID id = id(context);
-    String to = Objects.requireNonNullElse(context.request().getParam("to"), "latest");
-    threads.json(context, () -> move(bus, id, to));
+  private void move(Call call) {
+    EventBus bus = call.vertx().eventBus();
+    UUID id = id(call);
+    String to = Objects.requireNonNullElse(call.request().getParam("to"), "latest");
+    threads.json(call, () -> move(bus, id, to));
   }
 
   /** Moves an instance to the latest version of its workflow, or to another one. */

@@ -15,18 +15,16 @@ import io.distric.catalog.CatalogService;
 import io.distric.codec.JsonText;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.BlockingReads;
-import io.distric.verticle.http.RequestGate;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.Handlers;
+import io.distric.verticle.http.Routes;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Objects;
 
 /** Routes for catalog changes that need the approval of a second person. */
-final class ProposalRoutes {
+final class ProposalRoutes implements Routes {
 
-  private static final String PROPOSALS = "/api/v1/proposals";
   private static final int COMMENT_CHARS_MAX = 500;
 
   /** Content of a proposal to end the approval: it changes no rules. */
@@ -45,13 +43,14 @@ final class ProposalRoutes {
     this.threads = threads;
   }
 
-  void mount(Router router) {
-    router.get(PROPOSALS).handler(context -> threads.json(context, this::list));
-    router.get(PROPOSALS + "/:id").handler(this::get);
-    router.post(PROPOSALS + "/:id/approve").handler(this::approve);
-    router.post(PROPOSALS + "/:id/reject").handler(it -> decide(it, Status.REJECTED));
-    router.post(PROPOSALS + "/:id/withdraw").handler(it -> decide(it, Status.WITHDRAWN));
-    router.post("/api/v1/catalog/approval").handler(this::require);
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("listProposals", call -> threads.json(call, this::list));
+    handlers.on("getProposal", this::get);
+    handlers.on("approveProposal", this::approve);
+    handlers.on("rejectProposal", call -> decide(call, Status.REJECTED));
+    handlers.on("withdrawProposal", call -> decide(call, Status.WITHDRAWN));
+    handlers.on("requireApproval", this::require);
   }
 
   private JsonText list() {
@@ -64,10 +63,10 @@ final class ProposalRoutes {
     return out.endList().endObject();
   }
 
-  private void get(RoutingContext context) {
-    long id = id(context);
+  private void get(Call call) {
+    long id = id(call);
     threads.json(
-        context,
+        call,
         () -> {
           Proposal proposal = find(id);
           JsonText out = ProposalJson.write(new JsonText(1024), proposal, clock.millis());
@@ -78,25 +77,25 @@ final class ProposalRoutes {
         });
   }
 
-  private void approve(RoutingContext context) {
-    writes.apply(context, new CatalogChange.Approve(id(context), comment(context)));
+  private void approve(Call call) {
+    writes.apply(call, new CatalogChange.Approve(id(call), comment(call)));
   }
 
-  private void decide(RoutingContext context, Status status) {
-    long id = id(context);
-    Author author = RequestGate.author(context);
-    ReviewStep step = new ReviewStep.Decide(id, status, comment(context));
+  private void decide(Call call, Status status) {
+    long id = id(call);
+    Author author = call.author();
+    ReviewStep step = new ReviewStep.Decide(id, status, comment(call));
     threads.json(
-        context,
+        call,
         () -> {
           RefusedException.ifPresent(access.review(author, step));
           return ProposalJson.write(new JsonText(512), find(id), clock.millis()).endObject();
         });
   }
 
-  private void require(RoutingContext context) {
-    HttpServerRequest request = context.request();
-    Author author = RequestGate.author(context);
+  private void require(Call call) {
+    HttpServerRequest request = call.request();
+    Author author = call.author();
     if (request.getParam("required") == null) {
       throw CatalogRequest.bad("the parameter 'required' is missing; set it to true or false");
     }
@@ -107,7 +106,7 @@ final class ProposalRoutes {
               "this node has no keys, so that nobody could approve changes; start it without"
                   + " --insecure (http.insecure)"));
     }
-    threads.json(context, () -> required ? begin(author) : end(author));
+    threads.json(call, () -> required ? begin(author) : end(author));
   }
 
   private JsonText begin(Author author) throws InterruptedException {
@@ -148,13 +147,12 @@ final class ProposalRoutes {
                     ProblemCode.PROPOSAL_NOT_FOUND.problem("there is no proposal " + id)));
   }
 
-  private static long id(RoutingContext context) {
-    return CatalogRequest.number(
-        Objects.requireNonNull(context.pathParam("id")), "the id of a proposal is a number");
+  private static long id(Call call) {
+    return CatalogRequest.number(call.pathParam("id"), "the id of a proposal is a number");
   }
 
-  private static String comment(RoutingContext context) {
-    String comment = context.request().getParam("comment");
+  private static String comment(Call call) {
+    String comment = call.request().getParam("comment");
     return comment == null ? "" : line(comment, "comment");
   }
 

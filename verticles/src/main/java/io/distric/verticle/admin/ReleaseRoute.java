@@ -5,31 +5,28 @@ import io.distric.api.ClusterStatus;
 import io.distric.codec.JsonText;
 import io.distric.command.Hold;
 import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.Handlers;
+import io.distric.verticle.http.Routes;
 import io.vertx.core.eventbus.EventBus;
-import io.vertx.ext.web.Router;
 import java.util.function.Supplier;
 
 /** The route that ends the {@link Hold} of a restored cluster. */
-final class ReleaseRoute {
+public final class ReleaseRoute implements Routes {
 
   private final Supplier<ClusterStatus> cluster;
   private final int partitions;
   private final BlockingReads threads;
 
-  ReleaseRoute(Supplier<ClusterStatus> cluster, int partitions, BlockingReads threads) {
+  public ReleaseRoute(Supplier<ClusterStatus> cluster, int partitions, BlockingReads threads) {
     this.cluster = cluster;
     this.partitions = partitions;
     this.threads = threads;
   }
 
-  void mount(Router router) {
-    router
-        .post("/api/v1/cluster/release")
-        .handler(
-            context -> {
-              EventBus bus = context.vertx().eventBus();
-              threads.json(context, () -> release(bus));
-            });
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on(
+        "releaseCluster", call -> threads.json(call, () -> release(call.vertx().eventBus())));
   }
 
   private JsonText release(EventBus bus) throws Exception {

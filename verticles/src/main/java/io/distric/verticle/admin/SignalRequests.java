@@ -11,15 +11,13 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.Call;
 import io.distric.verticle.http.JsonBody;
-import io.distric.verticle.http.RequestGate;
 import io.distric.verticle.http.Warnings;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.SentSignal;
 import io.vertx.core.eventbus.EventBus;
-import io.vertx.ext.web.RoutingContext;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -66,22 +64,22 @@ final class SignalRequests {
     this.threads = threads;
   }
 
-  void toInstance(RoutingContext context) {
-    UUID id = OperatorRoutes.id(context);
-    String sender = RequestGate.client(context).name();
-    handle(context, new Receiver(() -> id, null, key -> SentSignal.Key.of(sender, id, key)));
+  void toInstance(Call call) {
+    UUID id = OperatorRoutes.id(call);
+    String sender = call.client().name();
+    handle(call, new Receiver(() -> id, null, key -> SentSignal.Key.of(sender, id, key)));
   }
 
-  void toBusinessKey(RoutingContext context) {
-    String workflow = Objects.requireNonNull(context.pathParam("id"));
-    String businessKey = context.request().getParam("business_key");
+  void toBusinessKey(Call call) {
+    String workflow = call.pathParam("id");
+    String businessKey = call.request().getParam("business_key");
     if (businessKey == null) {
       throw RefusedException.badParameter(
           "add the parameter business_key, which selects an instance", "business_key");
     }
-    String sender = RequestGate.client(context).name();
+    String sender = call.client().name();
     handle(
-        context,
+        call,
         new Receiver(
             () -> withKey(workflow, businessKey),
             businessKey,
@@ -99,16 +97,16 @@ final class SignalRequests {
                             .formatted(workflow, key))));
   }
 
-  private void handle(RoutingContext context, Receiver receiver) {
-    EventBus bus = context.vertx().eventBus();
-    Client sender = RequestGate.client(context);
-    String key = context.request().getHeader(KEY_HEADER);
+  private void handle(Call call, Receiver receiver) {
+    EventBus bus = call.vertx().eventBus();
+    Client sender = call.client();
+    String key = call.request().getHeader(KEY_HEADER);
     if (key != null && (key.isEmpty() || key.length() > KEY_LENGTH_MAX)) {
       throw RefusedException.badParameter(
           KEY_HEADER + " must have 1 to " + KEY_LENGTH_MAX + " characters", KEY_HEADER);
     }
     JsonBody.read(
-        context,
+        call,
         BYTES_MAX,
         Set.of("name", "payload"),
         threads,
@@ -117,7 +115,7 @@ final class SignalRequests {
               new Request(body.text("name"), body.json("payload"), sender.name(), key);
           InstanceRecord changed = instances.find(sendOnce(bus, receiver, request));
           boolean mayRead = sender.refusal(Role.READERS) == null;
-          warnIfUnknown(RequestGate.warnings(context), changed.workflow(), request.name(), mayRead);
+          warnIfUnknown(call.warnings(), changed.workflow(), request.name(), mayRead);
           return instances.json(mayRead ? changed : withoutData(changed));
         });
   }

@@ -4,15 +4,16 @@ import io.distric.codec.JsonText;
 import io.distric.command.RefusedRecord;
 import io.distric.command.SourceOffset;
 import io.distric.source.Source;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.HttpResponses;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
+import io.distric.verticle.http.Routes;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
 /** Route that lists the sources of the node, and the records that were refused. */
-public final class SourceRoutes {
+public final class SourceRoutes implements Routes {
 
   private final Map<String, Source> sources;
   private final Supplier<List<RefusedRecord>> refused;
@@ -28,11 +29,12 @@ public final class SourceRoutes {
     this.refused = refused;
   }
 
-  public void mount(Router router) {
-    router.get("/api/v1/sources").handler(this::list);
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("listSources", this::list);
   }
 
-  private void list(RoutingContext context) {
+  private void list(Call call) {
     JsonText out = new JsonText(1024).object();
     out.name("sources").list();
     sources.forEach(
@@ -50,6 +52,6 @@ public final class SourceRoutes {
       out.name("message").text(record.detail()).endObject().endObject();
     }
     out.endList().endObject();
-    HttpResponses.json(context.request(), 200, out);
+    HttpResponses.json(call.request(), 200, out);
   }
 }

@@ -7,24 +7,23 @@ import io.distric.command.TaskLimit;
 import io.distric.config.ValueParser;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.Handlers;
+import io.distric.verticle.http.Routes;
 import io.distric.workflow.InstanceQueries;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Routes that limit how often the tasks of a type start, and how many run at once. Thread-safe. */
-final class TaskLimitRoutes {
+public final class TaskLimitRoutes implements Routes {
 
-  private static final String PATH = "/api/v1/task-limits";
   private static final int TYPE_LENGTH_MAX = 200;
   private static final Pattern RATE = Pattern.compile("(\\d{1,6})/(\\S+)");
   private static final Pattern NUMBER = Pattern.compile("\\d{1,6}");
@@ -40,31 +39,32 @@ final class TaskLimitRoutes {
    *
    * @param partitions number of partitions; each gets an equal part of a limit
    */
-  TaskLimitRoutes(InstanceQueries queries, int partitions, BlockingReads threads) {
+  public TaskLimitRoutes(InstanceQueries queries, int partitions, BlockingReads threads) {
     this.queries = queries;
     this.partitions = partitions;
     this.threads = threads;
   }
 
-  void mount(Router router) {
-    router.get(PATH).handler(context -> threads.json(context, this::list));
-    router.put(PATH + "/:id").handler(this::set);
-    router.delete(PATH + "/:id").handler(this::remove);
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("listTaskLimits", call -> threads.json(call, this::list));
+    handlers.on("limitTasks", this::set);
+    handlers.on("removeTaskLimit", this::remove);
   }
 
-  private void set(RoutingContext context) {
-    TaskLimit limit = limit(context.request());
-    String type = type(context);
-    threads.json(context, () -> set(context.vertx().eventBus(), type, limit));
+  private void set(Call call) {
+    TaskLimit limit = limit(call.request());
+    String type = type(call);
+    threads.json(call, () -> set(call.vertx().eventBus(), type, limit));
   }
 
-  private void remove(RoutingContext context) {
-    String type = type(context);
-    threads.json(context, () -> remove(context.vertx().eventBus(), type));
+  private void remove(Call call) {
+    String type = type(call);
+    threads.json(call, () -> remove(call.vertx().eventBus(), type));
   }
 
-  private static String type(RoutingContext context) {
-    String type = Objects.requireNonNull(context.pathParam("id"));
+  private static String type(Call call) {
+    String type = call.pathParam("id");
     if (type.length() > TYPE_LENGTH_MAX) {
       throw RefusedException.badParameter(
           "a task type has at most " + TYPE_LENGTH_MAX + " characters", "id");

@@ -14,20 +14,19 @@ import io.distric.task.api.TaskPlugin;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.AuditedActions;
 import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.JsonBody;
-import io.distric.verticle.http.RequestGate;
+import io.distric.verticle.http.Routes;
 import io.distric.webhook.Webhook;
 import io.distric.webhook.WebhookSecret;
 import io.distric.webhook.WebhookStatus;
 import io.vertx.core.eventbus.EventBus;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -36,9 +35,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Routes for webhooks. */
-public final class WebhookRoutes {
+public final class WebhookRoutes implements Routes {
 
-  private static final String PATH = "/api/v1/webhooks";
   private static final int BODY_BYTES_MAX = 8 << 10;
   private static final Set<String> BODY_KEYS = Set.of("url", "types", "from");
   private static final int ID_BYTES = 4;
@@ -77,10 +75,11 @@ public final class WebhookRoutes {
     this.http = http;
   }
 
-  public void mount(Router router) {
-    router.get(PATH).handler(context -> threads.json(context, this::list));
-    router.post(PATH).handler(this::create);
-    router.delete(PATH + "/:id").handler(this::delete);
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("listWebhooks", call -> threads.json(call, this::list));
+    handlers.on("createWebhook", this::create);
+    handlers.on("deleteWebhook", this::delete);
   }
 
   private JsonText list() {
@@ -92,15 +91,14 @@ public final class WebhookRoutes {
     return out.endList().endObject();
   }
 
-  private void create(RoutingContext context) {
-    String author = RequestGate.client(context).name();
-    EventBus bus = context.vertx().eventBus();
+  private void create(Call call) {
+    String author = call.client().name();
+    EventBus bus = call.vertx().eventBus();
     JsonBody.read(
-        context, BODY_BYTES_MAX, BODY_KEYS, threads, body -> create(context, bus, author, body));
+        call, BODY_BYTES_MAX, BODY_KEYS, threads, body -> create(call, bus, author, body));
   }
 
-  private JsonText create(RoutingContext context, EventBus bus, String author, JsonBody body)
-      throws Exception {
+  private JsonText create(Call call, EventBus bus, String author, JsonBody body) throws Exception {
     if (Webhook.all(values.get()).size() >= config.countMax()) {
       throw new RefusedException(
           ProblemCode.NOT_POSSIBLE.problem(
@@ -120,7 +118,7 @@ public final class WebhookRoutes {
             author);
     String key = Webhook.key(webhook.id());
     OperatorRequests.submit(bus, VALUES_PARTITION, new SetValue(key, webhook.toBytes(), null));
-    describe(context, "create", webhook);
+    describe(call, "create", webhook);
     OperatorRequests.awaitApplied(() -> values.get().containsKey(key));
     JsonText out = new JsonText(512);
     write(out, webhook, WebhookStatus.of(webhook, values.get()));
@@ -191,11 +189,11 @@ public final class WebhookRoutes {
     return Cursor.of(first).text();
   }
 
-  private void delete(RoutingContext context) {
-    String id = Objects.requireNonNull(context.pathParam("id"));
-    EventBus bus = context.vertx().eventBus();
+  private void delete(Call call) {
+    String id = call.pathParam("id");
+    EventBus bus = call.vertx().eventBus();
     threads.json(
-        context,
+        call,
         () -> {
           SortedMap<String, byte[]> before = values.get();
           Webhook webhook = Webhook.all(before).get(id);
@@ -207,17 +205,17 @@ public final class WebhookRoutes {
           write(out, webhook, WebhookStatus.of(webhook, before)).endObject();
           String key = Webhook.key(id);
           OperatorRequests.submit(bus, VALUES_PARTITION, new SetValue(key, null, null));
-          describe(context, "delete", webhook);
+          describe(call, "delete", webhook);
           OperatorRequests.awaitApplied(() -> !values.get().containsKey(key));
           return out;
         });
   }
 
-  private static void describe(RoutingContext context, String action, Webhook webhook) {
+  private static void describe(Call call, String action, Webhook webhook) {
     String record =
         "done: %s webhook %s to %s for %s"
             .formatted(action, webhook.id(), webhook.shownUrl(), webhook.types());
-    AuditedActions.describe(context, List.of(record));
+    AuditedActions.describe(call, List.of(record));
   }
 
   /** Writes a webhook without the end of its object. */

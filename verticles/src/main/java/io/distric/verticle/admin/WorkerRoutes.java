@@ -7,10 +7,11 @@ import io.distric.protocol.Addresses;
 import io.distric.protocol.WorkerHello;
 import io.distric.verticle.Delivery;
 import io.distric.verticle.RefusedException;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.HttpResponses;
+import io.distric.verticle.http.Routes;
 import io.vertx.core.Vertx;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,33 +22,39 @@ import org.jspecify.annotations.Nullable;
  * Routes that list the connected workers, and change how many tasks they run at once: a worker
  * multiplies its configured task slots by its number of {@code instances}.
  */
-final class WorkerRoutes {
+public final class WorkerRoutes implements Routes {
 
   private static final long CHECK_MILLIS = 20;
   private static final long CONFIRM_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final ConnectedWorkers workers;
 
-  WorkerRoutes(ConnectedWorkers workers) {
+  public WorkerRoutes(ConnectedWorkers workers) {
     this.workers = workers;
   }
 
-  void mount(Router router) {
-    router.get("/api/v1/workers").handler(this::list);
-    router.post("/api/v1/workers/:id/scale").handler(this::scale);
+  @Override
+  public void bind(Handlers handlers) {
+    handlers
+        .vertx()
+        .eventBus()
+        .<WorkerHello>localConsumer(
+            Addresses.WORKERS, hello -> workers.hello(hello.body(), System.nanoTime()));
+    handlers.on("listWorkers", this::list);
+    handlers.on("scaleWorker", this::scale);
   }
 
-  private void list(RoutingContext context) {
+  private void list(Call call) {
     JsonText out = new JsonText(1024);
     out.object().name("workers").list();
     workers.all(System.nanoTime()).forEach(worker -> write(out, worker));
     out.endList().endObject();
-    HttpResponses.json(context.request(), 200, out);
+    HttpResponses.json(call.request(), 200, out);
   }
 
-  private void scale(RoutingContext context) {
-    String name = Objects.requireNonNull(context.pathParam("id"));
-    int instances = instances(context.request().getParam("instances"));
+  private void scale(Call call) {
+    String name = call.pathParam("id");
+    int instances = instances(call.request().getParam("instances"));
     WorkerHello worker = workers.find(name, System.nanoTime()).orElseThrow(() -> unknown(name));
     if (worker.instances() == null) {
       throw new RefusedException(
@@ -55,7 +62,7 @@ final class WorkerRoutes {
               "worker '%s' cannot change its slots while it runs; change them in its configuration, and restart it"
                   .formatted(name)));
     }
-    Vertx vertx = context.vertx();
+    Vertx vertx = call.vertx();
     vertx.eventBus().send(Addresses.scale(worker.address()), instances, Delivery.LOCAL);
     long deadline = System.nanoTime() + CONFIRM_NANOS;
     vertx.setPeriodic(
@@ -69,10 +76,10 @@ final class WorkerRoutes {
             vertx.cancelTimer(timer);
             JsonText out = new JsonText(256);
             write(out, confirmed.get());
-            HttpResponses.json(context.request(), 200, out);
+            HttpResponses.json(call.request(), 200, out);
           } else if (System.nanoTime() - deadline > 0) {
             vertx.cancelTimer(timer);
-            context.fail(
+            call.fail(
                 new RefusedException(
                     ProblemCode.NOT_READY.retry(
                         "worker '%s' has not confirmed the change yet; read the list of workers again"

@@ -39,20 +39,21 @@ public final class AuditedActions {
   }
 
   /** Records a request, and then continues with it. */
-  void begin(RoutingContext context, Author author, String what) {
+  void begin(Call call, String what, Runnable then) {
+    Author author = call.author();
     // Without a pause, the body could arrive before the route has set its handler.
-    context.request().pause();
+    call.request().pause();
     threads.run(
-        context,
+        call,
         () -> audit.record(author, VisibleText.of("requested: " + what)),
         problem -> {
           if (problem.isPresent()) {
-            context.fail(new RefusedException(problem.get()));
+            call.fail(new RefusedException(problem.get()));
           } else {
-            recordAtEnd(context, author, what);
-            context.next();
+            recordAtEnd(call.context(), author, what);
+            then.run();
           }
-          context.request().resume();
+          call.request().resume();
         });
   }
 
@@ -61,16 +62,16 @@ public final class AuditedActions {
    *
    * @param records the text of each record
    */
-  public static void describe(RoutingContext context, List<String> records) {
-    context.put(OUTCOMES, List.copyOf(records));
+  public static void describe(Call call, List<String> records) {
+    call.context().put(OUTCOMES, List.copyOf(records));
   }
 
   /** Continues with a request when the outcomes of all answered actions are in the log. */
-  void awaitOutcomes(RoutingContext context) {
+  void awaitOutcomes(Call call, Runnable then) {
     Future<Void> all = Future.join(List.copyOf(writing)).mapEmpty();
-    Future.fromCompletionStage(all.toCompletionStage(), context.vertx().getOrCreateContext())
+    Future.fromCompletionStage(all.toCompletionStage(), call.vertx().getOrCreateContext())
         .timeout(WAIT_SECONDS_MAX, TimeUnit.SECONDS)
-        .onComplete(written -> context.next());
+        .onComplete(written -> then.run());
   }
 
   private void recordAtEnd(RoutingContext context, Author author, String what) {

@@ -5,7 +5,6 @@ import io.distric.codec.JsonText;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.SocketAddress;
-import io.vertx.ext.web.RoutingContext;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -35,18 +34,18 @@ public final class BlockingReads {
   /**
    * Reads on another thread, then answers on the event loop of the request.
    *
-   * @param context context of the request
+   * @param call the request
    * @param read may block
    * @param answer sends the result
    */
-  public <T> void run(RoutingContext context, Callable<T> read, Consumer<T> answer) {
-    SocketAddress server = context.request().localAddress();
+  public <T> void run(Call call, Callable<T> read, Consumer<T> answer) {
+    SocketAddress server = call.request().localAddress();
     Semaphore permit =
         permits.computeIfAbsent(
             server == null ? 0 : server.port(), port -> new Semaphore(inflightMax));
     if (!permit.tryAcquire()) {
       HttpResponses.problem(
-          context.request(),
+          call.request(),
           ProblemCode.OVERLOADED.retry(
               "the node already reads data for as many requests as http.readsInflightMax allows;"
                   + " try again",
@@ -57,7 +56,7 @@ public final class BlockingReads {
     threads.execute(
         () -> {
           try {
-            read(context, loop, read, answer);
+            read(call, loop, read, answer);
           } finally {
             permit.release();
           }
@@ -65,17 +64,16 @@ public final class BlockingReads {
   }
 
   /** Like {@link #run}, and sends the result as JSON with status 200. */
-  public void json(RoutingContext context, Callable<JsonText> read) {
-    run(context, read, body -> HttpResponses.json(context.request(), 200, body));
+  public void json(Call call, Callable<JsonText> read) {
+    run(call, read, body -> HttpResponses.json(call.request(), 200, body));
   }
 
-  private static <T> void read(
-      RoutingContext context, Context loop, Callable<T> read, Consumer<T> answer) {
+  private static <T> void read(Call call, Context loop, Callable<T> read, Consumer<T> answer) {
     try {
       T result = read.call();
       loop.runOnContext(done -> answer.accept(result));
     } catch (Exception e) {
-      loop.runOnContext(done -> context.fail(e));
+      loop.runOnContext(done -> call.fail(e));
     }
   }
 }

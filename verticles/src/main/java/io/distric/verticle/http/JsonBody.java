@@ -9,7 +9,6 @@ import io.distric.dsl.value.Value;
 import io.distric.verticle.RefusedException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.ext.web.RoutingContext;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -40,12 +39,8 @@ public record JsonBody(Value.Fields fields) {
    * @param threads run the action
    */
   public static void read(
-      RoutingContext context,
-      int bytesMax,
-      Set<String> known,
-      BlockingReads threads,
-      Action action) {
-    HttpServerRequest request = context.request();
+      Call call, int bytesMax, Set<String> known, BlockingReads threads, Action action) {
+    HttpServerRequest request = call.request();
     BodyPieces bytes = new BodyPieces(bytesMax);
     request.handler(
         (Buffer chunk) -> {
@@ -54,8 +49,7 @@ public record JsonBody(Value.Fields fields) {
             bytes.add(chunk);
           }
         });
-    request.endHandler(
-        end -> threads.json(context, () -> action.run(parse(bytes, bytesMax, known))));
+    request.endHandler(end -> threads.json(call, () -> action.run(parse(bytes, bytesMax, known))));
   }
 
   private static JsonBody parse(BodyPieces bytes, int bytesMax, Set<String> known) {

@@ -7,16 +7,25 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that the OpenAPI document describes. Immutable. */
 public final class Operations {
 
+  static final Operations NONE = new Operations();
+
+  /** All paths that begin with this need a key. */
+  static final String WITH_KEY = "/api/";
+
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
   private static final String SHARED = "#/components/parameters/";
 
   private final List<Operation> all = new ArrayList<>();
@@ -24,6 +33,7 @@ public final class Operations {
   /**
    * An operation of the HTTP API.
    *
+   * @param id its {@code operationId}
    * @param method HTTP method in upper case
    * @param path its path, with parameters such as <code>{id}</code>
    * @param parameters names of its query parameters
@@ -32,39 +42,51 @@ public final class Operations {
    *     x-audit}. Null if it changes nothing, or if its result has an audit record anyway
    */
   public record Operation(
-      String method, String path, Set<String> parameters, Set<Role> roles, @Nullable String audit) {
+      String id,
+      String method,
+      String path,
+      Set<String> parameters,
+      Set<Role> roles,
+      @Nullable String audit) {
 
     public boolean reads() {
       return method.equals("GET");
     }
 
+    boolean needsKey() {
+      return path.startsWith(WITH_KEY);
+    }
+
+    /** Returns the methods of its requests. HEAD answers like GET, without a body. */
+    List<String> methods() {
+      return reads() ? List.of(method, "HEAD") : List.of(method);
+    }
+
     /**
      * Returns the text for the audit log with the values from a request.
      *
-     * @param given path of the request
+     * @param inPath values of the parameters in the path
      * @param query returns the value of a query parameter, or null
      */
-    String audit(String given, Function<String, @Nullable String> query) {
+    String audit(Map<String, String> inPath, Function<String, @Nullable String> query) {
       String text = String.valueOf(audit);
-      String[] names = path.split("/", -1);
-      String[] values = given.split("/", -1);
-      for (int i = 0; i < names.length; i++) {
-        if (names[i].startsWith("{")) {
-          text = text.replace(names[i], values[i]);
-        }
-      }
       StringJoiner others = new StringJoiner(", ", " (", ")").setEmptyValue("");
       for (String name : parameters) {
         String value = query.apply(name);
-        if (text.contains("{" + name + "}")) {
-          text = text.replace("{" + name + "}", value == null ? "none" : value);
-        } else if (value != null) {
+        if (value != null && !text.contains("{" + name + "}")) {
           others.add(name + " '" + value + "'");
         }
       }
-      return text + others;
+      Function<String, String> value =
+          name -> inPath.getOrDefault(name, Objects.requireNonNullElse(query.apply(name), "none"));
+      return PLACEHOLDER
+              .matcher(text)
+              .replaceAll(found -> Matcher.quoteReplacement(value.apply(found.group(1))))
+          + others;
     }
   }
+
+  private Operations() {}
 
   public Operations(JsonObject openApi) {
     JsonObject shared = openApi.getJsonObject("components").getJsonObject("parameters");
@@ -95,43 +117,21 @@ public final class Operations {
       roles.add(Role.find(word.toString()).orElseThrow());
     }
     String name = method.toUpperCase(Locale.ROOT);
-    return new Operation(name, path, parameters, roles, operation.getString("x-audit"));
+    return new Operation(
+        operation.getString("operationId"),
+        name,
+        path,
+        parameters,
+        roles,
+        operation.getString("x-audit"));
   }
 
   public List<Operation> all() {
     return List.copyOf(all);
   }
 
-  /** Returns whether a path has an operation with any method. */
-  boolean hasPath(String path) {
-    return all.stream().anyMatch(operation -> fits(operation.path(), path));
-  }
-
-  /** Finds the operation for a request. HEAD requests are like GET requests. */
-  Optional<Operation> find(String method, String path) {
-    String described = method.equals("HEAD") ? "GET" : method;
-    return all.stream()
-        .filter(operation -> operation.method().equals(described))
-        .filter(operation -> fits(operation.path(), path))
-        .findFirst();
-  }
-
-  /**
-   * Returns true if a path matches a pattern with parameters such as {@code :id} or <code>{id}
-   * </code>.
-   */
-  public static boolean fits(String pattern, String path) {
-    String[] expected = pattern.split("/", -1);
-    String[] given = path.split("/", -1);
-    if (expected.length != given.length) {
-      return false;
-    }
-    for (int i = 0; i < expected.length; i++) {
-      boolean any = expected[i].startsWith(":") || expected[i].startsWith("{");
-      if (!any && !expected[i].equals(given[i])) {
-        return false;
-      }
-    }
-    return true;
+  /** Returns the path of an operation, with parameters such as <code>{id}</code>. */
+  String path(String id) {
+    return all.stream().filter(it -> it.id().equals(id)).findFirst().orElseThrow().path();
   }
 }

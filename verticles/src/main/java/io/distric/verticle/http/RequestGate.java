@@ -2,17 +2,13 @@ package io.distric.verticle.http;
 
 import io.distric.access.Client;
 import io.distric.api.Problem;
-import io.distric.catalog.Author;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.Operations.Operation;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a request may continue: checks the key, the roles and the names of parameters,
@@ -20,81 +16,69 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestGate {
 
-  private static final String CLIENT = "client";
-  private static final String AUDIT_PATH = "/api/v1/audit";
-  private static final int NOT_FOUND = 404;
-  private static final int METHOD_NOT_ALLOWED = 405;
+  private static final String LIST_AUDIT = "listAudit";
 
-  private final Function<HttpServerRequest, @Nullable Client> clients;
+  private final Clients clients;
   private final Supplier<Problem> unauthorized;
   private final Operations operations;
   private final AuditedActions audit;
 
+  /**
+   * Creates the gate of a node.
+   *
+   * @param clients returns the client that sent a request; null if its key is invalid
+   * @param unauthorized returns the error for requests without a valid key
+   */
   public RequestGate(
-      Function<HttpServerRequest, @Nullable Client> clients,
-      Supplier<Problem> unauthorized,
-      AuditLog audit,
-      Operations operations) {
+      Clients clients, Supplier<Problem> unauthorized, AuditLog audit, Operations operations) {
     this.clients = clients;
     this.unauthorized = unauthorized;
     this.operations = operations;
     this.audit = new AuditedActions(audit);
   }
 
-  /** Continues with the request, or refuses it. */
-  public void check(RoutingContext context) {
-    HttpServerRequest request = context.request();
-    Client client = clients.apply(request);
-    if (client == null) {
-      throw new RefusedException(unauthorized.get());
-    }
-    String path = routed(context.normalizedPath());
-    Optional<Operation> found = operations.find(request.method().name(), path);
-    if (found.isEmpty()) {
-      // The router could still find a route, whose roles would then not be checked.
-      context.fail(operations.hasPath(path) ? METHOD_NOT_ALLOWED : NOT_FOUND);
+  Operations operations() {
+    return operations;
+  }
+
+  /** Calls the handler of an operation, or refuses the request. */
+  void pass(RoutingContext context, Operation operation, Consumer<Call> handler) {
+    if (!operation.needsKey()) {
+      handler.accept(Call.withoutKey(context));
       return;
     }
-    Operation operation = found.get();
-    RefusedException.ifPresent(client.refusal(operation.roles()));
+    Call call = new Call(context, identify(context.request()), operations);
+    RefusedException.ifPresent(call.client().refusal(operation.roles()));
     Set<String> parameters = context.queryParams().names();
     if (!operation.reads()) {
       RefusedException.ifPresent(QueryNames.refusal(parameters, operation.parameters()));
     }
-    QueryNames.warn(parameters, operation.parameters(), warnings(context));
-    accept(context, client);
+    QueryNames.warn(parameters, operation.parameters(), call.warnings());
+    Runnable handle = () -> handle(call, handler);
     if (operation.audit() != null) {
-      audit.begin(context, author(context), operation.audit(path, request::getParam));
-    } else if (path.equals(AUDIT_PATH)) {
-      audit.awaitOutcomes(context);
+      audit.begin(call, operation.audit(context.pathParams(), context.queryParams()::get), handle);
+    } else if (operation.id().equals(LIST_AUDIT)) {
+      audit.awaitOutcomes(call, handle);
     } else {
-      context.next();
+      handle.run();
     }
   }
 
-  /** Stores the client of a request, for {@link #client} and {@link #author}. */
-  public static void accept(RoutingContext context, Client client) {
-    context.put(CLIENT, client);
+  /** Returns the client that sent a request. Throws if it has no valid key. */
+  Client identify(HttpServerRequest request) {
+    Client client = clients.identify(request);
+    if (client == null) {
+      throw new RefusedException(unauthorized.get());
+    }
+    return client;
   }
 
-  /** Returns the client of a request that has passed the gate. */
-  public static Client client(RoutingContext context) {
-    return Objects.requireNonNull(context.get(CLIENT), "the request has not passed the gate");
-  }
-
-  /** Returns the client of a request and its address, for the audit log. */
-  public static Author author(RoutingContext context) {
-    String address = ClientAddress.of(context.request());
-    return new Author(client(context).name(), Objects.requireNonNullElse(address, ""));
-  }
-
-  /** Returns a path without the slash at its end, which the router ignores. */
-  private static String routed(String path) {
-    return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
-  }
-
-  /** Returns the warnings for the response to a request. */
-  public static Warnings warnings(RoutingContext context) {
-    return new Warnings(context.response());
+  /** The router does not catch the exceptions of handlers that have waited for the audit log. */
+  private static void handle(Call call, Consumer<Call> handler) {
+    try {
+      handler.accept(call);
+    } catch (RuntimeException | Error e) {
+      call.fail(e);
+    }
   }
 }

@@ -17,33 +17,48 @@ import io.distric.task.TaskRunner;
 import io.distric.telemetry.Health;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.admin.AccessRoutes;
-import io.distric.verticle.admin.AdminParts;
-import io.distric.verticle.admin.AdminRoutes;
 import io.distric.verticle.admin.BackupRoutes;
+import io.distric.verticle.admin.CancelRoute;
 import io.distric.verticle.admin.CatalogRoutes;
+import io.distric.verticle.admin.ConnectedWorkers;
+import io.distric.verticle.admin.DeadLetterRoutes;
+import io.distric.verticle.admin.InstanceRoutes;
 import io.distric.verticle.admin.MemberRoutes;
 import io.distric.verticle.admin.MessageRoutes;
+import io.distric.verticle.admin.MonitoringRoutes;
+import io.distric.verticle.admin.NodeRoutes;
+import io.distric.verticle.admin.OperatorRoutes;
+import io.distric.verticle.admin.ReleaseRoute;
+import io.distric.verticle.admin.TaskLimitRoutes;
 import io.distric.verticle.admin.WebhookRoutes;
+import io.distric.verticle.admin.WorkerRoutes;
 import io.distric.verticle.cluster.ClusterTable;
 import io.distric.verticle.cluster.ClusterUpgrade;
 import io.distric.verticle.data.AfterRelease;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.Partitions;
+import io.distric.verticle.http.ApiRouter;
+import io.distric.verticle.http.BlockingReads;
 import io.distric.verticle.http.ClientPorts;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.http.OperatorVerticle;
+import io.distric.verticle.http.RequestGate;
+import io.distric.verticle.http.Routes;
 import io.distric.verticle.ingest.IngestVerticle;
 import io.distric.verticle.news.ClusterNews;
 import io.distric.verticle.news.LeaderWork;
 import io.distric.verticle.news.NodeNews;
 import io.distric.verticle.process.EventLoops;
 import io.distric.verticle.process.OpenResources;
+import io.distric.verticle.stream.EventStreams;
+import io.distric.verticle.stream.StreamParts;
 import io.distric.verticle.stream.TicketRoute;
 import io.distric.webhook.Webhooks;
+import io.distric.workflow.InstanceQueries;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -96,28 +111,17 @@ record ClientServers(
     KeyGate gate = new KeyGate(key, access::client, tickets, cluster.tls(), config.ingest());
     Supplier<ClusterStatus> reported =
         () -> cluster.addReports(status.get()).withHold(partitions.isHeld());
-    MemberRoutes members = new MemberRoutes(cluster.commands(replicas), upgrade, reported);
-    AdminRoutes admin =
-        new AdminRoutes(
-            new AdminParts(
-                config,
-                gate::identify,
-                gate::identifyAgain,
-                gate::unauthorized,
-                access::record,
-                id -> catalog.reference().get().definitions(id),
-                id -> catalog.reference().get().signals(id),
-                partitions.queries(),
-                partitions.journals(),
-                partitions.cursors(identity.clusterId()),
-                partition -> replicas.group(Partitions.group(partition)).status(),
-                reported,
-                health,
-                registry,
-                routes(gate, tickets, members)));
-    ClientPorts ports = openPorts(gate, evaluators, admin);
+    EventStreams streams = streams(gate);
+    List<Routes> routes = new ArrayList<>(routes(gate, reported));
+    routes.add(streams);
+    routes.add(new TicketRoute(tickets, gate::keyOf));
+    routes.add(new MemberRoutes(cluster.commands(replicas), upgrade, reported));
+    RequestGate requests =
+        new RequestGate(
+            gate::identify, gate::unauthorized, access::record, NodeRoutes.operations());
+    ClientPorts ports = openPorts(gate, evaluators, new ApiRouter(requests, routes));
     resources.add(
-        "gRPC services", cluster.serveClients(gate, evaluators, admin, registry, tracing));
+        "gRPC services", cluster.serveClients(gate, evaluators, streams, registry, tracing));
     return ports;
   }
 
@@ -167,37 +171,61 @@ record ClientServers(
             sources.start(config, loops, replicas, catalog.reference(), opened, health, registry));
   }
 
-  /** Returns the routes that {@link AdminRoutes} does not create itself. */
-  private Consumer<Router> routes(KeyGate gate, Tickets tickets, MemberRoutes members) {
-    MessageExplainer explainer = catalog.explainer(new Dialects(config.catalog().mvel()));
-    List<Consumer<Router>> routes =
-        List.of(
-            new CatalogRoutes(catalog, config, registry)::mount,
-            new MessageRoutes(partitions.history(), unmatched, explainer, config)::mount,
-            members::mount,
-            new BackupRoutes(new NodeBackup(identity, replicas, partitions))::mount,
-            new AccessRoutes(catalog.access())::mount,
-            new TicketRoute(tickets, gate::keyOf)::mount,
-            new WebhookRoutes(
-                    config.webhook(),
-                    // The first partition stores the webhooks.
-                    partitions.machine(0).engine()::values,
-                    partitions.journals(),
-                    partitions.cursors(identity.clusterId()),
-                    Objects.requireNonNull(tasks.find("http.post")))
-                ::mount,
-            sources.routes()::mount);
-    return router -> routes.forEach(each -> each.accept(router));
+  private EventStreams streams(KeyGate gate) {
+    return new EventStreams(
+        new StreamParts(
+            config,
+            gate::identifyAgain,
+            partitions.queries(),
+            partitions.journals(),
+            partitions.cursors(identity.clusterId()),
+            partition -> replicas.group(Partitions.group(partition)).status(),
+            registry));
   }
 
-  private ClientPorts openPorts(
-      KeyGate gate, List<? extends Evaluator> evaluators, AdminRoutes admin)
+  private List<Routes> routes(KeyGate gate, Supplier<ClusterStatus> status) {
+    BlockingReads reads = new BlockingReads(config.http().readsInflightMax());
+    ConnectedWorkers workers = new ConnectedWorkers(config.coordinate().leaseDuration());
+    workers.register(registry);
+    InstanceQueries queries = partitions.queries();
+    InstanceRoutes instances = new InstanceRoutes(queries, reads, workers, status);
+    MessageExplainer explainer = catalog.explainer(new Dialects(config.catalog().mvel()));
+    return List.of(
+        new MonitoringRoutes(health, registry, config.tracing(), reads).forClients(gate::identify),
+        new NodeRoutes(status, reads, workers),
+        instances,
+        new CancelRoute(queries, instances, reads),
+        new OperatorRoutes(
+            queries,
+            instances,
+            id -> catalog.reference().get().definitions(id),
+            id -> catalog.reference().get().signals(id),
+            reads),
+        new DeadLetterRoutes(queries, reads),
+        new TaskLimitRoutes(queries, config.coordinate().partitions(), reads),
+        new ReleaseRoute(status, config.coordinate().partitions(), reads),
+        new WorkerRoutes(workers),
+        new CatalogRoutes(catalog, config, registry),
+        new MessageRoutes(partitions.history(), unmatched, explainer, config),
+        new BackupRoutes(new NodeBackup(identity, replicas, partitions)),
+        new AccessRoutes(catalog.access()),
+        new WebhookRoutes(
+            config.webhook(),
+            // The first partition stores the webhooks.
+            partitions.machine(0).engine()::values,
+            partitions.journals(),
+            partitions.cursors(identity.clusterId()),
+            Objects.requireNonNull(tasks.find("http.post"))),
+        sources.routes());
+  }
+
+  private ClientPorts openPorts(KeyGate gate, List<? extends Evaluator> evaluators, ApiRouter api)
       throws IOException, InterruptedException {
     ClientPorts ports = ClientPorts.of(config);
     if (config.ports().hasAdmin()) {
       // The first one to open is the last one to close, so that operators see a shutdown.
       OperatorVerticle server =
-          new OperatorVerticle(config, ports, gate, admin::router, IngestVerticle::takes);
+          new OperatorVerticle(config, ports, gate, api::create, IngestVerticle::takes);
       resources.add("port for operators", loops.deployAlone(server));
       ports = server.actualPorts();
     }
@@ -211,7 +239,7 @@ record ClientServers(
               evaluators,
               partitions.queries(),
               catalog.reference(),
-              admin::router,
+              api::create,
               registry,
               tracing);
       resources.add("ingest", loops.deploy(server));

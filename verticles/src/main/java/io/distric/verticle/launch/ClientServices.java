@@ -8,12 +8,12 @@ import io.distric.config.NodeConfig;
 import io.distric.protocol.Evaluator;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.GrpcResponses;
-import io.distric.verticle.admin.AdminRoutes;
 import io.distric.verticle.http.ClientAddress;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.ingest.GrpcIngest;
 import io.distric.verticle.link.Reflection;
+import io.distric.verticle.stream.EventStreams;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -42,7 +42,7 @@ final class ClientServices implements Handler<HttpServerRequest> {
       NodeConfig config,
       KeyGate gate,
       List<? extends Evaluator> evaluators,
-      AdminRoutes admin,
+      EventStreams streams,
       MeterRegistry registry,
       Tracing tracing) {
     this.gate = gate;
@@ -55,7 +55,7 @@ final class ClientServices implements Handler<HttpServerRequest> {
     server = GrpcServer.server(vertx, options);
     ingest = new GrpcIngest(vertx, config, gate, evaluators, registry, tracing);
     ingest.mount(server);
-    admin.mount(vertx, server, request -> gate.identify(request) != null);
+    streams.mount(vertx, server, request -> gate.identify(request) != null);
     Reflection.mount(server);
   }
 

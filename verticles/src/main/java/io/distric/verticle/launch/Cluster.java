@@ -12,7 +12,6 @@ import io.distric.replica.Replicas;
 import io.distric.security.NodeTls;
 import io.distric.telemetry.Health;
 import io.distric.tracing.Tracing;
-import io.distric.verticle.admin.AdminRoutes;
 import io.distric.verticle.cluster.ClusterCommands;
 import io.distric.verticle.cluster.ClusterMember;
 import io.distric.verticle.cluster.ClusterStart;
@@ -32,6 +31,7 @@ import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.process.EventLoops;
+import io.distric.verticle.stream.EventStreams;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -195,7 +195,7 @@ final class Cluster {
   AutoCloseable serveClients(
       KeyGate gate,
       List<? extends Evaluator> evaluators,
-      AdminRoutes admin,
+      EventStreams streams,
       MeterRegistry registry,
       Tracing tracing) {
     ClientServices services =
@@ -203,7 +203,7 @@ final class Cluster {
                 config.http(),
                 gate::identify,
                 vertx ->
-                    new ClientServices(vertx, config, gate, evaluators, admin, registry, tracing))
+                    new ClientServices(vertx, config, gate, evaluators, streams, registry, tracing))
             .await();
     return () -> services.stop().await();
   }

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * A call of the gRPC method {@code distric.v1.Results.Subscribe}. Confined to the event loop of its
  * connection.
  */
-public final class EventCall implements EventFeed.Connection {
+final class EventCall implements EventFeed.Connection {
 
-  public static final ServiceMethod<SubscribeRequest, StreamEvent> SUBSCRIBE =
+  static final ServiceMethod<SubscribeRequest, StreamEvent> SUBSCRIBE =
       ServiceMethod.server(
           ServiceName.create("distric.v1.Results"),
           "Subscribe",
@@ -35,7 +35,7 @@ public final class EventCall implements EventFeed.Connection {
   private final StreamHub hub;
   private final EventFeed feed;
 
-  public EventCall(
+  EventCall(
       Vertx vertx,
       GrpcServerRequest<SubscribeRequest, StreamEvent> request,
       BooleanSupplier allowed,

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * up to the last published batch can therefore continue with live events without missing any. An
  * error closes only the connection of its client, see {@link EventFeed#isolated}.
  */
-public final class StreamHub {
+final class StreamHub {
 
   /** Time in which a client can still read the end of its stream. */
   static final long CLOSING_MILLIS = 2000;
@@ -69,7 +69,7 @@ public final class StreamHub {
   /** A follower that has a leader after this wait knows all entries from before the wait. */
   private final long followerDelayMillis;
 
-  public StreamHub(Vertx vertx, StreamParts parts, AtomicInteger open) {
+  StreamHub(Vertx vertx, StreamParts parts, AtomicInteger open) {
     this.vertx = vertx;
     this.open = open;
     limits = parts.config().stream();

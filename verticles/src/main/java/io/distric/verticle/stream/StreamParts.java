@@ -1,17 +1,14 @@
 package io.distric.verticle.stream;
 
-import io.distric.access.Client;
 import io.distric.api.ClusterCursors;
 import io.distric.config.NodeConfig;
 import io.distric.replica.ReplicaGroup;
 import io.distric.storage.EventJournal;
+import io.distric.verticle.http.Clients;
 import io.distric.workflow.InstanceQueries;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.IntFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Services that the event streams of a node use. All are thread-safe.
@@ -26,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record StreamParts(
     NodeConfig config,
-    Function<HttpServerRequest, @Nullable Client> streamClients,
+    Clients streamClients,
     InstanceQueries queries,
     List<EventJournal> journals,
     ClusterCursors cursors,

@@ -1,10 +1,10 @@
 package io.distric.verticle.stream;
 
-import io.distric.access.Client;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.Clients;
 import io.distric.verticle.http.HttpResponses;
-import io.distric.verticle.http.RequestGate;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
@@ -12,42 +12,39 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.RoutingContext;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Handles {@code GET /api/v1/stream}: opens a WebSocket, or sends Server-Sent Events. Confined to
  * one event loop.
  */
-public final class StreamRoute {
+final class StreamRoute {
 
   /** Pings keep a quiet stream from reaching the idle time-out. */
   private static final int PINGS_PER_IDLE = 3;
 
   private final Vertx vertx;
-  private final Function<HttpServerRequest, @Nullable Client> clients;
+  private final Clients clients;
   private final StreamHub hub;
   private final long pingMillis;
 
-  public StreamRoute(Vertx vertx, StreamParts parts, StreamHub hub) {
+  StreamRoute(Vertx vertx, StreamParts parts, StreamHub hub) {
     this.vertx = vertx;
     this.clients = parts.streamClients();
     this.hub = hub;
     pingMillis = Math.max(1, parts.config().http().idleTimeout().toMillis() / PINGS_PER_IDLE);
   }
 
-  public void handle(RoutingContext context) {
-    HttpServerRequest request = context.request();
+  void handle(Call call) {
+    HttpServerRequest request = call.request();
     if ("websocket".equalsIgnoreCase(request.getHeader(HttpHeaders.UPGRADE))) {
-      upgrade(request, scope(context));
+      upgrade(request, scope(call));
     } else if (acceptsEvents(request)) {
-      sendEvents(context);
+      sendEvents(call);
     } else {
-      context.response().putHeader(HttpHeaders.UPGRADE, "websocket");
+      call.response().putHeader(HttpHeaders.UPGRADE, "websocket");
       HttpResponses.problem(
           request,
           ProblemCode.UPGRADE_REQUIRED.problem(
@@ -62,8 +59,8 @@ public final class StreamRoute {
   }
 
   /** Returns the filter that selects the events for a client. */
-  private static StreamFilter scope(RoutingContext context) {
-    return StreamRequest.filter(new JsonObject(Map.copyOf(RequestGate.client(context).events())));
+  private static StreamFilter scope(Call call) {
+    return StreamRequest.filter(new JsonObject(Map.copyOf(call.client().events())));
   }
 
   private void upgrade(HttpServerRequest request, StreamFilter scope) {
@@ -82,14 +79,14 @@ public final class StreamRoute {
 
   /** Returns whether the key of a request is still valid. It can expire or be revoked. */
   private BooleanSupplier allowed(HttpServerRequest request) {
-    return () -> clients.apply(request) != null;
+    return () -> clients.identify(request) != null;
   }
 
-  private void sendEvents(RoutingContext context) {
-    HttpServerRequest request = context.request();
+  private void sendEvents(Call call) {
+    HttpServerRequest request = call.request();
     StreamRequest.Subscribe subscribe =
-        EventQuery.read(context.queryParams(), request.getHeader(EventQuery.LAST_EVENT_ID))
-            .within(scope(context));
+        EventQuery.read(request.params(), request.getHeader(EventQuery.LAST_EVENT_ID))
+            .within(scope(call));
     if (HttpMethod.HEAD.equals(request.method())) {
       HttpResponses.send(request, 200, EventResponse.MEDIA_TYPE, Buffer.buffer());
       return;

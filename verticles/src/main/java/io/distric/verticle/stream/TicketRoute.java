@@ -8,13 +8,13 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.JsonBody;
-import io.distric.verticle.http.RequestGate;
+import io.distric.verticle.http.Routes;
 import io.distric.verticle.http.Warnings;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,7 +26,7 @@ import java.util.function.Function;
  * Handles {@code POST /api/v1/tickets}. Browsers open streams with a ticket in the URL, because
  * they cannot send a key, see {@link Tickets}.
  */
-public final class TicketRoute {
+public final class TicketRoute implements Routes {
 
   private static final int BODY_BYTES_MAX = 4 << 10;
   private static final Set<String> BODY_KEYS = Set.of("path", "filter");
@@ -47,16 +47,17 @@ public final class TicketRoute {
     this.keys = keys;
   }
 
-  public void mount(Router router) {
-    router.post("/api/v1/tickets").handler(this::create);
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("createTicket", this::create);
   }
 
-  private void create(RoutingContext context) {
-    Client client = RequestGate.client(context);
-    Warnings warnings = RequestGate.warnings(context);
-    Optional<String> key = keys.apply(context.request());
+  private void create(Call call) {
+    Client client = call.client();
+    Warnings warnings = call.warnings();
+    Optional<String> key = keys.apply(call.request());
     JsonBody.read(
-        context, BODY_BYTES_MAX, BODY_KEYS, threads, body -> create(client, key, body, warnings));
+        call, BODY_BYTES_MAX, BODY_KEYS, threads, body -> create(client, key, body, warnings));
   }
 
   private JsonText create(Client client, Optional<String> key, JsonBody body, Warnings warnings) {

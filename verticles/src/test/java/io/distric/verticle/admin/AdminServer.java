@@ -15,6 +15,14 @@ import io.distric.protocol.EventBatch;
 import io.distric.replica.ReplicaGroup;
 import io.distric.storage.EventJournal;
 import io.distric.telemetry.Health;
+import io.distric.verticle.http.ApiRouter;
+import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.Clients;
+import io.distric.verticle.http.Handlers;
+import io.distric.verticle.http.RequestGate;
+import io.distric.verticle.http.Routes;
+import io.distric.verticle.stream.EventStreams;
+import io.distric.verticle.stream.StreamParts;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
@@ -40,13 +48,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the HTTP routes of a node on a free port, with fakes instead of storage. */
@@ -64,7 +73,6 @@ final class AdminServer implements AutoCloseable {
   final FakeQueries queries = new FakeQueries();
   final Health health = new Health();
   final HttpClient client = HttpClient.newHttpClient();
-  final AtomicReference<Router> router = new AtomicReference<>();
 
   /** Names of the query parameters that handlers have read. */
   final Set<String> parametersRead = ConcurrentHashMap.newKeySet();
@@ -81,19 +89,15 @@ final class AdminServer implements AutoCloseable {
   volatile int engineLevel = 5;
 
   private AdminServer(StreamConfig limits, List<FakeJournal> journals) {
-    this(limits, journals, NodeConfig.defaults().http(), router -> {});
+    this(limits, journals, NodeConfig.defaults().http(), List.of());
   }
 
   private AdminServer(
-      StreamConfig limits,
-      List<FakeJournal> journals,
-      ServerConfig http,
-      Consumer<Router> catalog) {
+      StreamConfig limits, List<FakeJournal> journals, ServerConfig http, List<Routes> others) {
     this.journals = journals;
     vertx.eventBus().registerCodec(new ByReference());
-    AdminRoutes routes = new AdminRoutes(parts(limits, http, catalog));
-    HttpVerticle verticle =
-        new HttpVerticle(routes, router, parametersRead, limits.frameBytesMax());
+    ApiRouter routes = api(config(limits, http), others);
+    HttpVerticle verticle = new HttpVerticle(routes, parametersRead, limits.frameBytesMax());
     port = vertx.deployVerticle(verticle).map(deployed -> verticle.port()).await();
   }
 
@@ -107,10 +111,10 @@ final class AdminServer implements AutoCloseable {
     return new AdminServer(limits, journals);
   }
 
-  /** Starts a server that also has the routes of the catalog. */
-  static AdminServer start(Consumer<Router> catalog) {
+  /** Starts a server that also has other routes. */
+  static AdminServer start(List<Routes> others) {
     NodeConfig plain = NodeConfig.defaults();
-    return new AdminServer(plain.stream(), List.of(new FakeJournal()), plain.http(), catalog);
+    return new AdminServer(plain.stream(), List.of(new FakeJournal()), plain.http(), others);
   }
 
   /** Starts a server with this idle time-out. */
@@ -118,7 +122,7 @@ final class AdminServer implements AutoCloseable {
     ServerConfig http =
         ConfigLoader.with(Map.of("http.idleTimeout", idleTimeout.toMillis() + "ms")).http();
     return new AdminServer(
-        NodeConfig.defaults().stream(), List.of(new FakeJournal()), http, router -> {});
+        NodeConfig.defaults().stream(), List.of(new FakeJournal()), http, List.of());
   }
 
   /** Starts another server with the journals of this one. */
@@ -213,47 +217,78 @@ final class AdminServer implements AutoCloseable {
     vertx.close().await();
   }
 
-  private AdminParts parts(StreamConfig limits, ServerConfig http, Consumer<Router> catalog) {
+  private static NodeConfig config(StreamConfig limits, ServerConfig http) {
     NodeConfig plain = NodeConfig.defaults();
-    NodeConfig config =
-        new NodeConfig(
-            plain.node(),
-            http,
-            plain.ports(),
-            plain.ingest(),
-            plain.evaluate(),
-            plain.coordinate(),
-            plain.execute(),
-            plain.replica(),
-            plain.journal(),
-            plain.history(),
-            plain.kafka(),
-            plain.mqtt(),
-            limits,
-            plain.webhook(),
-            plain.catalog(),
-            plain.gossip(),
-            plain.cluster(),
-            plain.tls(),
-            plain.bus(),
-            plain.telemetry(),
-            plain.tracing());
-    return new AdminParts(
-        config,
-        request -> client(request.getHeader("X-API-Key")),
-        request -> client(request.getHeader("X-API-Key")),
-        () -> ProblemCode.UNAUTHORIZED.problem("the key is invalid"),
-        (author, what) -> Optional.empty(),
-        id -> List.of(),
-        id -> Set.of(),
-        queries,
-        List.<EventJournal>copyOf(journals),
-        new ClusterCursors("c1", () -> engineLevel),
-        partition -> log(journals.get(partition).lastIndex()),
-        () -> new ClusterStatus("c1", 7, List.of(), List.of(), ENGINE_LEVEL, Map.of()),
-        health,
-        new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
-        catalog);
+    return new NodeConfig(
+        plain.node(),
+        http,
+        plain.ports(),
+        plain.ingest(),
+        plain.evaluate(),
+        plain.coordinate(),
+        plain.execute(),
+        plain.replica(),
+        plain.journal(),
+        plain.history(),
+        plain.kafka(),
+        plain.mqtt(),
+        limits,
+        plain.webhook(),
+        plain.catalog(),
+        plain.gossip(),
+        plain.cluster(),
+        plain.tls(),
+        plain.bus(),
+        plain.telemetry(),
+        plain.tracing());
+  }
+
+  private ApiRouter api(NodeConfig config, List<Routes> others) {
+    Clients clients = request -> client(request.getHeader("X-API-Key"));
+    List<Routes> routes = new ArrayList<>(routes(config, clients));
+    routes.addAll(others);
+    routes.add(AdminServer::bindTheRest);
+    RequestGate gate =
+        new RequestGate(
+            clients,
+            () -> ProblemCode.UNAUTHORIZED.problem("the key is invalid"),
+            (author, what) -> Optional.empty(),
+            NodeRoutes.operations());
+    return new ApiRouter(gate, routes);
+  }
+
+  /** The operations that a test does not need answer with status 404. */
+  static void bindTheRest(Handlers handlers) {
+    handlers.missing().forEach(handlers::onFastPath);
+  }
+
+  private List<Routes> routes(NodeConfig config, Clients clients) {
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    Supplier<ClusterStatus> status =
+        () -> new ClusterStatus("c1", 7, List.of(), List.of(), ENGINE_LEVEL, Map.of());
+    BlockingReads reads = new BlockingReads(config.http().readsInflightMax());
+    ConnectedWorkers workers = new ConnectedWorkers(config.coordinate().leaseDuration());
+    workers.register(registry);
+    InstanceRoutes instances = new InstanceRoutes(queries, reads, workers, status);
+    return List.of(
+        new MonitoringRoutes(health, registry, config.tracing(), reads).forClients(clients),
+        new NodeRoutes(status, reads, workers),
+        instances,
+        new CancelRoute(queries, instances, reads),
+        new OperatorRoutes(queries, instances, id -> List.of(), id -> Set.of(), reads),
+        new DeadLetterRoutes(queries, reads),
+        new TaskLimitRoutes(queries, config.coordinate().partitions(), reads),
+        new ReleaseRoute(status, config.coordinate().partitions(), reads),
+        new WorkerRoutes(workers),
+        new EventStreams(
+            new StreamParts(
+                config,
+                clients,
+                queries,
+                List.<EventJournal>copyOf(journals),
+                new ClusterCursors("c1", () -> engineLevel),
+                partition -> log(journals.get(partition).lastIndex()),
+                registry)));
   }
 
   /** The name of a role is the key of a client with this role. {@link #KEY} has all roles. */
@@ -269,19 +304,13 @@ final class AdminServer implements AutoCloseable {
   }
 
   private static final class HttpVerticle extends VerticleBase {
-    private final AdminRoutes routes;
-    private final AtomicReference<Router> router;
+    private final ApiRouter routes;
     private final Set<String> parametersRead;
     private final int frameBytesMax;
     private final AtomicReference<HttpServer> server = new AtomicReference<>();
 
-    HttpVerticle(
-        AdminRoutes routes,
-        AtomicReference<Router> router,
-        Set<String> parametersRead,
-        int frameBytesMax) {
+    HttpVerticle(ApiRouter routes, Set<String> parametersRead, int frameBytesMax) {
       this.routes = routes;
-      this.router = router;
       this.parametersRead = parametersRead;
       this.frameBytesMax = frameBytesMax;
     }
@@ -292,7 +321,7 @@ final class AdminServer implements AutoCloseable {
 
     @Override
     public Future<?> start() {
-      router.set(routes.router(vertx));
+      Router router = routes.create(vertx);
       HttpServerOptions options =
           new HttpServerOptions()
               .setHost("127.0.0.1")
@@ -304,7 +333,7 @@ final class AdminServer implements AutoCloseable {
               .setWebSocketClosingTimeout(2);
       return vertx
           .createHttpServer(options)
-          .requestHandler(request -> router.get().handle(new Recorded(request, parametersRead)))
+          .requestHandler(request -> router.handle(new Recorded(request, parametersRead)))
           .listen()
           .onSuccess(server::set);
     }

@@ -2,19 +2,19 @@ package io.distric.verticle.admin;
 
 import io.distric.access.Client;
 import io.distric.access.Role;
+import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogMachine;
 import io.distric.catalog.CatalogService;
 import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
 import io.distric.replica.ReplicaGroup;
-import io.distric.verticle.RefusedException;
-import io.distric.verticle.http.HttpResponses;
+import io.distric.verticle.http.ApiRouter;
 import io.distric.verticle.http.RequestGate;
+import io.distric.verticle.http.Routes;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Serves the routes of the catalog on a free port, with a log in memory. */
@@ -53,23 +54,16 @@ final class CatalogServer implements AutoCloseable {
             _ -> {},
             meters);
     machine.leading(true, 1);
-    Router router = Router.router(vertx);
-    router
-        .route()
-        .handler(
-            context -> {
-              RequestGate.accept(context, new Client("tester", Role.all()));
-              context.next();
-            });
-    new CatalogRoutes(service, config, meters).mount(router);
-    router.errorHandler(500, CatalogServer::failed);
+    RequestGate gate =
+        new RequestGate(
+            request -> new Client("tester", Role.all()),
+            () -> ProblemCode.UNAUTHORIZED.problem("the key is invalid"),
+            (author, what) -> Optional.empty(),
+            NodeRoutes.operations());
+    List<Routes> routes =
+        List.of(new CatalogRoutes(service, config, meters), AdminServer::bindTheRest);
+    Router router = new ApiRouter(gate, routes).create(vertx);
     this.server = vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await();
-  }
-
-  private static void failed(RoutingContext context) {
-    if (context.failure() instanceof RefusedException refused) {
-      HttpResponses.problem(context.request(), refused.problem());
-    }
   }
 
   int port() {

@@ -2,6 +2,7 @@ package io.distric.verticle.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.access.AccessState;
@@ -11,18 +12,21 @@ import io.distric.access.Tickets;
 import io.distric.api.ClusterCursors;
 import io.distric.api.ClusterStatus;
 import io.distric.api.EventTypes;
+import io.distric.api.ProblemCode;
 import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.storage.FileHistory;
 import io.distric.task.TaskRegistry;
+import io.distric.verticle.http.ApiRouter;
 import io.distric.verticle.http.Operations;
+import io.distric.verticle.http.RequestGate;
+import io.distric.verticle.http.Routes;
 import io.distric.verticle.stream.TicketRoute;
-import io.vertx.core.http.HttpMethod;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.Route;
-import io.vertx.ext.web.Router;
+import java.net.http.HttpResponse;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
@@ -43,41 +47,60 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class OpenApiTest {
 
   @Test
-  void shouldDescribeAllRoutes() throws Exception {
-    try (CatalogServer catalog = new CatalogServer(Map.of());
-        AdminServer server = AdminServer.start(router -> mount(catalog, router))) {
-      // given
-      JsonObject paths =
-          new JsonObject(server.get("/api/v1/openapi.json").body()).getJsonObject("paths");
-      Set<String> described = new TreeSet<>();
-      for (String path : paths.fieldNames()) {
-        for (String method : paths.getJsonObject(path).fieldNames()) {
-          described.add(path + " " + method.toUpperCase(Locale.ROOT));
-        }
-      }
+  void shouldNotStartIfHandlersAndOperationsDiffer() {
+    // given
+    Routes backup = handlers -> handlers.on("backup", call -> {});
+    Routes misspelt = handlers -> handlers.on("bakcup", call -> {});
 
+    // when
+    String missing = failureOf(backup);
+    String unknown = failureOf(misspelt, AdminServer::bindTheRest);
+    String twice = failureOf(backup, backup, AdminServer::bindTheRest);
+
+    // then
+    assertTrue(missing.contains("listRules") && !missing.contains("backup"), missing);
+    assertEquals(
+        "there is a handler for 'bakcup', but openapi.json has no such operationId", unknown);
+    assertEquals("the operation 'backup' has two handlers", twice);
+  }
+
+  private static String failureOf(Routes... routes) {
+    RequestGate gate =
+        new RequestGate(
+            request -> null,
+            () -> ProblemCode.UNAUTHORIZED.problem("no key"),
+            (author, what) -> Optional.empty(),
+            NodeRoutes.operations());
+    ApiRouter api = new ApiRouter(gate, List.of(routes));
+    Vertx vertx = Vertx.vertx();
+    try {
+      return String.valueOf(
+          assertThrows(IllegalStateException.class, () -> api.create(vertx)).getMessage());
+    } finally {
+      vertx.close().await();
+    }
+  }
+
+  @Test
+  void shouldHideUnknownPathsAndMethodsFromClientsWithoutAKey() throws Exception {
+    try (AdminServer server = AdminServer.start(1)) {
       // when
-      Set<String> routes = new TreeSet<>();
-      for (Route route : server.router.get().getRoutes()) {
-        if (route.methods() != null) {
-          String path = route.getPath().replaceAll(":(\\w+)", "{$1}");
-          // HEAD answers like GET, without a body.
-          route.methods().stream()
-              .filter(method -> !method.equals(HttpMethod.HEAD))
-              .forEach(method -> routes.add(path + " " + method));
-        }
-      }
+      int unknownPath = server.send("GET", "/api/v1/nothing", "wrong").statusCode();
+      int unknownMethod = server.send("PATCH", "/api/v1/rules/a", "wrong").statusCode();
+      HttpResponse<String> withKey = server.send("PATCH", "/api/v1/rules/a", "client");
 
       // then
-      assertEquals(routes, described);
+      assertEquals(
+          List.of(401, 401, 405), List.of(unknownPath, unknownMethod, withKey.statusCode()));
+      assertEquals(Optional.of("DELETE, GET, HEAD, PUT"), withKey.headers().firstValue("Allow"));
     }
   }
 
   @Test
   void shouldDescribeTheParametersOfQueries() throws Exception {
     try (CatalogServer catalog = new CatalogServer(Map.of());
-        AdminServer server = AdminServer.start(router -> mount(catalog, router))) {
-      Operations operations = new Operations(new JsonObject(NodeRoutes.resource("openapi.json")));
+        AdminServer server = AdminServer.start(otherRoutes(catalog))) {
+      Operations operations = NodeRoutes.operations();
       for (Operations.Operation operation : operations.all()) {
         // The stream refuses all parameters that it does not know.
         if (operation.reads() && !operation.path().equals("/api/v1/stream")) {
@@ -132,7 +155,7 @@ final class OpenApiTest {
   @Test
   void shouldAllowRoutesOnlyToTheirRoles() throws Exception {
     try (CatalogServer catalog = new CatalogServer(Map.of());
-        AdminServer server = AdminServer.start(router -> mount(catalog, router))) {
+        AdminServer server = AdminServer.start(otherRoutes(catalog))) {
       // given
       JsonObject paths =
           new JsonObject(server.get("/api/v1/openapi.json").body()).getJsonObject("paths");
@@ -175,7 +198,7 @@ final class OpenApiTest {
       })
   void shouldCheckTheRolesForAllFormsOfAPath(String path) throws Exception {
     try (CatalogServer catalog = new CatalogServer(Map.of());
-        AdminServer server = AdminServer.start(router -> mount(catalog, router))) {
+        AdminServer server = AdminServer.start(otherRoutes(catalog))) {
       // when
       int client = server.send("GET", path, "client").statusCode();
       int admin = server.send("GET", path, "admin").statusCode();
@@ -188,35 +211,33 @@ final class OpenApiTest {
     }
   }
 
-  private static void mount(CatalogServer catalog, Router router) {
+  private static List<Routes> otherRoutes(CatalogServer catalog) {
     NodeConfig config = NodeConfig.defaults();
-    new CatalogRoutes(catalog.service, config, catalog.meters).mount(router);
-    new MessageRoutes(
-            new FileHistory(List.of(), 1),
-            new UnmatchedMessages(0),
-            catalog.service.explainer(new Dialects(false)),
-            config)
-        .mount(router);
-    new AccessRoutes(catalog.service.access()).mount(router);
     Client tester = new Client("tester", Role.all());
     Tickets tickets =
         new Tickets("", tester, () -> AccessState.EMPTY, () -> true, InstantSource.system());
-    new TicketRoute(tickets, request -> Optional.of("")).mount(router);
-    new WebhookRoutes(
+    return List.of(
+        new CatalogRoutes(catalog.service, config, catalog.meters),
+        new MessageRoutes(
+            new FileHistory(List.of(), 1),
+            new UnmatchedMessages(0),
+            catalog.service.explainer(new Dialects(false)),
+            config),
+        new AccessRoutes(catalog.service.access()),
+        new TicketRoute(tickets, request -> Optional.of("")),
+        new WebhookRoutes(
             config.webhook(),
             TreeMap::new,
             List.of(),
             new ClusterCursors("c1", () -> 0),
-            Objects.requireNonNull(TaskRegistry.load(config.execute()).find("http.post")))
-        .mount(router);
-    new SourceRoutes(Map.of(), List::of).mount(router);
-    new BackupRoutes((out, history) -> {}).mount(router);
-    new MemberRoutes(
+            Objects.requireNonNull(TaskRegistry.load(config.execute()).find("http.post"))),
+        new SourceRoutes(Map.of(), List::of),
+        new BackupRoutes((out, history) -> {}),
+        new MemberRoutes(
             (action, node) -> null,
             () -> null,
             () ->
                 new ClusterStatus(
-                    "c1", 1, List.of(), List.of(), AdminServer.ENGINE_LEVEL, Map.of()))
-        .mount(router);
+                    "c1", 1, List.of(), List.of(), AdminServer.ENGINE_LEVEL, Map.of())));
   }
 }
