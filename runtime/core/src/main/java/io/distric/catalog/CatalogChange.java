@@ -86,6 +86,19 @@ public sealed interface CatalogChange {
   }
 
   /**
+   * Restore some items as they were in an earlier version. Deletes those that it does not have.
+   *
+   * @param to version that has the wanted content
+   * @param expected required current version of the catalog, if any
+   */
+  record RollbackItems(long to, List<ItemKey> items, OptionalLong expected) implements Reversal {
+
+    public RollbackItems {
+      items = items.stream().distinct().sorted().toList();
+    }
+  }
+
+  /**
    * Disable rules, so that they match no messages. A rule of a watched folder stays disabled until
    * its file changes.
    */

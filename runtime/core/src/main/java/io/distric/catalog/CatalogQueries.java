@@ -1,19 +1,23 @@
 package io.distric.catalog;
 
 import io.distric.access.Proposal;
+import io.distric.dsl.ast.RulesById;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Queries on one state of the catalog. Immutable. Answers may take some time. */
 public final class CatalogQueries {
 
   private final CatalogView view;
   private final CatalogLanguage language;
+  private final CatalogLoader loader;
 
-  CatalogQueries(CatalogView view, CatalogLanguage language) {
+  CatalogQueries(CatalogView view, CatalogLanguage language, CatalogLoader loader) {
+    this.loader = loader;
     this.view = view;
     this.language = language;
   }
@@ -41,6 +45,32 @@ public final class CatalogQueries {
   /** Returns active items with ids after {@code after}, in order. */
   public List<CatalogItem> page(ItemKind kind, String after, int limit) {
     return CatalogItems.current(view).page(kind, after, limit);
+  }
+
+  /** Returns the active rules that a filter selects, with ids after {@code after}, in order. */
+  public List<CatalogItem> rules(RuleFilter filter, String after, int limit) {
+    if (filter.equals(RuleFilter.ALL)) {
+      return page(ItemKind.RULE, after, limit);
+    }
+    CatalogItems items = CatalogItems.current(view);
+    return RulesById.of(loader.model(view).rules()).stream()
+        .filter(rule -> rule.id().compareTo(after) > 0 && filter.selects(rule))
+        .flatMap(rule -> items.find(new ItemKey(ItemKind.RULE, rule.id())).stream())
+        .filter(filter::isIn)
+        .limit(limit)
+        .toList();
+  }
+
+  /**
+   * Passes the items that differ between two stored versions to a consumer, in the order of their
+   * keys. Version 0 is the empty catalog.
+   */
+  public void eachDifference(long from, long to, Consumer<ItemDifference> taker) {
+    ItemDifference.each(view, manifest(from), manifest(to), taker);
+  }
+
+  private Manifest manifest(long number) {
+    return number == 0 ? Manifest.EMPTY : view.manifest(view.version(number).orElseThrow());
   }
 
   /** Compares an open proposal with the active version. */

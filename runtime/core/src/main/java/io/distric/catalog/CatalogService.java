@@ -297,7 +297,7 @@ public final class CatalogService implements AutoCloseable {
 
   /** Returns queries on the current state. They run on the caller's thread. */
   public CatalogQueries queries() {
-    return new CatalogQueries(machine.view(), language);
+    return new CatalogQueries(machine.view(), language, loader);
   }
 
   /** Creates an explainer for messages. Call this once for each service. */

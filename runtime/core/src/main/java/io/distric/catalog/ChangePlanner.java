@@ -74,6 +74,7 @@ final class ChangePlanner {
       case CatalogChange.Bundle bundle -> bundle(bundle);
       case CatalogChange.Folder folder -> folder(folder);
       case CatalogChange.Rollback rollback -> rollback(rollback);
+      case CatalogChange.RollbackItems rollback -> rollback(rollback);
       case CatalogChange.Disable disable ->
           restore(DisabledRules.of(disable.rules(), base, baseModel, language));
       case CatalogChange.Emergency emergency -> add(emergency.change());
@@ -266,19 +267,8 @@ final class ChangePlanner {
 
   private void rollback(CatalogChange.Rollback rollback) throws RefusedException {
     Preconditions.expect(view.current(), rollback.expected());
-    long to = rollback.to();
-    Optional<CatalogVersion> target = view.version(to);
-    if (target.isEmpty()) {
-      String kept =
-          view.versions().isEmpty()
-              ? "there are no versions yet"
-              : "%d to %d are stored"
-                  .formatted(view.versions().getFirst().version(), view.current());
-      throw new RefusedException(
-          ProblemCode.VERSION_NOT_FOUND, "there is no catalog version %d; %s".formatted(to, kept));
-    }
     List<CatalogItem> wanted = new ArrayList<>();
-    new CatalogItems(view, view.manifest(target.get())).each(wanted::add);
+    itemsOf(rollback.to()).each(wanted::add);
     restore(wanted);
     Set<ItemKey> kept = new HashSet<>();
     wanted.forEach(item -> kept.add(item.key()));
@@ -289,6 +279,46 @@ final class ChangePlanner {
             notes.rolledBack(item.key(), Optional.of(item), Optional.empty());
           }
         });
+  }
+
+  private void rollback(CatalogChange.RollbackItems rollback) throws RefusedException {
+    Preconditions.expect(view.current(), rollback.expected());
+    CatalogItems target = itemsOf(rollback.to());
+    List<CatalogItem> wanted = new ArrayList<>();
+    List<CatalogItem> added = new ArrayList<>();
+    for (ItemKey key : rollback.items()) {
+      if (!target.contains(key) && !base.contains(key)) {
+        throw new RefusedException(
+            ProblemCode.ITEM_NOT_FOUND,
+            "neither catalog version %d nor the active one has the %s, so nothing was changed"
+                .formatted(rollback.to(), key));
+      }
+      target.find(key).ifPresentOrElse(wanted::add, () -> added.add(base.find(key).orElseThrow()));
+    }
+    restore(wanted);
+    requireReadable();
+    for (CatalogItem item : added) {
+      edits.remove(item);
+      notes.rolledBack(item.key(), Optional.of(item), Optional.empty());
+    }
+    Model remaining = patched(declared.declarations());
+    for (CatalogItem item : added) {
+      Preconditions.unused(item.key(), remaining);
+    }
+  }
+
+  private CatalogItems itemsOf(long to) throws RefusedException {
+    Optional<CatalogVersion> target = view.version(to);
+    if (target.isEmpty()) {
+      String kept =
+          view.versions().isEmpty()
+              ? "there are no versions yet"
+              : "%d to %d are stored"
+                  .formatted(view.versions().getFirst().version(), view.current());
+      throw new RefusedException(
+          ProblemCode.VERSION_NOT_FOUND, "there is no catalog version %d; %s".formatted(to, kept));
+    }
+    return new CatalogItems(view, view.manifest(target.get()));
   }
 
   private void restore(List<CatalogItem> items) {

@@ -3,6 +3,7 @@ package io.distric.catalog;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Kind of a catalog item. Ordinals are part of stored data: only append constants. */
 public enum ItemKind {
@@ -30,6 +31,11 @@ public enum ItemKind {
   /** Name in the API and in messages. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Finds a kind by its name in the API. */
+  public static Optional<ItemKind> find(String word) {
+    return ALL.stream().filter(kind -> kind.word().equals(word)).findFirst();
   }
 
   /** Returns the number in the stored format. */

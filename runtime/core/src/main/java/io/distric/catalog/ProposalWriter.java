@@ -121,7 +121,9 @@ final class ProposalWriter {
               .formatted(content.length, Approvals.CONTENT_BYTES_MAX));
     }
     List<Blob> parts = parts(content);
-    Kind kind = change instanceof CatalogChange.Rollback ? Kind.ROLLBACK : Kind.EDIT;
+    boolean rollback =
+        change instanceof CatalogChange.Rollback || change instanceof CatalogChange.RollbackItems;
+    Kind kind = rollback ? Kind.ROLLBACK : Kind.EDIT;
     boolean replace = change instanceof CatalogChange.Folder;
     ReviewStep step =
         new ReviewStep.Propose(

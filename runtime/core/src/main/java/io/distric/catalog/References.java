@@ -47,7 +47,7 @@ final class References {
         .toList();
   }
 
-  private static boolean starts(Rule rule, String workflow) {
+  static boolean starts(Rule rule, String workflow) {
     return rule.effects().stream()
         .anyMatch(effect -> effect instanceof Effect.Run run && run.workflow().equals(workflow));
   }

@@ -48,6 +48,23 @@ class RollbackTest {
   }
 
   @Test
+  void shouldKeepSingleItemsOfAFolderRolledBack() {
+    // given
+    harness.done(folder("rule a good", "rule b x"));
+    harness.done(folder("rule a bad", "rule b y", "rule c new"));
+    List<ItemKey> items = List.of(new ItemKey(ItemKind.RULE, "a"), new ItemKey(ItemKind.RULE, "c"));
+
+    // when
+    harness.done(new CatalogChange.RollbackItems(1, items, OptionalLong.empty()));
+    Done again = harness.done(folder("rule a bad", "rule b y", "rule c new"));
+
+    // then
+    assertEquals(List.of(), again.changes());
+    assertEquals("rule a good", content("a"));
+    assertEquals("rule b y", content("b"));
+  }
+
+  @Test
   void shouldStayActiveAfterARestart() {
     // given
     harness.done(folder("rule a good\nrule gone x"));

@@ -1,6 +1,7 @@
 package io.distric.verticle.admin;
 
 import io.distric.access.AuditRecord;
+import io.distric.access.Client;
 import io.distric.access.Role;
 import io.distric.access.Sha256;
 import io.distric.access.Token;
@@ -14,6 +15,7 @@ import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.BlockingReads;
 import io.distric.verticle.http.Call;
 import io.distric.verticle.http.Handlers;
+import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.JsonBody;
 import io.distric.verticle.http.Routes;
 import java.security.SecureRandom;
@@ -23,6 +25,7 @@ import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -52,6 +55,17 @@ public final class AccessRoutes implements Routes {
     handlers.on("createToken", this::create);
     handlers.on("revokeToken", this::revoke);
     handlers.on("listAudit", this::audit);
+    handlers.on("getIdentity", AccessRoutes::identity);
+  }
+
+  private static void identity(Call call) {
+    Client client = call.client();
+    JsonText out = new JsonText(2048).object().name("client").text(client.name());
+    out.name("roles").texts(client.roles().stream().sorted().map(Role::word).toList());
+    out.name("events").object();
+    new TreeMap<>(client.events()).forEach((name, value) -> out.name(name).text(value));
+    out.endObject().name("operations").texts(call.allowedOperations());
+    HttpResponses.json(call.request(), 200, out.endObject());
   }
 
   private JsonText tokens() {

@@ -10,6 +10,7 @@ import io.distric.catalog.CatalogService;
 import io.distric.catalog.DescriptorItem;
 import io.distric.catalog.ItemKey;
 import io.distric.catalog.ItemKind;
+import io.distric.catalog.RuleFilter;
 import io.distric.codec.JsonText;
 import io.distric.dsl.source.SourceText;
 import io.distric.message.InvalidDescriptorsException;
@@ -21,9 +22,12 @@ import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.Routes;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Routes to list, read and change single items of a kind, such as rules. */
 final class CatalogItemRoutes implements Routes {
@@ -71,18 +75,29 @@ final class CatalogItemRoutes implements Routes {
   private void list(Call call) {
     int limit = CatalogRequest.limit(call.request());
     String after = CatalogRequest.after(call.request());
-    reads.json(call, () -> page(after, limit));
+    RuleFilter filter = kind == ItemKind.RULE ? filter(call.request()) : RuleFilter.ALL;
+    reads.json(call, () -> page(filter, after, limit));
   }
 
-  private JsonText page(String after, int limit) {
+  private static RuleFilter filter(HttpServerRequest request) {
+    Function<String, String> given = name -> Objects.requireNonNullElse(request.getParam(name), "");
+    return new RuleFilter(
+        given.apply("id"), given.apply("tag"), given.apply("text"), given.apply("workflow"));
+  }
+
+  private JsonText page(RuleFilter filter, String after, int limit) {
     CatalogQueries queries = service.queries();
     JsonText out = new JsonText(4096).object();
     out.name("catalog_version").number(queries.catalogVersion());
+    List<CatalogItem> items =
+        kind == ItemKind.RULE
+            ? queries.rules(filter, after, limit + 1)
+            : queries.page(kind, after, limit + 1);
     // The method brief omits the bytes of descriptor sets.
     return PageJson.end(
         out,
         kind.word() + "s",
-        queries.page(kind, after, limit + 1).stream(),
+        items.stream(),
         limit,
         item -> CatalogJson.item(out, DescriptorItem.brief(item)),
         item -> item.key().id());

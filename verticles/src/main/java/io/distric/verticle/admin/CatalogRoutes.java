@@ -14,11 +14,14 @@ import io.distric.verticle.http.BlockingReads;
 import io.distric.verticle.http.Call;
 import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.Routes;
+import io.distric.verticle.service.MessageTrials;
+import io.distric.verticle.service.VersionDifferences;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -33,6 +36,7 @@ public final class CatalogRoutes implements Routes {
   private final long bodyBytesMax;
   private final long bundleBytesMax;
   private final UploadBudget budget;
+  private final TrialRoute trials;
 
   /**
    * Creates the routes of a catalog.
@@ -48,6 +52,11 @@ public final class CatalogRoutes implements Routes {
     this.bodyBytesMax = config.http().bodyBytesMax();
     this.bundleBytesMax = config.catalog().bodyBytesMax();
     this.budget = new UploadBudget(config.catalog().uploadBytesMax().bytes(), registry);
+    this.trials =
+        new TrialRoute(
+            new MessageTrials(service.reference(), config, InstantSource.system()),
+            config.ingest().messageBytesMax(),
+            reads);
   }
 
   @Override
@@ -61,6 +70,9 @@ public final class CatalogRoutes implements Routes {
     handlers.on("getCatalogVersion", this::version);
     handlers.on("rollbackCatalog", this::rollback);
     handlers.on("changeInEmergency", new EmergencyRoute(writes, budget)::handle);
+    new ItemRollbackRoute(writes, budget).bind(handlers);
+    new DifferenceRoute(new VersionDifferences(service), reads).bind(handlers);
+    trials.bind(handlers);
     new ProposalRoutes(service, writes, reads).bind(handlers);
   }
 

@@ -8,6 +8,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
@@ -38,6 +39,15 @@ public final class Call {
   /** Returns the client and its address, for the audit log. */
   public Author author() {
     return new Author(client.name(), Objects.requireNonNullElse(ClientAddress.of(request()), ""));
+  }
+
+  /** Returns the ids of the operations that the roles of the client allow, sorted. */
+  public List<String> allowedOperations() {
+    return operations.all().stream()
+        .filter(operation -> client.has(operation.roles()))
+        .map(Operations.Operation::id)
+        .sorted()
+        .toList();
   }
 
   /** Returns the decoded value of a parameter in the path of the operation. */

@@ -29,7 +29,9 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Serves the routes of the catalog on a free port, with a log in memory. */
 final class CatalogServer implements AutoCloseable {
@@ -56,7 +58,7 @@ final class CatalogServer implements AutoCloseable {
     machine.leading(true, 1);
     RequestGate gate =
         new RequestGate(
-            request -> new Client("tester", Role.all()),
+            request -> new Client("tester", roles(request.getHeader("X-Role"))),
             () -> ProblemCode.UNAUTHORIZED.problem("the key is invalid"),
             (author, what) -> Optional.empty(),
             NodeRoutes.operations());
@@ -64,6 +66,10 @@ final class CatalogServer implements AutoCloseable {
         List.of(new CatalogRoutes(service, config, meters), AdminServer::bindTheRest);
     Router router = new ApiRouter(gate, routes).create(vertx);
     this.server = vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await();
+  }
+
+  private static Set<Role> roles(@Nullable String header) {
+    return header == null ? Role.all() : Set.of(Role.find(header).orElseThrow());
   }
 
   int port() {

@@ -172,11 +172,27 @@ final class OpenApiTest {
             assertEquals(roles.contains(role.word()), status != 403, method + path + role);
           }
           assertTrue(!path.startsWith("/api/") || roles.contains("admin"), path);
-          boolean reads = method.equals("get") || path.equals("/api/v1/tickets");
+          boolean reads =
+              method.equals("get") || path.equals("/api/v1/tickets") || path.endsWith("/trial");
           assertTrue(reads || !path.startsWith("/api/") || !roles.contains("viewer"), path);
           assertTrue(!path.startsWith("/api/") || readersAreComplete(roles), path);
         }
       }
+    }
+  }
+
+  @Test
+  void shouldTellAClientWhatItMayDo() throws Exception {
+    try (CatalogServer catalog = new CatalogServer(Map.of());
+        AdminServer server = AdminServer.start(otherRoutes(catalog))) {
+      // when
+      JsonObject identity = new JsonObject(server.send("GET", "/api/v1/identity", "author").body());
+
+      // then
+      assertEquals("tester", identity.getString("client"));
+      assertEquals(JsonArray.of("author"), identity.getJsonArray("roles"));
+      assertTrue(identity.getJsonArray("operations").contains("putRule"));
+      assertFalse(identity.getJsonArray("operations").contains("cancelInstance"));
     }
   }
 

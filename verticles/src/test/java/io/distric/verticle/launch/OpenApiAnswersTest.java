@@ -92,6 +92,10 @@ final class OpenApiAnswersTest {
       200 DELETE /api/v1/rules/new
       200 POST /api/v1/catalog?dry_run=true {"rules": [{"id": "new", "actions": [{"emit": "seen"}]}]}
       200 POST /api/v1/catalog/rollback {"to": 1}
+      200 POST /api/v1/catalog/rollback-items {"to": 2, "items": [{"kind": "rule", "id": "new"}]}
+      200 GET /api/v1/catalog/diff
+      200 POST /api/v1/catalog/trial {"message": {"kind": "a"}, "rules": "rule b { set c = 1 }"}
+      200 GET /api/v1/identity
       201 PUT /api/v1/descriptors/shop DESCRIPTORS
       200 GET /api/v1/descriptors
       200 GET /api/v1/descriptors/shop

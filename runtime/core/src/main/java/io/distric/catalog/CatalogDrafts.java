@@ -1,0 +1,60 @@
+package io.distric.catalog;
+
+import io.distric.config.IngestConfig;
+import io.distric.dsl.ast.Dialects;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.match.Matcher;
+import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.SourceText;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Checks and compiles rules together with a catalog, without storing them. Thread-safe. It has its
+ * own checker, so that drafts do not replace the results that speed up the next real change.
+ */
+public final class CatalogDrafts {
+
+  private final CatalogLanguage language;
+
+  public CatalogDrafts(IngestConfig config, Dialects dialects) {
+    this.language = new DslLanguage(config, dialects);
+  }
+
+  /** Compiles a text. Its items replace those of the catalog with the same id, from any origin. */
+  public CatalogDraft over(ActiveCatalog base, SourceText source) {
+    try {
+      DeclaredItems declared = DeclaredItems.read(List.of(source), language);
+      List<Diagnostic> diagnostics = new ArrayList<>(declared.diagnostics());
+      RefusedException.ifErrors(diagnostics);
+      Model model = Declaration.patched(base.model(), declared.declarations(), Set.of());
+      diagnostics.addAll(check(model, declared, base.model()));
+      RefusedException.ifErrors(diagnostics);
+      Matcher matcher = language.compile(model, base.version(), base.model(), base.matcher());
+      return new CatalogDraft.Compiled(catalog(model, matcher), diagnostics);
+    } catch (RefusedException e) {
+      return new CatalogDraft.Invalid(e.problem());
+    }
+  }
+
+  /** Compiles a text without any other items. The result has the catalog version 0. */
+  public CatalogDraft alone(SourceText source) {
+    return over(catalog(Model.EMPTY, language.compile(Model.EMPTY, 0)), source);
+  }
+
+  /** Leaves out the errors of items that an older release has accepted. */
+  private List<Diagnostic> check(Model model, DeclaredItems declared, Model base) {
+    List<Diagnostic> found = new ArrayList<>(language.check(model, declared.files()));
+    if (CatalogFault.anyError(found)) {
+      found.removeAll(new HashSet<>(language.check(base, Map.of())));
+    }
+    return found;
+  }
+
+  private static ActiveCatalog catalog(Model model, Matcher matcher) {
+    return new ActiveCatalog(matcher.catalogVersion(), matcher, model, Map.of(), 0, List.of());
+  }
+}

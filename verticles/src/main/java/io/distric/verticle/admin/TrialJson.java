@@ -1,0 +1,158 @@
+package io.distric.verticle.admin;
+
+import io.distric.api.Problem;
+import io.distric.api.ProblemJson;
+import io.distric.codec.JsonText;
+import io.distric.command.Command;
+import io.distric.command.TaggedFields;
+import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.explain.Explainer;
+import io.distric.dsl.explain.Explanation;
+import io.distric.dsl.explain.ExplanationJson;
+import io.distric.dsl.match.Matches;
+import io.distric.dsl.match.Violation;
+import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Value;
+import io.distric.verticle.service.MessageTrial;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Writes the result of a trial as JSON. Used once. */
+final class TrialJson {
+
+  /**
+   * Lists end early when the response has this size. Each matching rule can repeat the whole
+   * message as the input of a workflow.
+   */
+  private static final int BYTES_MAX = 8 << 20;
+
+  private static final int NEAR_MISSES_MAX = 20;
+  private static final int WARNINGS_MAX = 1_000;
+
+  private final MessageTrial trial;
+  private final Matches matches;
+  private final JsonText out = new JsonText(4096);
+  private boolean truncated;
+
+  TrialJson(MessageTrial trial) {
+    this.trial = trial;
+    this.matches = trial.matches();
+  }
+
+  /**
+   * Returns the response.
+   *
+   * @param sent the message before the changes of the rules
+   * @param all whether to explain all rules, instead of the matches and near misses
+   */
+  JsonText write(Value.Fields sent, boolean all) {
+    out.object().name("catalog_version").number(trial.catalog().version());
+    out.name("matched")
+        .texts(IntStream.range(0, matches.size()).mapToObj(matches::ruleId).toList());
+    out.name("shadows")
+        .texts(IntStream.range(0, matches.shadows()).mapToObj(matches::shadowId).toList());
+    refusal();
+    byte[] payload = matches.payload();
+    out.name("message").raw(payload);
+    Value changed = Json.trusted(payload);
+    List<List<String>> paths = matches.edits().stream().map(Matches.Edit::path).distinct().toList();
+    list("changes", paths, path -> change(path, sent, changed));
+    Set<String> workflows =
+        trial.catalog().model().workflows().stream().map(Workflow::id).collect(Collectors.toSet());
+    list("workflows", trial.runs(), run -> run(run, workflows.contains(run.workflow())));
+    int emits = trial.refusal() == null ? matches.emits() : 0;
+    list("events", IntStream.range(0, emits).mapToObj(matches::emit).toList(), this::event);
+    list("violations", trial.violations(), this::violation);
+    List<Diagnostic> warnings = trial.warnings().stream().limit(WARNINGS_MAX).toList();
+    truncated |= warnings.size() < trial.warnings().size();
+    list("diagnostics", warnings, warning -> ProblemJson.write(out, warning));
+    explanations(all ? trial.explanations() : brief(trial.explanations()));
+    return out.name("truncated").bool(truncated).endObject();
+  }
+
+  private void refusal() {
+    Problem refusal = trial.refusal();
+    out.name("refusal");
+    if (refusal == null) {
+      out.nothing();
+    } else {
+      out.object().name("status").number(refusal.status()).name("code").text(refusal.code());
+      out.name("detail").text(refusal.detail()).endObject();
+    }
+  }
+
+  private <T> void list(String name, List<T> items, Consumer<T> write) {
+    out.name(name).list();
+    for (T item : items) {
+      if (out.size() > BYTES_MAX) {
+        truncated = true;
+        break;
+      }
+      write.accept(item);
+    }
+    out.endList();
+  }
+
+  private void change(List<String> path, Value sent, Value changed) {
+    out.object()
+        .name("path")
+        .text(path.stream().map(Json::pointerTo).collect(Collectors.joining()));
+    find(sent, path).ifPresent(value -> out.name("before").raw(Json.write(value)));
+    find(changed, path).ifPresent(value -> out.name("after").raw(Json.write(value)));
+    out.endObject();
+  }
+
+  private static Optional<Value> find(Value message, List<String> path) {
+    Value found = message;
+    for (String name : path) {
+      found = found instanceof Value.Fields object ? object.fields().get(name) : null;
+    }
+    return Optional.ofNullable(found);
+  }
+
+  private void run(Command.Run run, boolean exists) {
+    out.object().name("rule_id").text(run.ruleId()).name("workflow_id").text(run.workflow());
+    out.name("exists").bool(exists);
+    out.optional("business_key", run.fields().text(TaggedFields.Field.BUSINESS_KEY));
+    String startsAt = run.fields().text(TaggedFields.Field.STARTS_AT);
+    if (startsAt != null) {
+      out.name("starts_at").time(Long.parseLong(startsAt));
+    }
+    out.name("input").raw(run.input()).endObject();
+  }
+
+  private void event(Matches.Emit emit) {
+    out.object().name("rule_id").text(emit.ruleId()).name("topic").text(emit.topic());
+    out.name("data").raw(emit.data()).endObject();
+  }
+
+  private void violation(Violation violation) {
+    out.object().name("pointer").text(violation.pointer());
+    out.name("reason").text(violation.reason()).endObject();
+  }
+
+  private static List<Explanation> brief(List<Explanation> all) {
+    Set<String> near =
+        Explainer.nearMisses(all).stream()
+            .limit(NEAR_MISSES_MAX)
+            .map(Explanation::ruleId)
+            .collect(Collectors.toSet());
+    return all.stream().filter(rule -> rule.matched() || near.contains(rule.ruleId())).toList();
+  }
+
+  private void explanations(List<Explanation> wanted) {
+    int count = 0;
+    for (long size = out.size(); count < wanted.size() && size <= BYTES_MAX; count++) {
+      size += ExplanationJson.text(List.of(wanted.get(count))).length();
+    }
+    truncated |= count < wanted.size();
+    String text = ExplanationJson.text(wanted.subList(0, count));
+    out.name("explain").raw(text.getBytes(StandardCharsets.UTF_8));
+  }
+}
