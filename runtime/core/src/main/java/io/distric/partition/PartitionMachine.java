@@ -9,6 +9,7 @@ import io.distric.replica.LogMachine;
 import io.distric.storage.EventJournal;
 import io.distric.workflow.Applied;
 import io.distric.workflow.EngineGauges;
+import io.distric.workflow.InstanceLists;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.StateView;
 import io.distric.workflow.UnknownLevelException;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,9 @@ public final class PartitionMachine implements LogMachine {
 
   /** The state before a fault. Queries read it until the log is replayed up to its index. */
   private @Nullable StateView viewBeforeReplay;
+
+  /** The lists of the same state. */
+  private @Nullable InstanceLists listsBeforeReplay;
 
   private long indexBeforeReplay;
 
@@ -77,6 +82,7 @@ public final class PartitionMachine implements LogMachine {
     }
     if (viewBeforeReplay == null && engine.gauges().index() > 0) {
       viewBeforeReplay = engine.view();
+      listsBeforeReplay = engine.lists();
       indexBeforeReplay = engine.gauges().index();
     }
     journal.reopen();
@@ -164,6 +170,14 @@ public final class PartitionMachine implements LogMachine {
     return viewBeforeReplay == null ? engine.find(instance) : viewBeforeReplay.find(instance);
   }
 
+  /**
+   * Reads the lists of the same state as {@link #find}. No entry is applied meanwhile, so the query
+   * must be short. Any thread.
+   */
+  synchronized <T> T read(Function<InstanceLists, T> query) {
+    return query.apply(listsBeforeReplay == null ? engine.lists() : listsBeforeReplay);
+  }
+
   /** Returns the instance that {@link PartitionEngine#withKey} selects. Any thread. */
   synchronized Optional<InstanceRecord> withKey(String workflow, String businessKey) {
     return Optional.ofNullable(engine.withKey(workflow, businessKey)).flatMap(engine::find);
@@ -172,6 +186,7 @@ public final class PartitionMachine implements LogMachine {
   private void dropOldView(long index) {
     if (index >= indexBeforeReplay) {
       viewBeforeReplay = null;
+      listsBeforeReplay = null;
     }
   }
 

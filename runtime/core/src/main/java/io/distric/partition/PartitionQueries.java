@@ -7,9 +7,12 @@ import io.distric.command.TaskLimit;
 import io.distric.storage.HistoryStore;
 import io.distric.storage.HistoryStore.Page;
 import io.distric.workflow.DeadLetter;
+import io.distric.workflow.DeadLetterFilter;
+import io.distric.workflow.DeadLetterGroup;
+import io.distric.workflow.InstanceCounts;
+import io.distric.workflow.InstanceLists;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.SentSignal;
-import io.distric.workflow.StateView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -22,7 +25,6 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -33,12 +35,15 @@ import java.util.stream.IntStream;
  * finished ones can follow, the last finished one first.
  *
  * <p>No instance is missed between the two: {@link PartitionMachine} writes a finished instance to
- * the journal before it returns a view without that instance.
+ * the journal before it answers a query without that instance.
  */
 public final class PartitionQueries implements InstanceQueries {
 
   /** The greatest id, because {@link UUID#compareTo} compares signed halves. */
   private static final UUID LAST = new UUID(Long.MAX_VALUE, Long.MAX_VALUE);
+
+  /** Number of open instances that a search reads while it holds the lock of a partition. */
+  private static final int SEARCH_STEP = 1024;
 
   private static final Comparator<InstanceRecord> STARTED_AND_OLDEST_FIRST =
       Comparator.comparing((InstanceRecord instance) -> instance.status() == Status.PENDING)
@@ -92,8 +97,37 @@ public final class PartitionQueries implements InstanceQueries {
   }
 
   @Override
-  public List<DeadLetter> deadLetters() {
-    return views().stream().flatMap(view -> view.failed().stream()).toList();
+  public List<DeadLetter> deadLetters(
+      DeadLetterFilter filter, DeadLetter.Position after, int limit) {
+    return machines.stream()
+        .flatMap(machine -> machine.read(lists -> lists.deadLetters(filter, after, limit)).stream())
+        .sorted(DeadLetter.NEWEST_FIRST)
+        .limit(limit)
+        .toList();
+  }
+
+  @Override
+  public List<DeadLetterGroup> deadLetterGroups(DeadLetterFilter filter) {
+    SortedMap<DeadLetter.Cause, DeadLetterGroup> groups = new TreeMap<>(DeadLetter.Cause.ORDER);
+    for (PartitionMachine machine : machines) {
+      machine
+          .read(lists -> lists.deadLetterGroups(filter))
+          .forEach(group -> groups.merge(group.newest().cause(), group, DeadLetterGroup::plus));
+    }
+    return groups.values().stream()
+        .sorted(Comparator.comparing(DeadLetterGroup::newest, DeadLetter.NEWEST_FIRST))
+        .toList();
+  }
+
+  @Override
+  public SortedMap<String, InstanceCounts> counts() {
+    SortedMap<String, InstanceCounts> counts = new TreeMap<>();
+    for (PartitionMachine machine : machines) {
+      machine
+          .read(InstanceLists::counts)
+          .forEach((workflow, some) -> counts.merge(workflow, some, InstanceCounts::plus));
+    }
+    return counts;
   }
 
   @Override
@@ -127,10 +161,9 @@ public final class PartitionQueries implements InstanceQueries {
     String since = position.cursor().isEmpty() ? history.end() : position.cursor();
     // Open instances first: if one ends between the two reads, the history has it.
     NavigableMap<UUID, InstanceRecord> all = open(filter, position.before(), limit + 1);
-    HistoryStore.Newest recent = history.newest(filter, position.before(), since, limit + 1);
-    List<StateView> views = views();
+    HistoryStore.Newest recent = finished(filter, position.before(), since, limit + 1);
     for (InstanceRecord instance : recent.instances()) {
-      if (!isOutdated(instance, views)) {
+      if (!isOutdated(instance)) {
         all.putIfAbsent(instance.id(), instance);
       }
     }
@@ -151,33 +184,54 @@ public final class PartitionQueries implements InstanceQueries {
         : new Page(page, cursors, new Position(false, reached, since).text());
   }
 
-  private List<StateView> views() {
-    return machines.stream().map(PartitionMachine::view).toList();
-  }
-
   /** Returns whether a record is about a failure after which the instance was retried. */
-  private boolean isOutdated(InstanceRecord record, List<StateView> views) throws IOException {
+  private boolean isOutdated(InstanceRecord record) throws IOException {
     if (record.status() != Status.FAILED) {
       return false;
     }
-    Optional<InstanceRecord> last =
-        views.stream().flatMap(view -> view.find(record.id()).stream()).findFirst();
-    if (last.isEmpty()) {
-      last = history.find(record.id());
-    }
+    Optional<InstanceRecord> last = find(record.id());
     long endedAt = last.map(InstanceRecord::completedAt).orElse(record.completedAt());
     return endedAt == 0 || endedAt > record.completedAt();
   }
 
-  /** The newest open instances with ids lower than {@code before}: {@code limit} or a few more. */
+  /** Returns the newest open instances with ids lower than one: {@code limit} of each partition. */
   private NavigableMap<UUID, InstanceRecord> open(InstanceFilter filter, UUID before, int limit) {
-    Predicate<InstanceRecord> wanted = i -> i.id().compareTo(before) < 0 && filter.matches(i);
     NavigableMap<UUID, InstanceRecord> found = new TreeMap<>();
     for (PartitionMachine machine : machines) {
-      // Includes all instances of the last millisecond, because the view does not order them by id.
-      machine.view().newest(wanted, limit).forEach(it -> found.put(it.id(), it));
+      open(machine, filter, before, limit).forEach(it -> found.put(it.id(), it));
     }
     return found;
+  }
+
+  /** Reads in steps, so that the search for a rare instance does not delay the log entries. */
+  private static List<InstanceRecord> open(
+      PartitionMachine machine, InstanceFilter filter, UUID before, int limit) {
+    List<InstanceRecord> found = new ArrayList<>();
+    UUID reached = before;
+    for (int step = limit; found.size() < limit; step = SEARCH_STEP) {
+      List<InstanceRecord> candidates = candidates(machine, filter, reached, step);
+      candidates.stream().filter(filter::matches).limit(limit - found.size()).forEach(found::add);
+      if (candidates.size() < step) {
+        break;
+      }
+      reached = candidates.getLast().id();
+    }
+    return found;
+  }
+
+  private static List<InstanceRecord> candidates(
+      PartitionMachine machine, InstanceFilter filter, UUID before, int limit) {
+    return machine.read(lists -> lists.candidates(filter, before, limit)).toList();
+  }
+
+  /** Does not read the history if the filter selects only open instances. */
+  private HistoryStore.Newest finished(InstanceFilter filter, UUID before, String since, int limit)
+      throws IOException {
+    boolean onlyOpen =
+        !filter.statuses().isEmpty() && filter.statuses().stream().noneMatch(Status::terminal);
+    return onlyOpen
+        ? new HistoryStore.Newest(List.of(), null, "")
+        : history.newest(filter, before, since, limit);
   }
 
   /** Fills the rest of a page with older finished instances. */
@@ -197,9 +251,8 @@ public final class PartitionQueries implements InstanceQueries {
     HistoryStore.Page rest = history.list(filter, older, limit - page.size());
     List<InstanceRecord> all = new ArrayList<>(page);
     List<String> allCursors = new ArrayList<>(cursors);
-    List<StateView> views = views();
     for (int i = 0; i < rest.instances().size(); i++) {
-      if (!isOutdated(rest.instances().get(i), views)) {
+      if (!isOutdated(rest.instances().get(i))) {
         all.add(rest.instances().get(i));
         allCursors.add(new Position(true, LAST, rest.cursors().get(i)).text());
       }

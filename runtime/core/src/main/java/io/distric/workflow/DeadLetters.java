@@ -1,8 +1,18 @@
 package io.distric.workflow;
 
+import io.distric.api.Status;
 import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +24,10 @@ final class DeadLetters {
   private final InstanceTable instances = new InstanceTable();
   private final TreeMap<Age, UUID> byAge =
       new TreeMap<>(Comparator.comparingLong(Age::endedAt).thenComparingLong(Age::sequence));
+
+  /** The index for lists and counts. No set is empty. */
+  private final SortedMap<DeadLetter.Cause, NavigableSet<DeadLetter.Position>> byCause =
+      new TreeMap<>(DeadLetter.Cause.ORDER);
 
   /**
    * The order in which dead letters are removed.
@@ -37,8 +51,10 @@ final class DeadLetters {
   }
 
   void add(InstanceState failed) {
+    DeadLetter letter = DeadLetter.of(failed);
     instances.put(failed);
-    byAge.put(Age.of(failed), failed.header.id());
+    byAge.put(Age.of(failed), letter.instance());
+    byCause.computeIfAbsent(letter.cause(), _ -> new TreeSet<>()).add(letter.position());
   }
 
   @Nullable InstanceState get(UUID instance) {
@@ -51,8 +67,48 @@ final class DeadLetters {
     if (failed != null) {
       instances.remove(failed.high, failed.low);
       byAge.remove(Age.of(failed));
+      DeadLetter letter = DeadLetter.of(failed);
+      Set<DeadLetter.Position> others = Objects.requireNonNull(byCause.get(letter.cause()));
+      others.remove(letter.position());
+      if (others.isEmpty()) {
+        byCause.remove(letter.cause());
+      }
     }
     return failed;
+  }
+
+  /** Returns the dead letters that follow a position in a list, the last failure first. */
+  List<DeadLetter> newest(DeadLetterFilter filter, DeadLetter.Position after, int limit) {
+    List<Iterator<DeadLetter.Position>> sequences =
+        matching(filter).map(all -> all.headSet(after, false).descendingIterator()).toList();
+    return SortedMerge.highest(sequences, limit).stream().map(this::at).toList();
+  }
+
+  /** Returns one group for each cause that matches. */
+  List<DeadLetterGroup> groups(DeadLetterFilter filter) {
+    return matching(filter)
+        .map(all -> new DeadLetterGroup(at(all.last()), all.size(), all.first().failedAt()))
+        .toList();
+  }
+
+  /** Adds the dead letters to the counts of their workflows. */
+  void count(SortedMap<String, InstanceCounts> counts) {
+    byCause.forEach(
+        (cause, all) ->
+            counts.merge(
+                cause.workflow(),
+                InstanceCounts.of(Status.FAILED, all.size()),
+                InstanceCounts::plus));
+  }
+
+  private Stream<NavigableSet<DeadLetter.Position>> matching(DeadLetterFilter filter) {
+    return byCause.entrySet().stream()
+        .filter(entry -> filter.matches(entry.getKey()))
+        .map(Map.Entry::getValue);
+  }
+
+  private DeadLetter at(DeadLetter.Position position) {
+    return DeadLetter.of(Objects.requireNonNull(instances.get(position.instance())));
   }
 
   UUID oldest() {

@@ -65,6 +65,14 @@ public record EngineGauges(
     long entries,
     long hash) {
 
+  /** Estimated memory of an open instance in the index for lists, in bytes. */
+  private static final long INDEX_BYTES = 32;
+
+  /** Returns the estimated memory of the open instances and of their index, in bytes. */
+  public long openBytesWithIndex() {
+    return openBytes + INDEX_BYTES * openInstances;
+  }
+
   /** Returns the number of waiting tasks that can run on every worker with their type. */
   public int plainTasks() {
     return readyTasks - specialDemands.values().stream().mapToInt(Integer::intValue).sum();

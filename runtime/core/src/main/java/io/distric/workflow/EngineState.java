@@ -15,6 +15,7 @@ final class EngineState {
   static final int SLOTS = 256;
 
   final InstanceTable instances = new InstanceTable();
+  final InstanceIndex openIndex = new InstanceIndex();
   final DeadLetters deadLetters = new DeadLetters();
   final TimerHeap timers = new TimerHeap(instances);
   final BusinessKeys keys = new BusinessKeys();
@@ -114,7 +115,7 @@ final class EngineState {
     if (state.header.start.key() != null) {
       keys.put(instances.get(state.high, state.low), state);
     }
-    instances.put(state);
+    openIndex.put(instances.put(state), state);
     timers.set(state.header, state.due());
   }
 
@@ -124,7 +125,10 @@ final class EngineState {
     if (last != null) {
       keys.remove(last);
     }
-    instances.remove(instance.high, instance.low);
+    InstanceState removed = instances.remove(instance.high, instance.low);
+    if (removed != null) {
+      openIndex.remove(removed);
+    }
     timers.remove(instance);
     definitions.closed(instance);
   }

@@ -7,7 +7,7 @@ import io.distric.dsl.ast.Options;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The constant properties of an instance, and its position in the {@link TimerHeap}. */
+/** The constant properties of an instance, and its positions in two derived structures. */
 final class InstanceHeader {
 
   /** Estimated memory of an instance without its JSON, in bytes. */
@@ -64,6 +64,9 @@ final class InstanceHeader {
   int timerSlot = -1;
 
   long timerKey;
+
+  /** Position among the unsorted instances of the {@link InstanceIndex}, which alone changes it. */
+  int unsortedPosition = -1;
 
   InstanceHeader(
       UUID id,

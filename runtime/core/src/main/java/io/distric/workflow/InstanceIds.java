@@ -23,6 +23,13 @@ public final class InstanceIds {
     return new UUID(high, low);
   }
 
+  /**
+   * Returns an id between those of the instances that were created before a time and all others.
+   */
+  static UUID lowestAt(long millis) {
+    return new UUID(Math.clamp(millis, 0, Long.MAX_VALUE >>> 16) << 16, Long.MIN_VALUE);
+  }
+
   /** Returns the instance id of a task id. Returns instance ids unchanged. */
   public static UUID instanceOf(UUID id) {
     long low = id.getLeastSignificantBits();

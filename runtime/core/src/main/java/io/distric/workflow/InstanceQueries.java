@@ -20,9 +20,28 @@ public interface InstanceQueries {
   /** Returns the instance with an id, if it exists. */
   Optional<InstanceRecord> find(UUID instance) throws IOException;
 
-  /** Returns the failed instances that can be retried, in any order. */
-  default List<DeadLetter> deadLetters() {
+  /**
+   * Lists the failed instances that can be retried, the last failure first.
+   *
+   * @param after position of the last dead letter on the previous page, or {@link
+   *     DeadLetter.Position#START}
+   */
+  default List<DeadLetter> deadLetters(
+      DeadLetterFilter filter, DeadLetter.Position after, int limit) {
     return List.of();
+  }
+
+  /** Returns one group of dead letters for each cause, the group with the last failure first. */
+  default List<DeadLetterGroup> deadLetterGroups(DeadLetterFilter filter) {
+    return List.of();
+  }
+
+  /**
+   * Returns the counts of each workflow that has open instances or dead letters. The elements and
+   * rounds of loops do not count.
+   */
+  default SortedMap<String, InstanceCounts> counts() {
+    return Collections.emptySortedMap();
   }
 
   /** Returns the partition of a dead letter; empty if no dead letter has this id. */

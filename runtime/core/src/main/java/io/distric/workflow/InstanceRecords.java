@@ -99,25 +99,49 @@ final class InstanceRecords {
     List<TaskRecord> records = new ArrayList<>(state.tasks.length);
     for (PlanNode node : state.header.plan.nodes) {
       TaskState task = state.tasks[node.ordinal()];
-      // If an operator has retried compensation, the steps in the stage RESET will run again.
-      boolean mayRun =
-          task != null
-              && (task.stage() != TaskState.Stage.RESET
-                  || state.phase == InstanceState.Phase.COMPENSATION);
-      boolean shown = mayRun || node.part() == PlanNode.Part.MAIN;
-      String type =
-          switch (node.work()) {
-            case PlanNode.RunTask work -> work.type();
-            case PlanNode.RunNested work -> work.word();
-            case PlanNode.Wait _ -> "wait";
-            case PlanNode.Choose _ -> "";
-          };
-      if (shown && !type.isEmpty()) {
+      if (isListed(state, node)) {
         String waitsFor = limits == null ? null : WaitingFor.of(state, node, limits);
-        records.add(task(state, node, type, task == null ? TaskState.NEW : task, waitsFor));
+        records.add(task(state, node, type(node), task == null ? TaskState.NEW : task, waitsFor));
       }
     }
     return records;
+  }
+
+  /** Returns the statuses of the listed tasks, see {@link #bit}. */
+  static int taskStatuses(InstanceState state) {
+    int statuses = 0;
+    for (PlanNode node : state.header.plan.nodes) {
+      TaskState task = state.tasks[node.ordinal()];
+      if (isListed(state, node)) {
+        statuses |= bit((task == null ? TaskState.NEW : task).stage().status);
+      }
+    }
+    return statuses;
+  }
+
+  /** Returns the bit that stands for a status in a set of statuses. */
+  @SuppressWarnings("EnumOrdinal") // the bits are not stored
+  static int bit(Status status) {
+    return 1 << status.ordinal();
+  }
+
+  private static boolean isListed(InstanceState state, PlanNode node) {
+    TaskState task = state.tasks[node.ordinal()];
+    // If an operator has retried compensation, the steps in the stage RESET will run again.
+    boolean mayRun =
+        task != null
+            && (task.stage() != TaskState.Stage.RESET
+                || state.phase == InstanceState.Phase.COMPENSATION);
+    return (mayRun || node.part() == PlanNode.Part.MAIN) && !type(node).isEmpty();
+  }
+
+  private static String type(PlanNode node) {
+    return switch (node.work()) {
+      case PlanNode.RunTask work -> work.type();
+      case PlanNode.RunNested work -> work.word();
+      case PlanNode.Wait _ -> "wait";
+      case PlanNode.Choose _ -> "";
+    };
   }
 
   private static TaskRecord task(

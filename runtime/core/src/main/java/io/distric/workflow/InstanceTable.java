@@ -47,8 +47,8 @@ final class InstanceTable {
     return get(id.getMostSignificantBits(), id.getLeastSignificantBits());
   }
 
-  /** Adds an instance or replaces its state. */
-  void put(InstanceState state) {
+  /** Adds an instance or replaces its state. Returns the previous state, or null. */
+  @Nullable InstanceState put(InstanceState state) {
     int slot = slotOf(state.high, state.low);
     InstanceState old = at(pages, slot);
     hashes[slot] = hash(state.high, state.low);
@@ -57,9 +57,11 @@ final class InstanceTable {
     if (old == null && ++size > hashes.length / 2) {
       grow();
     }
+    return old;
   }
 
-  void remove(long high, long low) {
+  /** Removes an instance. Returns its state, or null if the table does not contain it. */
+  @Nullable InstanceState remove(long high, long low) {
     int slot = slotOf(high, low);
     InstanceState old = at(pages, slot);
     if (old != null) {
@@ -67,6 +69,7 @@ final class InstanceTable {
       bytes -= old.bytes;
       closeGap(slot);
     }
+    return old;
   }
 
   /** Returns the slot that contains an instance, or the free slot where it belongs. */

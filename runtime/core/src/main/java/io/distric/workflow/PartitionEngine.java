@@ -152,6 +152,11 @@ public final class PartitionEngine {
         state.taskLimits.reasons(state.ready.clients::running, state.now));
   }
 
+  /** Returns the lists of the current state. */
+  public InstanceLists lists() {
+    return new InstanceLists(state);
+  }
+
   /** Returns a read-only copy of the state. Takes less than a millisecond. */
   public StateView view() {
     StateView view = lastView;

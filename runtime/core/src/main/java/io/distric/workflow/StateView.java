@@ -5,14 +5,12 @@ import io.distric.command.EngineFeature;
 import io.distric.command.RefusedRecord;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -84,33 +82,6 @@ public final class StateView {
   /** Returns the open instance or dead letter with an id, if there is one. */
   public Optional<InstanceRecord> find(UUID instance) {
     return InstanceRecords.found(open.get(instance), failed.get(instance), heldTypes);
-  }
-
-  /**
-   * Returns the newest open instances that the filter accepts: {@code limit}, and all others that
-   * were created in the same millisecond as the last of them.
-   *
-   * @param limit 1 or more
-   */
-  public List<InstanceRecord> newest(Predicate<InstanceRecord> filter, int limit) {
-    List<InstanceRecord> found = new ArrayList<>();
-    for (InstanceState state : inOrder().reversed()) {
-      // Engine time never runs backwards, so the rest of the instances is older.
-      if (found.size() >= limit && state.header.createdAt < found.getLast().createdAt()) {
-        break;
-      }
-      if (state.phase != InstanceState.Phase.HELD) {
-        Optional.of(InstanceRecords.of(state, state.status(), null, 0, null))
-            .filter(filter)
-            .ifPresent(found::add);
-      }
-    }
-    return found;
-  }
-
-  /** Returns the failed instances that can be retried, in the order of their creation. */
-  public List<DeadLetter> failed() {
-    return deadLetters().stream().map(DeadLetter::of).toList();
   }
 
   /** Returns the dead letters in the order of their creation. */

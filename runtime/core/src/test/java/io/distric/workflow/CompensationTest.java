@@ -50,7 +50,7 @@ final class CompensationTest {
 
     // when
     Applied failed = rig.fail(EngineRig.of(started, "flight"), "full", false);
-    InstanceRecord meanwhile = rig.engine.view().newest(any -> true, 1).getFirst();
+    InstanceRecord meanwhile = EngineRig.open(rig.engine).getFirst();
     Applied booked = rig.complete(EngineRig.of(started, "hotel"), "{\"id\":7}");
     Applied undone = rig.complete(only(booked), "{}");
 

@@ -103,9 +103,6 @@ final class EngineBenchmark {
     long[] written = {0};
     view.writeTo(counting(written));
     System.out.printf("snapshot: %d bytes in %.0f ms of CPU%n", written[0], (cpu() - start) / 1e6);
-    start = cpu();
-    view.newest(record -> false, 1);
-    System.out.printf("scan of all: %.1f ms of CPU%n", (cpu() - start) / 1e6);
     for (int i = 0; i < 5; i++) {
       long cpu = cpu();
       int running = rig.engine.gauges().runningTasks();

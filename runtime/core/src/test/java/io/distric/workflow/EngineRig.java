@@ -3,6 +3,7 @@ package io.distric.workflow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.api.Event;
+import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.Command;
@@ -137,6 +138,12 @@ final class EngineRig {
     return apply(
         new Command.FailTask(
             assignment.task(), assignment.attempt(), code, code + " happened", retryable));
+  }
+
+  /** Returns the open instances, the newest first. */
+  static List<InstanceRecord> open(PartitionEngine engine) {
+    UUID last = new UUID(Long.MAX_VALUE, Long.MAX_VALUE);
+    return engine.lists().candidates(InstanceFilter.ALL, last, Integer.MAX_VALUE).toList();
   }
 
   /** Returns an engine that is restored from a snapshot of this one. */

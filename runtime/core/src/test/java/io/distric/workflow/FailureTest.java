@@ -117,7 +117,7 @@ final class FailureTest {
     rig.fail(EngineRig.of(started, "x"), "broken", false);
 
     // then
-    InstanceRecord record = rig.engine.view().newest(any -> true, 1).getFirst();
+    InstanceRecord record = EngineRig.open(rig.engine).getFirst();
     assertEquals(Status.COMPENSATING, record.status());
     assertEquals("broken", record.error().code());
   }
@@ -145,7 +145,7 @@ final class FailureTest {
 
     // when
     Applied stuck = rig.fail(only(failed), "stuck", false);
-    InstanceRecord meanwhile = rig.engine.view().newest(any -> true, 1).getFirst();
+    InstanceRecord meanwhile = EngineRig.open(rig.engine).getFirst();
     Applied undone = rig.complete(only(stuck), "{}");
     Applied alerted = rig.fail(only(undone), "no_network", false);
 

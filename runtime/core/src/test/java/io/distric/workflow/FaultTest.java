@@ -360,7 +360,7 @@ final class FaultTest {
   /** Returns the open instances as text, to compare them. */
   private static byte[] withoutIndex(PartitionEngine engine) {
     return bytes(
-        engine.view().newest(any -> true, 100).stream()
+        EngineRig.open(engine).stream()
             .map(i -> i.id() + " " + i.status() + " " + i.tasks().toString().replaceAll("@.*", ""))
             .toList()
             .toString());

@@ -190,7 +190,10 @@ final class RetryTest {
     // then
     assertEquals(Outcome.Reason.NOT_FOUND, EngineRig.refusal(twice));
     assertEquals(
-        List.of(ids[2]), rig.engine.view().failed().stream().map(DeadLetter::instance).toList());
+        List.of(ids[2]),
+        rig.engine.lists().deadLetters(DeadLetterFilter.ALL, DeadLetter.Position.START, 10).stream()
+            .map(DeadLetter::instance)
+            .toList());
   }
 
   @Test

@@ -187,19 +187,19 @@ final class StraightPathTest {
   }
 
   @Test
-  void shouldShowOpenInstancesNewestFirst() {
+  void shouldKeepAViewUnchangedByLaterEntries() {
     // given
     Applied first = rig.start("three", "{}");
     Applied second = rig.start("three", "{}");
     rig.start("three", "{}");
     StateView view = rig.engine.view();
-    rig.complete(only(first), "{\"value\":1}");
 
     // when
-    List<InstanceRecord> newest = view.newest(record -> !record.messageId().equals("m-2"), 2);
+    rig.complete(only(first), "{\"value\":1}");
 
     // then
-    assertEquals(List.of("m-1", "m-0"), newest.stream().map(i -> i.messageId()).toList());
+    InstanceRecord before = view.find(EngineRig.instance(first)).orElseThrow();
+    assertEquals(Status.RUNNING, before.tasks().getFirst().status());
     assertEquals(3, view.gauges.openInstances());
     assertEquals(3, view.gauges.index());
     InstanceRecord found = view.find(EngineRig.instance(second)).orElseThrow();
@@ -207,21 +207,6 @@ final class StraightPathTest {
     assertEquals(Status.RUNNING, found.tasks().getFirst().status());
     assertEquals(Status.PENDING, found.tasks().getLast().status());
     assertTrue(view.find(new java.util.UUID(1, 2)).isEmpty());
-  }
-
-  @Test
-  void shouldShowAllInstancesOfTheLastMillisecond() {
-    // given
-    rig.start("three", "{}");
-    rig.now++;
-    rig.start("three", "{}");
-    rig.start("three", "{}");
-
-    // when
-    List<InstanceRecord> newest = rig.engine.view().newest(any -> true, 1);
-
-    // then
-    assertEquals(List.of("m-2", "m-1"), newest.stream().map(i -> i.messageId()).toList());
   }
 
   @Test

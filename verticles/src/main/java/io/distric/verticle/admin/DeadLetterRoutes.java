@@ -13,12 +13,13 @@ import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.JsonBody;
 import io.distric.verticle.http.Routes;
 import io.distric.workflow.DeadLetter;
+import io.distric.workflow.DeadLetterFilter;
+import io.distric.workflow.DeadLetterGroup;
 import io.distric.workflow.InstanceQueries;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +27,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
@@ -41,9 +40,6 @@ public final class DeadLetterRoutes implements Routes {
 
   /** Maximum number of instances in one record of the audit log. */
   private static final int RECORD_IDS_MAX = 50;
-
-  private static final Comparator<DeadLetter> NEWEST_FIRST =
-      Comparator.comparingLong(DeadLetter::failedAt).thenComparing(DeadLetter::instance).reversed();
 
   private final InstanceQueries queries;
   private final BlockingReads threads;
@@ -63,86 +59,62 @@ public final class DeadLetterRoutes implements Routes {
         "discardDeadLetters", call -> each(call, "discard", Command.DiscardDeadLetter::new));
   }
 
-  /** Dead letters of one cause are shown as one row. */
-  private record Cause(String workflow, String step, String code) {
-    static Cause of(DeadLetter letter) {
-      return new Cause(letter.workflow(), letter.step(), letter.error().code());
-    }
-  }
-
-  private static Predicate<DeadLetter> filter(HttpServerRequest request) {
-    String workflow = request.getParam("workflow");
-    String step = request.getParam("step");
-    String code = request.getParam("error_code");
-    return letter ->
-        isEqual(workflow, letter.workflow())
-            && isEqual(step, letter.step())
-            && isEqual(code, letter.error().code());
-  }
-
-  private static boolean isEqual(@Nullable String wanted, String found) {
-    return wanted == null || wanted.equals(found);
+  private static DeadLetterFilter filter(HttpServerRequest request) {
+    return new DeadLetterFilter(
+        request.getParam("workflow"), request.getParam("step"), request.getParam("error_code"));
   }
 
   private void causes(Call call) {
-    Predicate<DeadLetter> filter = filter(call.request());
+    DeadLetterFilter filter = filter(call.request());
     threads.json(call, () -> causes(filter));
   }
 
-  private JsonText causes(Predicate<DeadLetter> filter) {
-    Map<Cause, List<DeadLetter>> causes =
-        queries.deadLetters().stream()
-            .filter(filter)
-            .sorted(NEWEST_FIRST)
-            .collect(Collectors.groupingBy(Cause::of, LinkedHashMap::new, Collectors.toList()));
+  private JsonText causes(DeadLetterFilter filter) {
     JsonText out = new JsonText(1024).object();
     out.name("causes").list();
-    causes.forEach(
-        (cause, letters) -> {
-          out.object();
-          out.name("workflow_id").text(cause.workflow());
-          out.name("task_definition_id").text(cause.step());
-          out.name("error_code").text(cause.code());
-          out.name("count").number(letters.size());
-          out.name("first_failed_at").time(letters.getLast().failedAt());
-          out.name("last_failed_at").time(letters.getFirst().failedAt());
-          out.name("workflow_instance_id").id(letters.getFirst().instance());
-          out.name("message").text(letters.getFirst().error().message());
-          out.endObject();
-        });
+    for (DeadLetterGroup group : queries.deadLetterGroups(filter)) {
+      DeadLetter newest = group.newest();
+      out.object();
+      out.name("workflow_id").text(newest.workflow());
+      out.name("task_definition_id").text(newest.step());
+      out.name("error_code").text(newest.error().code());
+      out.name("count").number(group.count());
+      out.name("first_failed_at").time(group.firstFailedAt());
+      out.name("last_failed_at").time(newest.failedAt());
+      out.name("workflow_instance_id").id(newest.instance());
+      out.name("message").text(newest.error().message());
+      out.endObject();
+    }
     return out.endList().endObject();
   }
 
   private void instances(Call call) {
-    Predicate<DeadLetter> filter = filter(call.request());
+    DeadLetterFilter filter = filter(call.request());
     int limit = PageRequest.limit(call.request());
-    Predicate<DeadLetter> rest = behind(CatalogRequest.after(call.request()));
-    threads.json(call, () -> instances(filter.and(rest), limit));
+    DeadLetter.Position after = position(CatalogRequest.after(call.request()));
+    threads.json(call, () -> instances(filter, after, limit));
   }
 
-  /** Selects the dead letters behind the last one of the previous page. */
-  private static Predicate<DeadLetter> behind(String cursor) {
+  /** Returns the position of the last dead letter on the previous page. */
+  private static DeadLetter.Position position(String cursor) {
     if (cursor.isEmpty()) {
-      return letter -> true;
+      return DeadLetter.Position.START;
     }
     try {
       int space = cursor.indexOf(' ');
       long failedAt = Long.parseLong(cursor.substring(0, Math.max(0, space)));
-      UUID instance = UUID.fromString(cursor.substring(space + 1));
-      return letter ->
-          letter.failedAt() < failedAt
-              || (letter.failedAt() == failedAt && letter.instance().compareTo(instance) < 0);
+      return new DeadLetter.Position(failedAt, UUID.fromString(cursor.substring(space + 1)));
     } catch (IllegalArgumentException invalid) {
       throw RefusedException.badCursor(cursor);
     }
   }
 
-  private JsonText instances(Predicate<DeadLetter> filter, int limit) {
+  private JsonText instances(DeadLetterFilter filter, DeadLetter.Position after, int limit) {
     JsonText out = new JsonText(4096).object();
     return PageJson.end(
         out,
         "instances",
-        queries.deadLetters().stream().filter(filter).sorted(NEWEST_FIRST),
+        queries.deadLetters(filter, after, limit + 1).stream(),
         limit,
         letter -> write(out, letter),
         letter -> letter.failedAt() + " " + letter.instance());

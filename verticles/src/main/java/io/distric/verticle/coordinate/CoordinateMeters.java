@@ -64,7 +64,7 @@ final class CoordinateMeters {
     gauge(Metrics.COORDINATE_QUEUE, leader, PartitionLeader::queued);
     gauge(Metrics.ENTRIES_INFLIGHT, leader, PartitionLeader::inflight);
     gauge(Metrics.INSTANCES_OPEN, leader, it -> it.state().openInstances());
-    gauge(Metrics.INSTANCES_BYTES, leader, it -> it.state().openBytes());
+    gauge(Metrics.INSTANCES_BYTES, leader, it -> it.state().openBytesWithIndex());
     gauge(Metrics.TASKS_READY, leader, it -> it.state().readyTasks());
   }
 

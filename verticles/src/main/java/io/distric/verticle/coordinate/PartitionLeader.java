@@ -123,7 +123,7 @@ final class PartitionLeader {
 
   /** Memory of open instances, with the task results that wait for the log. */
   long openBytes() {
-    return state.openBytes() + queue.resultBytes();
+    return state.openBytesWithIndex() + queue.resultBytes();
   }
 
   /** Queues commands for the next log entry. */

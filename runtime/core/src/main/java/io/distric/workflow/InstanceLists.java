@@ -1,0 +1,66 @@
+package io.distric.workflow;
+
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceRecord;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * Lists and counts the open instances and dead letters of a partition. The time depends on the size
+ * of the result, not on the number of instances. Not thread-safe: the caller holds the lock under
+ * which log entries are applied.
+ *
+ * <p>If the engine replaces its state, this object keeps the previous state.
+ */
+public final class InstanceLists {
+
+  private final EngineState state;
+
+  InstanceLists(EngineState state) {
+    this.state = state;
+  }
+
+  /**
+   * Returns the newest open instances that have the workflow and the statuses of a filter, the
+   * highest id first. The caller has to check the other conditions of the filter. The stream can be
+   * read without the lock.
+   *
+   * @param before only instances with lower ids
+   */
+  public Stream<InstanceRecord> candidates(InstanceFilter filter, UUID before, int limit) {
+    UUID tooNew = InstanceIds.lowestAt(filter.createdBefore());
+    UUID tooOld = InstanceIds.lowestAt(filter.createdFrom());
+    List<InstanceState> found =
+        state
+            .openIndex
+            .newest(filter, before.compareTo(tooNew) < 0 ? before : tooNew, limit)
+            .stream()
+            .takeWhile(id -> id.compareTo(tooOld) > 0)
+            .map(id -> Objects.requireNonNull(state.instances.get(id)))
+            .toList();
+    return found.stream().map(open -> InstanceRecords.of(open, open.status(), null, 0, null));
+  }
+
+  /** Returns the counts of each workflow that has open instances or dead letters. */
+  public SortedMap<String, InstanceCounts> counts() {
+    SortedMap<String, InstanceCounts> counts = new TreeMap<>();
+    state.openIndex.count(counts);
+    state.deadLetters.count(counts);
+    return counts;
+  }
+
+  /** Returns the dead letters that follow a position, in {@link DeadLetter#NEWEST_FIRST} order. */
+  public List<DeadLetter> deadLetters(
+      DeadLetterFilter filter, DeadLetter.Position after, int limit) {
+    return state.deadLetters.newest(filter, after, limit);
+  }
+
+  /** Returns one group of dead letters for each cause. */
+  public List<DeadLetterGroup> deadLetterGroups(DeadLetterFilter filter) {
+    return state.deadLetters.groups(filter);
+  }
+}
