@@ -855,6 +855,7 @@
                 <distric.layers>2000</distric.layers>
                 <distric.moments>200</distric.moments>
                 <distric.open>1000000</distric.open>
+                <distric.pairs>10000</distric.pairs>
                 <distric.restarts>3000</distric.restarts>
                 <distric.rounds>100000</distric.rounds>
               </systemPropertyVariables>
@@ -877,6 +878,7 @@
                 <distric.kills>20</distric.kills>
                 <distric.layers>2000</distric.layers>
                 <distric.moments>200</distric.moments>
+                <distric.pairs>10000</distric.pairs>
                 <distric.restarts>3000</distric.restarts>
                 <distric.rounds>100000</distric.rounds>
               </systemPropertyVariables>

@@ -83,6 +83,7 @@ final class ArchitectureTest {
         dependency("each package has a layer", DependencyRules::verticlesAreInLayers, "HasNoLayer"),
         dependency("layers of formats", DependencyRules::formatsUseLowerLayers, "UsesMessage"),
         dependency("no server in commands", DependencyRules::commandLineUsesNoServer, "UsesServer"),
+        dependency("no commands in routes", DependencyRules::routesSendNoCommands, "SendsCommand"),
         dependency(
             "no package cycles",
             DependencyRules::noPackageCycles,

@@ -1,9 +1,13 @@
 package io.distric.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameEndingWith;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -178,6 +182,22 @@ record DependencyRules(String root) {
             resideInAPackage(packageOf("verticle.*"))
                 .and(resideOutsideOfPackages(packages("verticle.cli", "verticle.authoring"))))
         .because("commands reach a node through its API");
+  }
+
+  ArchRule routesSendNoCommands() {
+    return noClasses()
+        .that()
+        .resideInAnyPackage(packages("verticle.admin", "verticle.http", "verticle.stream"))
+        .should()
+        .dependOnClassesThat()
+        .areAssignableTo("io.distric.command.Command")
+        .orShould()
+        .dependOnClassesThat()
+        .haveNameMatching(".*\\.protocol\\.(OperatorCommands|CommandResult|MessageBatch)")
+        .orShould()
+        .callMethodWhere(
+            target(name("send")).and(target(owner(nameEndingWith("PartitionGateway")))))
+        .because("routes call a service, which sends commands through the gateway");
   }
 
   ArchRule noPackageCycles() {

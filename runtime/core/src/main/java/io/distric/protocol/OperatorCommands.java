@@ -5,7 +5,8 @@ import io.distric.command.EngineFeature;
 import java.util.List;
 
 /**
- * Commands of an operator for workflow instances of one partition.
+ * Commands of an operator for workflow instances of one partition. The reply is a {@link
+ * CommandResult}.
  *
  * @param commands written to the same log entry if possible, in this order
  */

@@ -129,6 +129,28 @@ final class RatisGroup {
     return propose(entry, call -> relay.send(leader, new RelayedEntry(name, sender, call, entry)));
   }
 
+  /** See {@link SupervisedGroup#catchUp}. */
+  CompletableFuture<?> catchUp() {
+    Status status = status();
+    if (status.leads() && status.members().size() == 1) {
+      return CompletableFuture.completedFuture(null);
+    }
+    String leader = status.leader();
+    if (leader.isEmpty() || status.elected()) {
+      return submit(EMPTY);
+    }
+    // Only a further entry tells this follower at once that the first one is committed.
+    return propose(
+        EMPTY,
+        call ->
+            relayEmpty(leader, call).thenCompose(_ -> relayEmpty(leader, proposals.nextCallId())));
+  }
+
+  private CompletableFuture<Void> relayEmpty(String leader, long call) {
+    return relay.send(
+        leader, new RelayedEntry(name, client.toByteString().toByteArray(), call, EMPTY));
+  }
+
   /** Sends an entry with its call id. The apply thread completes the proposal. */
   private CompletableFuture<Object> propose(
       byte[] entry, LongFunction<CompletableFuture<Void>> sender) {

@@ -61,6 +61,17 @@ public final class SupervisedGroup implements ReplicaGroup {
   }
 
   /**
+   * Completes on a thread of the replica when this replica has applied all entries that were
+   * committed before the call. Fails as {@link #submit} does.
+   *
+   * <p>The leader commits an empty entry for this, which a replaced leader cannot do. The only
+   * member of a log needs no entry.
+   */
+  public CompletableFuture<Void> catchUp() {
+    return ask(group -> group.catchUp().thenRun(() -> {}));
+  }
+
+  /**
    * Proposes an entry for another member, which recognises it when it applies it. Completes when
    * the entry is committed, and fails as {@link ReplicaGroup#submit} does.
    */
@@ -174,8 +185,8 @@ public final class SupervisedGroup implements ReplicaGroup {
         return CompletableFuture.failedFuture(
             new EntryTooLargeException(
                 ("an entry of %d bytes for replicated log '%s' exceeds the limit of %d bytes of"
-                     + " coordinator '%s' (replica.entryBytesMax); set the same value on all"
-                     + " coordinators")
+                        + " coordinator '%s' (replica.entryBytesMax); set the same value on all"
+                        + " coordinators")
                     .formatted(entry.length, name, limit.getValue(), limit.getKey())));
       }
     }

@@ -2,9 +2,7 @@ package io.distric.verticle.admin;
 
 import io.distric.api.Event;
 import io.distric.api.Problem;
-import io.distric.api.ProblemCode;
 import io.distric.codec.JsonText;
-import io.distric.command.Command;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.AuditedActions;
 import io.distric.verticle.http.BlockingReads;
@@ -12,18 +10,18 @@ import io.distric.verticle.http.Call;
 import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.JsonBody;
 import io.distric.verticle.http.Routes;
+import io.distric.verticle.service.Changed;
+import io.distric.verticle.service.DeadLetters;
 import io.distric.workflow.DeadLetter;
 import io.distric.workflow.DeadLetterFilter;
 import io.distric.workflow.DeadLetterGroup;
 import io.distric.workflow.InstanceQueries;
-import io.vertx.core.Future;
-import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -42,9 +40,11 @@ public final class DeadLetterRoutes implements Routes {
   private static final int RECORD_IDS_MAX = 50;
 
   private final InstanceQueries queries;
+  private final DeadLetters deadLetters;
   private final BlockingReads threads;
 
-  public DeadLetterRoutes(InstanceQueries queries, BlockingReads threads) {
+  public DeadLetterRoutes(InstanceQueries queries, DeadLetters deadLetters, BlockingReads threads) {
+    this.deadLetters = deadLetters;
     this.queries = queries;
     this.threads = threads;
   }
@@ -53,10 +53,8 @@ public final class DeadLetterRoutes implements Routes {
   public void bind(Handlers handlers) {
     handlers.on("listDeadLetterCauses", this::causes);
     handlers.on("listDeadLetters", this::instances);
-    handlers.on(
-        "retryDeadLetters", call -> each(call, "retry", id -> new Command.RetryInstance(id, null)));
-    handlers.on(
-        "discardDeadLetters", call -> each(call, "discard", Command.DiscardDeadLetter::new));
+    handlers.on("retryDeadLetters", call -> each(call, "retry", deadLetters::retry));
+    handlers.on("discardDeadLetters", call -> each(call, "discard", deadLetters::discard));
   }
 
   private static DeadLetterFilter filter(HttpServerRequest request) {
@@ -134,32 +132,34 @@ public final class DeadLetterRoutes implements Routes {
     out.endObject();
   }
 
-  private void each(Call call, String action, Function<UUID, Command> command) {
-    EventBus bus = call.vertx().eventBus();
+  private void each(
+      Call call,
+      String action,
+      Function<Set<UUID>, Changed<Map<UUID, Optional<Problem>>>> command) {
     JsonBody.read(
         call,
         BODY_BYTES_MAX,
         Set.of("instances"),
         threads,
         body -> {
-          Map<UUID, @Nullable Problem> outcomes = each(bus, body.instances(), command);
+          Changed<Map<UUID, Optional<Problem>>> changed = command.apply(body.instances());
+          Map<UUID, Optional<Problem>> outcomes = changed.value();
           AuditedActions.describe(call, records(action, outcomes));
           JsonText out = new JsonText(1024).object().name("results").list();
-          outcomes.forEach((id, problem) -> write(out, id, problem));
-          return out.endList().endObject();
+          outcomes.forEach((id, problem) -> write(out, id, problem.orElse(null)));
+          return out.endList().name("position").text(changed.position()).endObject();
         });
   }
 
   /**
    * Returns the records for the audit log, in which instances with the same outcome are together.
    */
-  private static List<String> records(String action, Map<UUID, @Nullable Problem> outcomes) {
+  private static List<String> records(String action, Map<UUID, Optional<Problem>> outcomes) {
     Map<String, List<String>> ids = new LinkedHashMap<>();
     outcomes.forEach(
         (id, problem) ->
             ids.computeIfAbsent(
-                    problem == null ? "done" : AuditedActions.outcome(problem),
-                    _ -> new ArrayList<>())
+                    problem.map(AuditedActions::outcome).orElse("done"), _ -> new ArrayList<>())
                 .add(id.toString()));
     List<String> records = new ArrayList<>();
     ids.forEach(
@@ -172,37 +172,6 @@ public final class DeadLetterRoutes implements Routes {
                             "%s: %s dead letters %s"
                                 .formatted(outcome, action, String.join(", ", some)))));
     return records;
-  }
-
-  /** Sends one command for each instance at the same time, and collects the results. */
-  private Map<UUID, @Nullable Problem> each(
-      EventBus bus, Set<UUID> ids, Function<UUID, Command> command) {
-    // Finds all partitions first, because each command changes the state that this reads.
-    Map<UUID, OptionalInt> partitions = new LinkedHashMap<>();
-    ids.forEach(id -> partitions.put(id, queries.deadLetterPartition(id)));
-    Map<UUID, @Nullable Future<?>> sent = new LinkedHashMap<>();
-    partitions.forEach(
-        (id, partition) ->
-            sent.put(
-                id,
-                partition.isEmpty()
-                    ? null
-                    : OperatorRequests.send(bus, partition.getAsInt(), command.apply(id))));
-    Map<UUID, @Nullable Problem> outcomes = new LinkedHashMap<>();
-    sent.forEach((id, future) -> outcomes.put(id, outcome(id, future)));
-    return outcomes;
-  }
-
-  private static @Nullable Problem outcome(UUID id, @Nullable Future<?> sent) {
-    if (sent == null) {
-      return ProblemCode.INSTANCE_NOT_FOUND.problem("there is no dead letter with the id " + id);
-    }
-    try {
-      OperatorRequests.await(sent);
-      return null;
-    } catch (RefusedException refused) {
-      return refused.problem();
-    }
   }
 
   private static void write(JsonText out, UUID id, @Nullable Problem problem) {

@@ -5,7 +5,6 @@ import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceJson;
 import io.distric.api.InstanceRecord;
 import io.distric.api.InstanceRecord.TaskRecord;
-import io.distric.api.ProblemCode;
 import io.distric.api.Status;
 import io.distric.codec.JsonText;
 import io.distric.verticle.RefusedException;
@@ -14,6 +13,8 @@ import io.distric.verticle.http.Call;
 import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.PathIds;
 import io.distric.verticle.http.Routes;
+import io.distric.verticle.service.Changed;
+import io.distric.verticle.service.Instances;
 import io.distric.workflow.InstanceIds;
 import io.distric.workflow.InstanceQueries;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import java.util.function.Supplier;
 public final class InstanceRoutes implements Routes {
 
   private final InstanceQueries queries;
+  private final Instances instances;
   private final BlockingReads reads;
   private final ConnectedWorkers workers;
   private final Supplier<ClusterStatus> cluster;
@@ -38,12 +40,14 @@ public final class InstanceRoutes implements Routes {
    */
   public InstanceRoutes(
       InstanceQueries queries,
+      Instances instances,
       BlockingReads reads,
       ConnectedWorkers workers,
       Supplier<ClusterStatus> cluster) {
     this.workers = workers;
     this.cluster = cluster;
     this.queries = queries;
+    this.instances = instances;
     this.reads = reads;
   }
 
@@ -57,18 +61,12 @@ public final class InstanceRoutes implements Routes {
 
   private void instance(Call call) {
     UUID id = PathIds.parse(call.pathParam("id"));
-    reads.json(call, () -> json(find(id)));
+    reads.json(call, () -> json(instances.find(id)));
   }
 
-  /** Returns an open or finished instance. Blocks. */
-  InstanceRecord find(UUID id) throws IOException {
-    return queries
-        .find(id)
-        .orElseThrow(
-            () ->
-                new RefusedException(
-                    ProblemCode.INSTANCE_NOT_FOUND.problem(
-                        "there is no instance with the id " + id + missing())));
+  /** Returns the answer to a command for an instance. */
+  JsonText json(Changed<InstanceRecord> changed) {
+    return PositionJson.add(json(changed.value()), changed.position());
   }
 
   JsonText json(InstanceRecord instance) {
@@ -97,12 +95,6 @@ public final class InstanceRoutes implements Routes {
             .or(() -> workers.waitingFor(task, status.pausedWorkers(), now));
   }
 
-  /** Returns a note for error messages if this node does not have all finished instances. */
-  private String missing() {
-    String missing = queries.missing();
-    return missing.isEmpty() ? "" : "; " + missing;
-  }
-
   private void task(Call call) {
     UUID id = PathIds.parse(call.pathParam("id"));
     reads.json(call, () -> task(id));
@@ -110,16 +102,7 @@ public final class InstanceRoutes implements Routes {
 
   private JsonText task(UUID id) throws IOException {
     UUID instance = InstanceIds.instanceOf(id);
-    TaskRecord task =
-        queries.find(instance).stream()
-            .flatMap(found -> found.tasks().stream())
-            .filter(candidate -> candidate.id().equals(id))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new RefusedException(
-                        ProblemCode.TASK_NOT_FOUND.problem(
-                            "there is no task with the id " + id + missing())));
+    TaskRecord task = instances.task(id);
     JsonText out = new JsonText(512);
     InstanceJson.write(out, instance, task, waitingFor(instance).apply(task));
     return out;
@@ -162,6 +145,9 @@ public final class InstanceRoutes implements Routes {
 
   private InstanceQueries.Page page(InstanceFilter filter, String cursor, int limit)
       throws IOException {
+    if (cursor.isEmpty()) {
+      instances.catchUpFor(filter);
+    }
     try {
       return queries.list(filter, cursor, limit);
     } catch (IllegalArgumentException e) {

@@ -17,6 +17,7 @@ import io.distric.verticle.http.BlockingReads;
 import io.distric.verticle.http.Call;
 import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.Routes;
+import io.distric.verticle.service.PartitionGateway;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -33,6 +34,7 @@ public final class MessageRoutes implements Routes {
 
   private static final int NEAR_MISSES_MAX = 20;
 
+  private final PartitionGateway gateway;
   private final HistoryStore history;
   private final UnmatchedMessages unmatched;
   private final MessageExplainer explainer;
@@ -42,16 +44,19 @@ public final class MessageRoutes implements Routes {
   /**
    * Creates the routes.
    *
+   * @param gateway confirms that a message is missing
    * @param history stored messages
    * @param unmatched last messages without an effect
    * @param explainer explains messages with the rules of the catalog
    * @param config configuration of the node
    */
   public MessageRoutes(
+      PartitionGateway gateway,
       HistoryStore history,
       UnmatchedMessages unmatched,
       MessageExplainer explainer,
       NodeConfig config) {
+    this.gateway = gateway;
     this.history = history;
     this.unmatched = unmatched;
     this.explainer = explainer;
@@ -78,11 +83,18 @@ public final class MessageRoutes implements Routes {
   /** Without a client, prefers the message of the client that asks to those of others. */
   private Event.MessageAccepted find(String id, @Nullable String client, String own)
       throws IOException {
-    Optional<Event.MessageAccepted> found = newest(id, client == null ? own : client);
+    String preferred = client == null ? own : client;
+    Optional<Event.MessageAccepted> found = newest(id, preferred);
+    if (found.isPresent()) {
+      return found.get();
+    }
+    // Also if another client has used the id, because this node may lack the preferred message.
+    Optional<Problem> unconfirmed = gateway.catchUp().join();
+    found = newest(id, preferred);
     if (found.isEmpty() && client == null) {
       found = newest(id, null);
     }
-    return found.orElseThrow(() -> new RefusedException(notKept(id)));
+    return found.orElseThrow(() -> new RefusedException(unconfirmed.orElseGet(() -> notKept(id))));
   }
 
   private Optional<Event.MessageAccepted> newest(String id, @Nullable String client)

@@ -1,8 +1,6 @@
 package io.distric.verticle.admin;
 
-import io.distric.api.ProblemCode;
 import io.distric.codec.JsonText;
-import io.distric.command.Command;
 import io.distric.command.TaskLimit;
 import io.distric.config.ValueParser;
 import io.distric.verticle.RefusedException;
@@ -10,16 +8,12 @@ import io.distric.verticle.http.BlockingReads;
 import io.distric.verticle.http.Call;
 import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.Routes;
-import io.distric.workflow.InstanceQueries;
-import io.vertx.core.Future;
-import io.vertx.core.eventbus.EventBus;
+import io.distric.verticle.service.Changed;
+import io.distric.verticle.service.Limits;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
-import java.util.List;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /** Routes that limit how often the tasks of a type start, and how many run at once. Thread-safe. */
 public final class TaskLimitRoutes implements Routes {
@@ -30,18 +24,11 @@ public final class TaskLimitRoutes implements Routes {
   private static final Duration PERIOD_MIN = Duration.ofSeconds(1);
   private static final Duration PERIOD_MAX = Duration.ofDays(1);
 
-  private final InstanceQueries queries;
-  private final int partitions;
+  private final Limits limits;
   private final BlockingReads threads;
 
-  /**
-   * Creates the routes.
-   *
-   * @param partitions number of partitions; each gets an equal part of a limit
-   */
-  public TaskLimitRoutes(InstanceQueries queries, int partitions, BlockingReads threads) {
-    this.queries = queries;
-    this.partitions = partitions;
+  public TaskLimitRoutes(Limits limits, BlockingReads threads) {
+    this.limits = limits;
     this.threads = threads;
   }
 
@@ -55,12 +42,12 @@ public final class TaskLimitRoutes implements Routes {
   private void set(Call call) {
     TaskLimit limit = limit(call.request());
     String type = type(call);
-    threads.json(call, () -> set(call.vertx().eventBus(), type, limit));
+    threads.json(call, () -> json(type, limits.set(type, limit)));
   }
 
   private void remove(Call call) {
     String type = type(call);
-    threads.json(call, () -> remove(call.vertx().eventBus(), type));
+    threads.json(call, () -> json(type, limits.remove(type)));
   }
 
   private static String type(Call call) {
@@ -74,7 +61,7 @@ public final class TaskLimitRoutes implements Routes {
 
   private JsonText list() {
     JsonText out = new JsonText(512).object().name("limits").list();
-    queries.taskLimits().forEach((type, limit) -> write(out, type, limit));
+    limits.all().forEach((type, limit) -> write(out, type, limit));
     return out.endList().endObject();
   }
 
@@ -121,6 +108,7 @@ public final class TaskLimitRoutes implements Routes {
   /** Reads a number of which each partition must get a share. */
   private int sharedNumber(String text, String name) {
     int number = NUMBER.matcher(text).matches() ? Integer.parseInt(text) : 0;
+    int partitions = limits.shares();
     if (number < partitions) {
       throw RefusedException.badParameter(
           partitions == 1
@@ -132,29 +120,10 @@ public final class TaskLimitRoutes implements Routes {
     return number;
   }
 
-  private JsonText remove(EventBus bus, String type) throws Exception {
-    Set<String> limited = queries.taskLimits().keySet();
-    if (!limited.contains(type)) {
-      String others = limited.isEmpty() ? "" : "; limits exist for " + String.join(", ", limited);
-      throw new RefusedException(
-          ProblemCode.PATH_NOT_FOUND.problem(
-              "the task type '%s' has no limit%s".formatted(type, others)));
-    }
-    return set(bus, type, TaskLimit.NONE);
-  }
-
-  private JsonText set(EventBus bus, String type, TaskLimit limit) throws Exception {
-    Command command = new Command.LimitTasks(type, limit, partitions);
-    List<? extends Future<?>> sent =
-        IntStream.range(0, partitions)
-            .mapToObj(partition -> OperatorRequests.send(bus, partition, command))
-            .toList();
-    sent.forEach(OperatorRequests::await);
-    OperatorRequests.awaitApplied(
-        () -> limit.equals(queries.taskLimits().getOrDefault(type, TaskLimit.NONE)));
+  private static JsonText json(String type, Changed<TaskLimit> changed) {
     JsonText out = new JsonText(128);
-    write(out, type, limit);
-    return out;
+    write(out, type, changed.value());
+    return PositionJson.add(out, changed.position());
   }
 
   private static void write(JsonText out, String type, TaskLimit limit) {

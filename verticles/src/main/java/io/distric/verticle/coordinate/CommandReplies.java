@@ -7,6 +7,7 @@ import io.distric.api.Receipt;
 import io.distric.api.Reply;
 import io.distric.command.Command;
 import io.distric.protocol.Addresses;
+import io.distric.protocol.CommandResult;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
@@ -57,7 +58,8 @@ final class CommandReplies {
           }
         }
         case Work.Reports reports -> replyIfComplete(slice, reports.request());
-        case Work.Operations operations -> replyToOperator(slice, operations.request(), outcomes);
+        case Work.Operations operations ->
+            replyToOperator(slice, operations.request(), outcomes, applied.index());
         case Work.LeaderCommands _ -> {}
       }
       first += slice.size();
@@ -72,16 +74,17 @@ final class CommandReplies {
     }
   }
 
-  /** Replies to an operator. The failure code of a refusal is an HTTP status. */
   private static void replyToOperator(
-      CommandQueue.Slice slice, Message<?> request, List<Outcome> outcomes) {
+      CommandQueue.Slice slice, Message<?> request, List<Outcome> outcomes, long index) {
     for (Outcome outcome : outcomes) {
       if (outcome instanceof Outcome.Rejection rejection) {
-        request.fail(problem(rejection).status(), rejection.message());
+        request.reply(new CommandResult.Refused(problem(rejection)), Delivery.LOCAL);
         return;
       }
     }
-    replyIfComplete(slice, request);
+    if (slice.to() == slice.work().size()) {
+      request.reply(new CommandResult.Stored(index), Delivery.LOCAL);
+    }
   }
 
   /** Replies that commands were not accepted, or that their outcome is unknown. */
@@ -97,7 +100,7 @@ final class CommandReplies {
       }
       case Work.Reports reports -> reports.request().fail(problem.status(), problem.detail());
       case Work.Operations operations ->
-          operations.request().fail(problem.status(), problem.detail());
+          operations.request().reply(new CommandResult.Refused(problem), Delivery.LOCAL);
       case Work.LeaderCommands _ -> {
         // The leader creates the commands again if they are still needed.
       }

@@ -15,6 +15,7 @@ import io.distric.membership.MemberNews;
 import io.distric.partition.PartitionMachine;
 import io.distric.placement.WorkerContacts;
 import io.distric.protocol.Addresses;
+import io.distric.protocol.CommandResult;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.OperatorCommands;
 import io.distric.protocol.ReportBatch;
@@ -52,6 +53,10 @@ public final class CoordinateVerticle extends VerticleBase {
   private static final int RETRY_SECONDS = 1;
   private static final int HOLD_RETRY_SECONDS = 5;
   private static final int RELAY_FAILED = 503;
+  private static final Problem NOT_UPGRADED =
+      ProblemCode.NOT_POSSIBLE.problem(
+          "coordinators of the previous release do not support this request; first upgrade all"
+              + " coordinators and run 'distric cluster finish-upgrade'");
 
   /** Applied entries that may wait for the event loop while another node leads. */
   private static final int WAITING_ENTRIES_MAX = 256;
@@ -227,15 +232,12 @@ public final class CoordinateVerticle extends VerticleBase {
           vertx.eventBus().send(Addresses.leader(partition), relayed(batch), Delivery.LOCAL);
       case EvaluatedBatch batch -> onMessages(batch);
       case OperatorCommands batch when batch.engineLevel() > machine.gauges().level() ->
-          message.fail(
-              ProblemCode.NOT_POSSIBLE.status(),
-              "coordinators of the previous release do not support this request; first upgrade all"
-                  + " coordinators and run 'distric cluster finish-upgrade'");
+          message.reply(new CommandResult.Refused(NOT_UPGRADED), Delivery.LOCAL);
       case Object batch when !message.headers().contains(Addresses.RELAYED) && anotherNodeLeads() ->
           vertx
               .eventBus()
               .request(Addresses.leader(partition), batch, Delivery.LOCAL)
-              .onSuccess(reply -> message.reply(null))
+              .onSuccess(reply -> message.reply(reply.body(), Delivery.LOCAL))
               .onFailure(failure -> message.fail(status(failure), failure.getMessage()));
       case OperatorCommands batch -> leader.add(new Work.Operations(batch, message));
       case ReportBatch batch -> {

@@ -4,22 +4,28 @@ import io.distric.access.Client;
 import io.distric.api.Problem;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.Operations.Operation;
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * Decides whether a request may continue: checks the key, the roles and the names of parameters,
- * and writes the audit log.
+ * waits for the position of a read, and writes the audit log.
  */
 public final class RequestGate {
 
   private static final String LIST_AUDIT = "listAudit";
+  private static final String POSITION = "position";
 
   private final Clients clients;
   private final Supplier<Problem> unauthorized;
+  private final Function<String, CompletableFuture<Optional<Problem>>> positions;
   private final Operations operations;
   private final AuditedActions audit;
 
@@ -28,11 +34,17 @@ public final class RequestGate {
    *
    * @param clients returns the client that sent a request; null if its key is invalid
    * @param unauthorized returns the error for requests without a valid key
+   * @param positions waits until this node has reached a position, or returns why it has not
    */
   public RequestGate(
-      Clients clients, Supplier<Problem> unauthorized, AuditLog audit, Operations operations) {
+      Clients clients,
+      Supplier<Problem> unauthorized,
+      AuditLog audit,
+      Function<String, CompletableFuture<Optional<Problem>>> positions,
+      Operations operations) {
     this.clients = clients;
     this.unauthorized = unauthorized;
+    this.positions = positions;
     this.operations = operations;
     this.audit = new AuditedActions(audit);
   }
@@ -59,9 +71,24 @@ public final class RequestGate {
       audit.begin(call, operation.audit(context.pathParams(), context.queryParams()::get), handle);
     } else if (operation.id().equals(LIST_AUDIT)) {
       audit.awaitOutcomes(call, handle);
+    } else if (operation.parameters().contains(POSITION)) {
+      awaitPosition(call, handle);
     } else {
       handle.run();
     }
+  }
+
+  /** Continues when this node has the position that a read names. Occupies no thread meanwhile. */
+  private void awaitPosition(Call call, Runnable handle) {
+    String position = call.request().getParam(POSITION);
+    if (position == null || position.isEmpty()) {
+      handle.run();
+      return;
+    }
+    Future.fromCompletionStage(positions.apply(position), call.vertx().getOrCreateContext())
+        .onSuccess(
+            problem -> problem.map(RefusedException::new).ifPresentOrElse(call::fail, handle))
+        .onFailure(call::fail);
   }
 
   /** Returns the client that sent a request. Throws if it has no valid key. */

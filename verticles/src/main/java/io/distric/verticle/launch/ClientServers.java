@@ -18,7 +18,6 @@ import io.distric.telemetry.Health;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.admin.AccessRoutes;
 import io.distric.verticle.admin.BackupRoutes;
-import io.distric.verticle.admin.CancelRoute;
 import io.distric.verticle.admin.CatalogRoutes;
 import io.distric.verticle.admin.ConnectedWorkers;
 import io.distric.verticle.admin.DeadLetterRoutes;
@@ -29,10 +28,10 @@ import io.distric.verticle.admin.MonitoringRoutes;
 import io.distric.verticle.admin.NodeRoutes;
 import io.distric.verticle.admin.OperatorRoutes;
 import io.distric.verticle.admin.ReleaseRoute;
+import io.distric.verticle.admin.SignalRoutes;
 import io.distric.verticle.admin.TaskLimitRoutes;
 import io.distric.verticle.admin.WebhookRoutes;
 import io.distric.verticle.admin.WorkerRoutes;
-import io.distric.verticle.cluster.ClusterTable;
 import io.distric.verticle.cluster.ClusterUpgrade;
 import io.distric.verticle.data.AfterRelease;
 import io.distric.verticle.data.DataFolder;
@@ -50,10 +49,17 @@ import io.distric.verticle.news.LeaderWork;
 import io.distric.verticle.news.NodeNews;
 import io.distric.verticle.process.EventLoops;
 import io.distric.verticle.process.OpenResources;
+import io.distric.verticle.service.ClusterHold;
+import io.distric.verticle.service.ClusterTable;
+import io.distric.verticle.service.DeadLetters;
+import io.distric.verticle.service.Instances;
+import io.distric.verticle.service.Limits;
+import io.distric.verticle.service.PartitionGateway;
+import io.distric.verticle.service.Signals;
+import io.distric.verticle.service.Webhooks;
 import io.distric.verticle.stream.EventStreams;
 import io.distric.verticle.stream.StreamParts;
 import io.distric.verticle.stream.TicketRoute;
-import io.distric.webhook.Webhooks;
 import io.distric.workflow.InstanceQueries;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -80,6 +86,7 @@ record ClientServers(
     Cluster cluster,
     Replicas replicas,
     Partitions partitions,
+    PartitionGateway gateway,
     CatalogService catalog,
     TaskRegistry tasks,
     UnmatchedMessages unmatched,
@@ -118,7 +125,11 @@ record ClientServers(
     routes.add(new MemberRoutes(cluster.commands(replicas), upgrade, reported));
     RequestGate requests =
         new RequestGate(
-            gate::identify, gate::unauthorized, access::record, NodeRoutes.operations());
+            gate::identify,
+            gate::unauthorized,
+            access::record,
+            gateway::reach,
+            NodeRoutes.operations());
     ClientPorts ports = openPorts(gate, evaluators, new ApiRouter(requests, routes));
     resources.add(
         "gRPC services", cluster.serveClients(gate, evaluators, streams, registry, tracing));
@@ -145,8 +156,8 @@ record ClientServers(
             cluster::connected,
             () -> catalog.queries().versions(),
             () -> catalog.access().state().approvals().proposals());
-    Webhooks webhooks =
-        new Webhooks(
+    var webhooks =
+        new io.distric.webhook.Webhooks(
             config.webhook(),
             table,
             partitions.journals(),
@@ -179,7 +190,7 @@ record ClientServers(
             partitions.queries(),
             partitions.journals(),
             partitions.cursors(identity.clusterId()),
-            partition -> replicas.group(Partitions.group(partition)).status(),
+            gateway,
             registry));
   }
 
@@ -188,34 +199,36 @@ record ClientServers(
     ConnectedWorkers workers = new ConnectedWorkers(config.coordinate().leaseDuration());
     workers.register(registry);
     InstanceQueries queries = partitions.queries();
-    InstanceRoutes instances = new InstanceRoutes(queries, reads, workers, status);
+    Instances instances =
+        new Instances(gateway, queries, id -> catalog.reference().get().definitions(id));
+    InstanceRoutes reading = new InstanceRoutes(queries, instances, reads, workers, status);
     MessageExplainer explainer = catalog.explainer(new Dialects(config.catalog().mvel()));
     return List.of(
         new MonitoringRoutes(health, registry, config.tracing(), reads).forClients(gate::identify),
         new NodeRoutes(status, reads, workers),
-        instances,
-        new CancelRoute(queries, instances, reads),
-        new OperatorRoutes(
-            queries,
-            instances,
-            id -> catalog.reference().get().definitions(id),
+        reading,
+        new OperatorRoutes(instances, reading, reads),
+        new SignalRoutes(
+            new Signals(gateway, queries, instances),
+            reading,
             id -> catalog.reference().get().signals(id),
             reads),
-        new DeadLetterRoutes(queries, reads),
-        new TaskLimitRoutes(queries, config.coordinate().partitions(), reads),
-        new ReleaseRoute(status, config.coordinate().partitions(), reads),
+        new DeadLetterRoutes(queries, new DeadLetters(gateway, queries), reads),
+        new TaskLimitRoutes(new Limits(gateway, queries), reads),
+        new ReleaseRoute(new ClusterHold(gateway, status), reads),
         new WorkerRoutes(workers),
         new CatalogRoutes(catalog, config, registry),
-        new MessageRoutes(partitions.history(), unmatched, explainer, config),
+        new MessageRoutes(gateway, partitions.history(), unmatched, explainer, config),
         new BackupRoutes(new NodeBackup(identity, replicas, partitions)),
         new AccessRoutes(catalog.access()),
         new WebhookRoutes(
-            config.webhook(),
-            // The first partition stores the webhooks.
-            partitions.machine(0).engine()::values,
-            partitions.journals(),
-            partitions.cursors(identity.clusterId()),
-            Objects.requireNonNull(tasks.find("http.post"))),
+            new Webhooks(
+                gateway,
+                config.webhook(),
+                partitions.machine(ClusterTable.PARTITION).engine()::values,
+                partitions.journals(),
+                partitions.cursors(identity.clusterId()),
+                Objects.requireNonNull(tasks.find("http.post")))),
         sources.routes());
   }
 

@@ -15,7 +15,6 @@ import io.distric.telemetry.Health;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.cli.session.RunningNode;
 import io.distric.verticle.cli.session.VersionCommand;
-import io.distric.verticle.cluster.ClusterTable;
 import io.distric.verticle.cluster.ClusterUpgrade;
 import io.distric.verticle.cluster.GroupHealth;
 import io.distric.verticle.cluster.RemovedMember;
@@ -40,6 +39,9 @@ import io.distric.verticle.process.JvmMeters;
 import io.distric.verticle.process.Logging;
 import io.distric.verticle.process.NodeWatch;
 import io.distric.verticle.process.OpenResources;
+import io.distric.verticle.service.ClusterTable;
+import io.distric.verticle.service.PartitionGateway;
+import io.distric.verticle.service.PartitionLog;
 import io.distric.workflow.PartitionEngine;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -200,7 +202,8 @@ public final class Node implements RunningNode {
     identity = folder.identity();
     partitions.openDatabase(folder, config, health, registry);
     resources.add("meters", JvmMeters.bind(registry));
-    table = new ClusterTable(partitions, replicas, loops);
+    PartitionGateway gateway = gateway(partitions, replicas);
+    table = new ClusterTable(partitions, replicas, gateway);
     ClusterUpgrade upgrade = cluster.upgrade(replicas, partitions);
     NodeCatalog rules = new NodeCatalog(config, resources, loops, table, health, registry);
     CatalogService catalog = rules.open(catalogMachine, replicas, tasks, upgrade);
@@ -209,7 +212,7 @@ public final class Node implements RunningNode {
     disk.start(loops.vertx(), health, missing -> partitions.retain(folder, missing));
     watch(replicas);
     deployWorkflowEngine(cluster, partitions, replicas, catalog, disk, tasks);
-    Sources sources = new Sources(partitions);
+    Sources sources = new Sources(partitions, gateway);
     NodeStatus status = new NodeStatus(config, identity, catalog, replicas, upgrade);
     ClientServers servers =
         new ClientServers(
@@ -220,6 +223,7 @@ public final class Node implements RunningNode {
             cluster,
             replicas,
             partitions,
+            gateway,
             catalog,
             tasks,
             unmatched,
@@ -257,6 +261,15 @@ public final class Node implements RunningNode {
         new Cluster(config, folder, disk, loops, session, key.orElse(""), engineLevelMax);
     resources.add("connections to other nodes", cluster::close);
     return cluster;
+  }
+
+  private PartitionGateway gateway(Partitions partitions, Replicas replicas) {
+    List<PartitionLog> logs = new ArrayList<>();
+    for (int p = 0; p < partitions.size(); p++) {
+      logs.add(PartitionLog.of(replicas.group(Partitions.group(p)), partitions.machine(p)));
+    }
+    return new PartitionGateway(
+        loops.vertx().eventBus(), logs, partitions.cursors(identity.clusterId()));
   }
 
   /** Reports faults of the logs and event loops. */

@@ -1,20 +1,20 @@
 package io.distric.verticle.launch;
 
+import io.distric.api.Problem;
 import io.distric.api.Reply;
 import io.distric.catalog.CatalogReference;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.RefusedRecord;
-import io.distric.protocol.Addresses;
-import io.distric.protocol.OperatorCommands;
+import io.distric.protocol.CommandResult;
 import io.distric.replica.Replicas;
 import io.distric.source.SourceNode;
 import io.distric.source.SourceRecord;
-import io.distric.verticle.Delivery;
+import io.distric.verticle.RefusedException;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.ingest.SourceIngest;
+import io.distric.verticle.service.PartitionGateway;
 import io.micrometer.core.instrument.Counter;
-import io.vertx.core.eventbus.EventBus;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -29,7 +29,7 @@ record SourceHome(
     Partitions partitions,
     Replicas replicas,
     CatalogReference catalogs,
-    EventBus bus,
+    PartitionGateway gateway,
     Counter refusals)
     implements SourceNode {
 
@@ -97,13 +97,14 @@ record SourceHome(
   }
 
   private CompletableFuture<Void> store(int home, Command command) {
-    return bus.request(
-            Addresses.coordinate(home),
-            new OperatorCommands(home, List.of(command)),
-            Delivery.LOCAL)
-        .<Void>mapEmpty()
-        .toCompletionStage()
-        .toCompletableFuture();
+    return gateway
+        .send(home, List.of(command))
+        .thenAccept(
+            result -> {
+              if (result instanceof CommandResult.Refused(Problem problem)) {
+                throw new RefusedException(problem);
+              }
+            });
   }
 
   private int home(String part) {

@@ -15,6 +15,7 @@ import io.distric.verticle.data.Partitions;
 import io.distric.verticle.ingest.SourceIngest;
 import io.distric.verticle.process.EventLoops;
 import io.distric.verticle.process.OpenResources;
+import io.distric.verticle.service.PartitionGateway;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -29,9 +30,11 @@ import java.util.concurrent.ConcurrentSkipListMap;
 final class Sources {
 
   private final Partitions partitions;
+  private final PartitionGateway gateway;
   private final Map<String, Source> open = new ConcurrentSkipListMap<>();
 
-  Sources(Partitions partitions) {
+  Sources(Partitions partitions, PartitionGateway gateway) {
+    this.gateway = gateway;
     this.partitions = partitions;
   }
 
@@ -75,7 +78,7 @@ final class Sources {
               partitions,
               replicas,
               catalogs,
-              loops.vertx().eventBus(),
+              gateway,
               registry.counter(Metrics.SOURCE_REFUSED, Metrics.SOURCE, name));
       Source source = SourcePackage.open(name, section.packageDir(), config, home);
       resources.add(name, source);

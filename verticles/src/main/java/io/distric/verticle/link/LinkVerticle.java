@@ -50,7 +50,6 @@ import org.jspecify.annotations.Nullable;
 public final class LinkVerticle extends VerticleBase implements Relay {
 
   private static final long STATUS_MILLIS = 200;
-  private static final int RELAY_FAILED = 503;
 
   private final ClusterConfig config;
   private final int port;
@@ -253,20 +252,14 @@ public final class LinkVerticle extends VerticleBase implements Relay {
       case ReportBatch batch -> workerClients.report(batch, message);
       case OperatorCommands commands -> {
         String leader = local == null ? "" : local.leader(commands.partition());
-        var _ =
-            this.<Void>ask(leader, (peer, applied) -> peer.sendCommands(commands, applied))
-                .whenComplete((applied, failure) -> reply(message, failure));
+        PeerClient peer = peerStreams.client(leader);
+        if (peer == null) {
+          PeerClient.refuse(message);
+        } else {
+          peer.sendCommands(commands, message);
+        }
       }
       default -> throw new IllegalArgumentException(message.body().getClass().getName());
-    }
-  }
-
-  private static void reply(Message<Object> request, @Nullable Throwable failure) {
-    if (failure == null) {
-      request.reply(null);
-    } else {
-      int refused = PeerMessages.refusedStatus(failure);
-      request.fail(refused > 0 ? refused : RELAY_FAILED, failure.getMessage());
     }
   }
 

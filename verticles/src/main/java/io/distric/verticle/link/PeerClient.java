@@ -9,8 +9,10 @@ import io.distric.grpc.v1.PeerRequest;
 import io.distric.grpc.v1.PeerResponse;
 import io.distric.grpc.v1.Replies;
 import io.distric.grpc.v1.Status;
+import io.distric.grpc.v1.Submitted;
 import io.distric.grpc.v1.WorkerNames;
 import io.distric.grpc.v1.WorkerSessions;
+import io.distric.protocol.CommandResult;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.JournalPart;
 import io.distric.protocol.MemberChange;
@@ -20,6 +22,7 @@ import io.distric.replica.RelayedEntry;
 import io.distric.replica.ReplicaGroup;
 import io.distric.verticle.Delivery;
 import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.Message;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -50,8 +53,11 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
   private final LocalCoordinator local;
   private final Map<Long, SentBatch> batches = new HashMap<>();
 
-  /** Log entries, member changes and commands of operators that have no answer yet. */
+  /** Log entries and member changes that have no answer yet. */
   private final Map<Long, CompletableFuture<Void>> submissions = new HashMap<>();
+
+  /** The event-bus requests with commands of operators that have no answer yet. */
+  private final Map<Long, Message<?>> commandRequests = new HashMap<>();
 
   private final ClientStream<PeerRequest, PeerResponse> stream;
   private @Nullable PeerStatus status;
@@ -166,9 +172,27 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
     send(PeerRequest.newBuilder().setMemberChange(PeerMessages.encode(change)), changed);
   }
 
-  /** Sends commands of an operator to the leader of their partition. */
-  void sendCommands(OperatorCommands commands, CompletableFuture<Void> applied) {
-    send(PeerRequest.newBuilder().setCommands(PeerMessages.encode(commands, format())), applied);
+  /**
+   * Sends commands of an operator to the leader of their partition.
+   *
+   * @param request gets the {@link CommandResult} as its reply
+   */
+  void sendCommands(OperatorCommands commands, Message<?> request) {
+    long id = ++lastId;
+    if (send(
+        PeerRequest.newBuilder()
+            .setId(id)
+            .setCommands(PeerMessages.encode(commands, format()))
+            .build())) {
+      commandRequests.put(id, request);
+    } else {
+      refuse(request);
+    }
+  }
+
+  /** Refuses commands of an operator for a leader to which there is no connection. */
+  static void refuse(Message<?> request) {
+    request.reply(new CommandResult.Refused(NO_CONNECTION), Delivery.LOCAL);
   }
 
   /** Reads a part of the coordinator's journal. Replaces an earlier request. */
@@ -215,17 +239,7 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
     switch (response.getContentCase()) {
       case STATUS -> status = PeerStatus.decode(response.getStatus());
       case REPLIES -> onReplies(response.getId(), response.getReplies());
-      case SUBMITTED -> {
-        CompletableFuture<Void> submitted = submissions.remove(response.getId());
-        if (submitted != null) {
-          Throwable failure = PeerMessages.decode(response.getSubmitted());
-          if (failure == null) {
-            submitted.complete(null);
-          } else {
-            submitted.completeExceptionally(failure);
-          }
-        }
-      }
+      case SUBMITTED -> onSubmitted(response.getId(), response.getSubmitted());
       case CONNECTED_WORKERS -> onWorkers.accept(response.getConnectedWorkers().getSessionsList());
       case JOURNAL -> {
         if (response.getId() == readingId) {
@@ -235,6 +249,23 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
       case CONTENT_NOT_SET -> {
         // A newer release may send messages that this one does not know.
       }
+    }
+  }
+
+  private void onSubmitted(long id, Submitted answer) {
+    Message<?> request = commandRequests.remove(id);
+    if (request != null) {
+      request.reply(PeerMessages.result(answer), Delivery.LOCAL);
+    }
+    CompletableFuture<Void> submitted = submissions.remove(id);
+    if (submitted == null) {
+      return;
+    }
+    Throwable failure = PeerMessages.decode(answer);
+    if (failure == null) {
+      submitted.complete(null);
+    } else {
+      submitted.completeExceptionally(failure);
     }
   }
 
@@ -288,6 +319,10 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
                 entry.completeExceptionally(
                     new ReplicaGroup.OutcomeUnknownException(BROKEN, null)));
     submissions.clear();
+    CommandResult lost =
+        new CommandResult.Refused(ProblemCode.OUTCOME_UNKNOWN.unknown(BROKEN, RETRY_SECONDS));
+    commandRequests.values().forEach(request -> request.reply(lost, Delivery.LOCAL));
+    commandRequests.clear();
     reading.cancel(false);
     sentWorkers = null;
   }

@@ -2,6 +2,7 @@ package io.distric.verticle.link;
 
 import com.google.protobuf.UnsafeByteOperations;
 import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
 import io.distric.api.Receipt;
 import io.distric.api.Reply;
 import io.distric.command.Command;
@@ -11,14 +12,13 @@ import io.distric.dsl.match.Violation;
 import io.distric.grpc.v1.LogEntry;
 import io.distric.grpc.v1.MessageBatch;
 import io.distric.grpc.v1.Submitted;
+import io.distric.protocol.CommandResult;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.JournalPart;
 import io.distric.protocol.MemberChange;
 import io.distric.protocol.OperatorCommands;
 import io.distric.replica.RelayedEntry;
 import io.distric.replica.ReplicaGroup;
-import io.vertx.core.eventbus.ReplyException;
-import io.vertx.core.eventbus.ReplyFailure;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -79,17 +79,19 @@ final class PeerMessages {
       case Receipt receipt ->
           io.distric.grpc.v1.Reply.newBuilder().setReceipt(encode(receipt)).build();
       case Problem problem ->
-          io.distric.grpc.v1.Reply.newBuilder()
-              .setProblem(
-                  io.distric.grpc.v1.Problem.newBuilder()
-                      .setStatus(problem.status())
-                      .setCode(problem.code())
-                      .setTitle(problem.title())
-                      .setDetail(problem.detail())
-                      .setRetryAfterSeconds(problem.retryAfterSeconds())
-                      .setOutcomeUnknown(problem.outcomeUnknown()))
-              .build();
+          io.distric.grpc.v1.Reply.newBuilder().setProblem(encodeProblem(problem)).build();
     };
+  }
+
+  private static io.distric.grpc.v1.Problem encodeProblem(Problem problem) {
+    return io.distric.grpc.v1.Problem.newBuilder()
+        .setStatus(problem.status())
+        .setCode(problem.code())
+        .setTitle(problem.title())
+        .setDetail(problem.detail())
+        .setRetryAfterSeconds(problem.retryAfterSeconds())
+        .setOutcomeUnknown(problem.outcomeUnknown())
+        .build();
   }
 
   private static io.distric.grpc.v1.Receipt encode(Receipt receipt) {
@@ -125,7 +127,10 @@ final class PeerMessages {
           receipt.getPosition(),
           List.copyOf(violations));
     }
-    io.distric.grpc.v1.Problem problem = reply.getProblem();
+    return decode(reply.getProblem());
+  }
+
+  private static Problem decode(io.distric.grpc.v1.Problem problem) {
     return new Problem(
         problem.getStatus(),
         problem.getCode(),
@@ -210,24 +215,47 @@ final class PeerMessages {
           default -> Submitted.Result.UNKNOWN;
         };
     String reason = failure == null ? "" : String.valueOf(failure.getMessage());
-    return Submitted.newBuilder()
-        .setResult(result)
-        .setReason(reason)
-        .setRefusedStatus(refusedStatus(failure))
-        .build();
+    return Submitted.newBuilder().setResult(result).setReason(reason).build();
   }
 
-  /** Returns the HTTP status with which the workflow engine has refused a command, or 0. */
-  static int refusedStatus(@Nullable Throwable failure) {
-    return failure instanceof ReplyException refused ? Math.max(0, refused.failureCode()) : 0;
+  /** Encodes the result of an operator's commands. */
+  static Submitted submitted(CommandResult result) {
+    return switch (result) {
+      case CommandResult.Stored(long index) ->
+          Submitted.newBuilder().setResult(Submitted.Result.STORED).setIndex(index).build();
+      case CommandResult.Refused(Problem problem) ->
+          Submitted.newBuilder()
+              .setResult(Submitted.Result.UNKNOWN)
+              .setReason(problem.detail())
+              .setRefusedStatus(problem.status())
+              .setProblem(encodeProblem(problem))
+              .build();
+    };
+  }
+
+  /** Decodes the result of an operator's commands. */
+  static CommandResult result(Submitted submitted) {
+    if (submitted.getResult() == Submitted.Result.STORED) {
+      return new CommandResult.Stored(submitted.getIndex());
+    }
+    return new CommandResult.Refused(
+        submitted.hasProblem() ? decode(submitted.getProblem()) : ofOlderRelease(submitted));
+  }
+
+  /** Older releases send only the HTTP status and the detail of a problem. */
+  private static Problem ofOlderRelease(Submitted submitted) {
+    String detail = submitted.getReason();
+    return switch (submitted.getRefusedStatus()) {
+      case 404 -> ProblemCode.INSTANCE_NOT_FOUND.problem(detail);
+      case 409 -> ProblemCode.NOT_POSSIBLE.problem(detail);
+      case 429 -> ProblemCode.OVERLOADED.retry(detail, 1);
+      case 500 -> ProblemCode.INTERNAL.problem(detail);
+      default -> ProblemCode.OUTCOME_UNKNOWN.unknown(detail, 1);
+    };
   }
 
   /** The failure that another coordinator reports, or null. */
   static @Nullable Throwable decode(Submitted submitted) {
-    if (submitted.getRefusedStatus() > 0) {
-      return new ReplyException(
-          ReplyFailure.RECIPIENT_FAILURE, submitted.getRefusedStatus(), submitted.getReason());
-    }
     return switch (submitted.getResult()) {
       case STORED -> null;
       case NOT_LEADING -> new ReplicaGroup.NotLeadingException(submitted.getReason());

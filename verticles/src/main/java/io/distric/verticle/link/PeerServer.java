@@ -8,12 +8,14 @@ import io.distric.grpc.v1.Replies;
 import io.distric.grpc.v1.Status;
 import io.distric.grpc.v1.WorkerSessions;
 import io.distric.protocol.Addresses;
+import io.distric.protocol.CommandResult;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.OperatorCommands;
 import io.distric.protocol.ReplyBatch;
 import io.distric.verticle.Delivery;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.util.LinkedHashMap;
@@ -103,13 +105,7 @@ final class PeerServer {
           answer(request.getId(), local.submitFor(PeerMessages.decode(request.getEntry())));
       case MEMBER_CHANGE ->
           answer(request.getId(), local.change(PeerMessages.decode(request.getMemberChange())));
-      case COMMANDS -> {
-        OperatorCommands commands = PeerMessages.decode(request.getCommands());
-        vertx
-            .eventBus()
-            .request(Addresses.coordinate(commands.partition()), commands, Delivery.RELAYED)
-            .onComplete(applied -> onSubmitted(request.getId(), applied.cause()));
-      }
+      case COMMANDS -> onCommands(request.getId(), PeerMessages.decode(request.getCommands()));
       case MISSING_WORKERS -> {
         List<String> missing = request.getMissingWorkers().getSessionsList();
         stream.send(
@@ -124,6 +120,22 @@ final class PeerServer {
         // A newer release may send messages that this one does not know.
       }
     }
+  }
+
+  private void onCommands(long id, OperatorCommands commands) {
+    vertx
+        .eventBus()
+        .<CommandResult>request(
+            Addresses.coordinate(commands.partition()), commands, Delivery.RELAYED)
+        .map(Message::body)
+        .otherwise(Delivery::withoutReply)
+        .onSuccess(
+            result ->
+                stream.send(
+                    PeerResponse.newBuilder()
+                        .setId(id)
+                        .setSubmitted(PeerMessages.submitted(result))
+                        .build()));
   }
 
   private void onJournal(long id, JournalRange range) {

@@ -5,7 +5,7 @@ import io.distric.catalog.CatalogReference;
 import io.distric.codec.JsonText;
 import io.distric.command.Command.Notice;
 import io.distric.command.Command.SetValue;
-import io.distric.verticle.cluster.ClusterTable;
+import io.distric.verticle.service.ClusterTable;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.Executors;

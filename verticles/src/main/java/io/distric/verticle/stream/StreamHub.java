@@ -10,12 +10,13 @@ import io.distric.api.ProblemCode;
 import io.distric.config.StreamConfig;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.EventBatch;
-import io.distric.replica.ReplicaGroup;
 import io.distric.storage.EventJournal;
 import io.distric.telemetry.Metrics;
+import io.distric.verticle.service.PartitionGateway;
 import io.distric.verticle.stream.StreamRequest.From;
 import io.micrometer.core.instrument.Counter;
 import io.netty.channel.Channel;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,12 +46,13 @@ final class StreamHub {
   static final long CLOSING_MILLIS = 2000;
 
   private static final int RETRY_SECONDS = 5;
+  private static final long CONFIRM_AGAIN_MILLIS = 1000;
 
   private final Vertx vertx;
   private final StreamConfig limits;
   private final List<EventJournal> journals;
   private final ClusterCursors cursors;
-  private final IntFunction<ReplicaGroup.Status> logs;
+  private final PartitionGateway gateway;
   private final AtomicInteger open;
   private final Counter sent;
   private final Counter cut;
@@ -66,17 +67,13 @@ final class StreamHub {
 
   private final CatchUp catchUp;
 
-  /** A follower that has a leader after this wait knows all entries from before the wait. */
-  private final long followerDelayMillis;
-
   StreamHub(Vertx vertx, StreamParts parts, AtomicInteger open) {
     this.vertx = vertx;
     this.open = open;
     limits = parts.config().stream();
     journals = parts.journals();
     cursors = parts.cursors();
-    logs = parts.logs();
-    followerDelayMillis = 2 * parts.config().replica().electionTimeoutMax().toMillis();
+    gateway = parts.gateway();
     published = new long[journals.size()];
     sent = parts.registry().counter(Metrics.STREAM_EVENTS);
     cut = parts.registry().counter(Metrics.STREAMS_CUT);
@@ -97,48 +94,31 @@ final class StreamHub {
     return subscription;
   }
 
-  /**
-   * Starts a new subscription. If its cursor is after the end of the log, the client gets a gap. A
-   * follower decides this after a delay, because the cursor may come from a node that has newer
-   * entries.
-   */
+  /** Starts a new subscription. If its cursor is after the end of a log, the client gets a gap. */
   void begin(Subscription subscription) {
-    begin(subscription, false);
-  }
-
-  private void begin(Subscription subscription, boolean delayed) {
-    if (subscription.ended()) {
-      return;
-    }
-    if (!checkCursor(subscription, delayed)) {
-      vertx.setTimer(followerDelayMillis, timer -> begin(subscription, true));
+    for (int p = 0; p < published.length; p++) {
+      checkCursor(subscription, p);
     }
     advance(subscription);
   }
 
-  /**
-   * Sends a gap if the cursor is after the end of a log.
-   *
-   * @param delayed whether the delay for followers has passed
-   * @return false if this node does not know the end yet
-   */
-  private boolean checkCursor(Subscription subscription, boolean delayed) {
-    boolean checked = true;
-    for (int p = 0; p < published.length; p++) {
-      if (!subscription.isBeyond(p, catchUp.lastIndex(p))) {
-        continue;
-      }
-      ReplicaGroup.Status log = logs.apply(p);
-      if (log.leads() || (delayed && !log.leader().isEmpty())) {
-        int partition = p;
-        subscription
-            .client()
-            .isolated(() -> catchUp.limitToEnd(subscription, partition, log.commit()));
-      } else {
-        checked = false;
-      }
+  /** The leader confirms the end, because the cursor may come from a node with newer entries. */
+  private void checkCursor(Subscription subscription, int partition) {
+    if (subscription.ended() || !subscription.isBeyond(partition, catchUp.lastIndex(partition))) {
+      return;
     }
-    return checked;
+    Future.fromCompletionStage(gateway.confirm(partition), vertx.getOrCreateContext())
+        .onSuccess(
+            unconfirmed -> {
+              if (unconfirmed.isPresent()) {
+                vertx.setTimer(CONFIRM_AGAIN_MILLIS, _ -> checkCursor(subscription, partition));
+              } else if (!subscription.ended()) {
+                long end = gateway.applied(partition);
+                subscription
+                    .client()
+                    .isolated(() -> catchUp.limitToEnd(subscription, partition, end));
+              }
+            });
   }
 
   void unsubscribe(Subscription subscription) {
@@ -280,8 +260,6 @@ final class StreamHub {
    * journal.
    */
   private void onReplayed(int partition, long index) {
-    // This node may have become the leader, which knows the end of the log.
-    subscriptions.all().forEach(subscription -> checkCursor(subscription, false));
     if (index <= published[partition]) {
       return;
     }

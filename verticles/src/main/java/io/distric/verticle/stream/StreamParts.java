@@ -2,13 +2,12 @@ package io.distric.verticle.stream;
 
 import io.distric.api.ClusterCursors;
 import io.distric.config.NodeConfig;
-import io.distric.replica.ReplicaGroup;
 import io.distric.storage.EventJournal;
 import io.distric.verticle.http.Clients;
+import io.distric.verticle.service.PartitionGateway;
 import io.distric.workflow.InstanceQueries;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.List;
-import java.util.function.IntFunction;
 
 /**
  * Services that the event streams of a node use. All are thread-safe.
@@ -18,7 +17,7 @@ import java.util.function.IntFunction;
  * @param queries reads running and finished workflow instances
  * @param journals the event journal of each partition, in order
  * @param cursors writes the cursors that clients get
- * @param logs state of the replicated log of a partition. Does not block
+ * @param gateway confirms the end of the log of a partition
  * @param registry metrics of the node
  */
 public record StreamParts(
@@ -27,7 +26,7 @@ public record StreamParts(
     InstanceQueries queries,
     List<EventJournal> journals,
     ClusterCursors cursors,
-    IntFunction<ReplicaGroup.Status> logs,
+    PartitionGateway gateway,
     PrometheusMeterRegistry registry) {
 
   public StreamParts {

@@ -12,7 +12,6 @@ import io.distric.config.ServerConfig;
 import io.distric.config.StreamConfig;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.EventBatch;
-import io.distric.replica.ReplicaGroup;
 import io.distric.storage.EventJournal;
 import io.distric.telemetry.Health;
 import io.distric.verticle.http.ApiRouter;
@@ -21,6 +20,13 @@ import io.distric.verticle.http.Clients;
 import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.RequestGate;
 import io.distric.verticle.http.Routes;
+import io.distric.verticle.service.ClusterHold;
+import io.distric.verticle.service.DeadLetters;
+import io.distric.verticle.service.Instances;
+import io.distric.verticle.service.Limits;
+import io.distric.verticle.service.PartitionGateway;
+import io.distric.verticle.service.PartitionLog;
+import io.distric.verticle.service.Signals;
 import io.distric.verticle.stream.EventStreams;
 import io.distric.verticle.stream.StreamParts;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -53,6 +59,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -80,10 +87,11 @@ final class AdminServer implements AutoCloseable {
   private final Vertx vertx = Vertx.vertx();
   private final WebSocketClient streams =
       vertx.createWebSocketClient(new WebSocketClientOptions().setMaxFrameSize(1 << 20));
+  private final PartitionGateway gateway;
   private final int port;
 
-  /** True if the node is the leader of its partitions. */
-  volatile boolean leads = true;
+  /** Whether a leader confirms that the node has all entries. */
+  volatile boolean confirmed = true;
 
   /** Decides whether cursors name the cluster. */
   volatile int engineLevel = 5;
@@ -95,6 +103,11 @@ final class AdminServer implements AutoCloseable {
   private AdminServer(
       StreamConfig limits, List<FakeJournal> journals, ServerConfig http, List<Routes> others) {
     this.journals = journals;
+    gateway =
+        new PartitionGateway(
+            vertx.eventBus(),
+            journals.stream().map(this::log).toList(),
+            new ClusterCursors("c1", () -> engineLevel));
     vertx.eventBus().registerCodec(new ByReference());
     ApiRouter routes = api(config(limits, http), others);
     HttpVerticle verticle = new HttpVerticle(routes, parametersRead, limits.frameBytesMax());
@@ -253,8 +266,14 @@ final class AdminServer implements AutoCloseable {
             clients,
             () -> ProblemCode.UNAUTHORIZED.problem("the key is invalid"),
             (author, what) -> Optional.empty(),
+            gateway::reach,
             NodeRoutes.operations());
     return new ApiRouter(gate, routes);
+  }
+
+  /** Returns the gateway of a node without partitions, which confirms each miss. */
+  static PartitionGateway gateway(Vertx vertx) {
+    return new PartitionGateway(vertx.eventBus(), List.of(), new ClusterCursors("c1", () -> 0));
   }
 
   /** The operations that a test does not need answer with status 404. */
@@ -269,16 +288,17 @@ final class AdminServer implements AutoCloseable {
     BlockingReads reads = new BlockingReads(config.http().readsInflightMax());
     ConnectedWorkers workers = new ConnectedWorkers(config.coordinate().leaseDuration());
     workers.register(registry);
-    InstanceRoutes instances = new InstanceRoutes(queries, reads, workers, status);
+    Instances instances = new Instances(gateway, queries, id -> List.of());
+    InstanceRoutes reading = new InstanceRoutes(queries, instances, reads, workers, status);
     return List.of(
         new MonitoringRoutes(health, registry, config.tracing(), reads).forClients(clients),
         new NodeRoutes(status, reads, workers),
-        instances,
-        new CancelRoute(queries, instances, reads),
-        new OperatorRoutes(queries, instances, id -> List.of(), id -> Set.of(), reads),
-        new DeadLetterRoutes(queries, reads),
-        new TaskLimitRoutes(queries, config.coordinate().partitions(), reads),
-        new ReleaseRoute(status, config.coordinate().partitions(), reads),
+        reading,
+        new OperatorRoutes(instances, reading, reads),
+        new SignalRoutes(new Signals(gateway, queries, instances), reading, id -> Set.of(), reads),
+        new DeadLetterRoutes(queries, new DeadLetters(gateway, queries), reads),
+        new TaskLimitRoutes(new Limits(gateway, queries), reads),
+        new ReleaseRoute(new ClusterHold(gateway, status), reads),
         new WorkerRoutes(workers),
         new EventStreams(
             new StreamParts(
@@ -287,7 +307,7 @@ final class AdminServer implements AutoCloseable {
                 queries,
                 List.<EventJournal>copyOf(journals),
                 new ClusterCursors("c1", () -> engineLevel),
-                partition -> log(journals.get(partition).lastIndex()),
+                gateway,
                 registry)));
   }
 
@@ -298,9 +318,20 @@ final class AdminServer implements AutoCloseable {
         : Role.find(key).map(role -> new Client("tester", Set.of(role))).orElse(null);
   }
 
-  private ReplicaGroup.Status log(long end) {
-    return new ReplicaGroup.Status(
-        true, leads, leads, leads ? "n" : "m", 1, end, end, List.of("m", "n"), "");
+  private PartitionLog log(FakeJournal journal) {
+    return new PartitionLog() {
+      @Override
+      public long applied() {
+        return journal.lastIndex();
+      }
+
+      @Override
+      public CompletableFuture<Void> catchUp() {
+        return confirmed
+            ? CompletableFuture.completedFuture(null)
+            : CompletableFuture.failedFuture(new IllegalStateException("no leader"));
+      }
+    };
   }
 
   private static final class HttpVerticle extends VerticleBase {

@@ -38,7 +38,7 @@ final class CatalogServer implements AutoCloseable {
 
   final SimpleMeterRegistry meters = new SimpleMeterRegistry();
   final CatalogService service;
-  private final Vertx vertx = Vertx.vertx();
+  final Vertx vertx = Vertx.vertx();
   private final HttpClient client = HttpClient.newHttpClient();
   private final HttpServer server;
 
@@ -61,6 +61,7 @@ final class CatalogServer implements AutoCloseable {
             request -> new Client("tester", roles(request.getHeader("X-Role"))),
             () -> ProblemCode.UNAUTHORIZED.problem("the key is invalid"),
             (author, what) -> Optional.empty(),
+            AdminServer.gateway(vertx)::reach,
             NodeRoutes.operations());
     List<Routes> routes =
         List.of(new CatalogRoutes(service, config, meters), AdminServer::bindTheRest);

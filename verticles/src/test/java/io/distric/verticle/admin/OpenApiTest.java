@@ -22,6 +22,8 @@ import io.distric.verticle.http.ApiRouter;
 import io.distric.verticle.http.Operations;
 import io.distric.verticle.http.RequestGate;
 import io.distric.verticle.http.Routes;
+import io.distric.verticle.service.PartitionGateway;
+import io.distric.verticle.service.Webhooks;
 import io.distric.verticle.stream.TicketRoute;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -36,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,6 +73,7 @@ final class OpenApiTest {
             request -> null,
             () -> ProblemCode.UNAUTHORIZED.problem("no key"),
             (author, what) -> Optional.empty(),
+            position -> CompletableFuture.completedFuture(Optional.empty()),
             NodeRoutes.operations());
     ApiRouter api = new ApiRouter(gate, List.of(routes));
     Vertx vertx = Vertx.vertx();
@@ -229,12 +233,14 @@ final class OpenApiTest {
 
   private static List<Routes> otherRoutes(CatalogServer catalog) {
     NodeConfig config = NodeConfig.defaults();
+    PartitionGateway gateway = AdminServer.gateway(catalog.vertx);
     Client tester = new Client("tester", Role.all());
     Tickets tickets =
         new Tickets("", tester, () -> AccessState.EMPTY, () -> true, InstantSource.system());
     return List.of(
         new CatalogRoutes(catalog.service, config, catalog.meters),
         new MessageRoutes(
+            gateway,
             new FileHistory(List.of(), 1),
             new UnmatchedMessages(0),
             catalog.service.explainer(new Dialects(false)),
@@ -242,11 +248,13 @@ final class OpenApiTest {
         new AccessRoutes(catalog.service.access()),
         new TicketRoute(tickets, request -> Optional.of("")),
         new WebhookRoutes(
-            config.webhook(),
-            TreeMap::new,
-            List.of(),
-            new ClusterCursors("c1", () -> 0),
-            Objects.requireNonNull(TaskRegistry.load(config.execute()).find("http.post"))),
+            new Webhooks(
+                gateway,
+                config.webhook(),
+                TreeMap::new,
+                List.of(),
+                new ClusterCursors("c1", () -> 0),
+                Objects.requireNonNull(TaskRegistry.load(config.execute()).find("http.post")))),
         new SourceRoutes(Map.of(), List::of),
         new BackupRoutes((out, history) -> {}),
         new MemberRoutes(

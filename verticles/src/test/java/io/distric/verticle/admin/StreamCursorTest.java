@@ -97,14 +97,14 @@ final class StreamCursorTest {
     try (AdminServer server = AdminServer.start(1);
         StreamReader reader = server.stream()) {
       // given
-      server.leads = false;
+      server.confirmed = false;
       subscribe(reader, Cursor.of(new Position(0, 5, 0)).text());
       assertEquals("subscribed", reader.next().getString("op"));
 
       // when
       server.replay(Samples.batch(0, 3, Samples.changed(3, Status.COMPLETED)));
       server.replay(Samples.batch(0, 6, Samples.changed(6, Status.COMPLETED)));
-      server.leads = true;
+      server.confirmed = true;
       server.replayed(0, 6);
 
       // then
@@ -117,13 +117,13 @@ final class StreamCursorTest {
     try (AdminServer server = AdminServer.start(1);
         StreamReader reader = server.stream()) {
       // given
-      server.leads = false;
+      server.confirmed = false;
       subscribe(reader, Cursor.of(new Position(0, 50, 0)).text());
       assertEquals("subscribed", reader.next().getString("op"));
 
       // when
       server.replay(Samples.batch(0, 3, Samples.changed(3, Status.COMPLETED)));
-      server.leads = true;
+      server.confirmed = true;
       server.replayed(0, 6);
 
       // then
@@ -138,7 +138,7 @@ final class StreamCursorTest {
     try (AdminServer server = AdminServer.start(1);
         StreamReader reader = server.stream()) {
       // given
-      server.leads = false;
+      server.confirmed = false;
       subscribe(reader, Cursor.of(new Position(0, 5, 0)).text());
       assertEquals("subscribed", reader.next().getString("op"));
 
@@ -154,11 +154,10 @@ final class StreamCursorTest {
   }
 
   @Test
-  void shouldSendAGapIfAFollowerNeverReachesTheCursor() throws Exception {
+  void shouldSendAGapIfTheLeaderConfirmsAnEndBeforeTheCursor() throws Exception {
     try (AdminServer server = AdminServer.start(1);
         StreamReader reader = server.stream()) {
       // given
-      server.leads = false;
       server.publish(Samples.batch(0, 3, Samples.changed(3, Status.COMPLETED)));
 
       // when

@@ -2,8 +2,11 @@ package io.distric.verticle.link;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.api.ProblemCode;
 import io.distric.command.Command;
 import io.distric.command.EntryCodec;
+import io.distric.grpc.v1.Submitted;
+import io.distric.protocol.CommandResult;
 import io.distric.protocol.OperatorCommands;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,5 +23,43 @@ final class PeerMessagesTest {
 
     // then
     assertEquals(EntryCodec.FORMAT_1, format);
+  }
+
+  @Test
+  void shouldKeepTheResultOfCommands() {
+    // given
+    List<CommandResult> results =
+        List.of(
+            new CommandResult.Stored(17),
+            new CommandResult.Refused(ProblemCode.KEY_REUSED.problem("the key is in use")),
+            new CommandResult.Refused(ProblemCode.NOT_READY.retry("no leader", 1)),
+            new CommandResult.Refused(ProblemCode.OUTCOME_UNKNOWN.unknown("no answer", 1)));
+
+    // when
+    List<Submitted> sent = results.stream().map(PeerMessages::submitted).toList();
+
+    // then: older releases read only the status
+    assertEquals(results, sent.stream().map(PeerMessages::result).toList());
+    assertEquals(
+        List.of(0, 409, 503, 503), sent.stream().map(Submitted::getRefusedStatus).toList());
+  }
+
+  @Test
+  void shouldReadTheResultsOfOlderReleases() {
+    // given
+    Submitted.Builder refused =
+        Submitted.newBuilder().setResult(Submitted.Result.UNKNOWN).setReason("why");
+
+    // when
+    CommandResult stored =
+        PeerMessages.result(Submitted.newBuilder().setResult(Submitted.Result.STORED).build());
+    CommandResult missing = PeerMessages.result(refused.setRefusedStatus(404).build());
+    CommandResult unavailable = PeerMessages.result(refused.setRefusedStatus(503).build());
+
+    // then
+    assertEquals(new CommandResult.Stored(0), stored);
+    assertEquals(new CommandResult.Refused(ProblemCode.INSTANCE_NOT_FOUND.problem("why")), missing);
+    assertEquals(
+        new CommandResult.Refused(ProblemCode.OUTCOME_UNKNOWN.unknown("why", 1)), unavailable);
   }
 }

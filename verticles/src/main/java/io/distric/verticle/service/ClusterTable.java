@@ -1,23 +1,18 @@
-package io.distric.verticle.cluster;
+package io.distric.verticle.service;
 
+import io.distric.api.Problem;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.partition.PartitionMachine;
-import io.distric.protocol.Addresses;
-import io.distric.protocol.OperatorCommands;
+import io.distric.protocol.CommandResult;
 import io.distric.replica.ReplicaGroup;
 import io.distric.replica.Replicas;
-import io.distric.verticle.Delivery;
 import io.distric.verticle.data.Partitions;
-import io.distric.verticle.process.EventLoops;
 import io.distric.webhook.Webhooks;
-import io.vertx.core.eventbus.DeliveryOptions;
-import io.vertx.core.eventbus.EventBus;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,16 +24,17 @@ public final class ClusterTable implements Webhooks.Table {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterTable.class);
 
-  private static final int STORED_SECONDS_MAX = 30;
+  /** The partition that stores the values. */
+  public static final int PARTITION = 0;
 
-  private final EventBus bus;
+  private final PartitionGateway gateway;
   private final PartitionMachine machine;
   private final ReplicaGroup log;
 
-  public ClusterTable(Partitions partitions, Replicas replicas, EventLoops loops) {
-    this.bus = loops.vertx().eventBus();
-    this.machine = partitions.machine(0);
-    this.log = replicas.group(Partitions.group(0));
+  public ClusterTable(Partitions partitions, Replicas replicas, PartitionGateway gateway) {
+    this.gateway = gateway;
+    this.machine = partitions.machine(PARTITION);
+    this.log = replicas.group(Partitions.group(PARTITION));
   }
 
   /** Returns whether the cluster can store values: no coordinator runs an older release. */
@@ -58,28 +54,24 @@ public final class ClusterTable implements Webhooks.Table {
 
   @Override
   public boolean put(List<Command.SetValue> changes) throws InterruptedException {
-    // RELAYED means that the values are not forwarded: if another node leads, they are outdated.
-    return put(changes, Delivery.RELAYED);
+    // If another node leads, the changes are outdated.
+    return isStored(gateway.sendAsLeader(PARTITION, changes));
   }
 
   /** Sends a value that only this node changes to the leader. {@link #values} shows the result. */
   public void putAtLeader(Command.SetValue change) throws InterruptedException {
-    var _ = put(List.of(change), Delivery.LOCAL);
+    var _ = isStored(gateway.send(PARTITION, List.of(change)));
   }
 
-  private boolean put(List<Command.SetValue> changes, DeliveryOptions delivery)
-      throws InterruptedException {
+  private static boolean isStored(Future<CommandResult> sent) throws InterruptedException {
     try {
-      var _ =
-          bus.request(
-                  Addresses.coordinate(0), new OperatorCommands(0, List.copyOf(changes)), delivery)
-              .toCompletionStage()
-              .toCompletableFuture()
-              .get(STORED_SECONDS_MAX, TimeUnit.SECONDS);
+      if (sent.get() instanceof CommandResult.Refused(Problem problem)) {
+        LOG.debug("values of the cluster were not stored: {}", problem.detail());
+        return false;
+      }
       return true;
-    } catch (ExecutionException | TimeoutException e) {
-      LOG.debug("values of the cluster were not stored", e);
-      return false;
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("the gateway reports failures as results", e);
     }
   }
 }

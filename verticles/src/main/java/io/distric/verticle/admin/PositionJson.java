@@ -1,0 +1,25 @@
+package io.distric.verticle.admin;
+
+import io.distric.codec.JsonText;
+import java.util.Arrays;
+
+/** Adds the position of a change to the answer of a command. */
+final class PositionJson {
+
+  private PositionJson() {}
+
+  /**
+   * Returns an object with the further field {@code position}.
+   *
+   * @param object a complete JSON object with at least one field
+   */
+  static JsonText add(JsonText object, String position) {
+    byte[] field = new JsonText(64).object().name("position").text(position).endObject().toBytes();
+    // The two braces between the objects become one comma.
+    field[0] = ',';
+    int end = object.size() - 1;
+    byte[] joined = Arrays.copyOf(object.array(), end + field.length);
+    System.arraycopy(field, 0, joined, end, field.length);
+    return new JsonText(joined.length).raw(joined);
+  }
+}

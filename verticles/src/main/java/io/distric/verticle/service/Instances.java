@@ -1,0 +1,246 @@
+package io.distric.verticle.service;
+
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.api.Receipt;
+import io.distric.api.Status;
+import io.distric.command.Command;
+import io.distric.command.Entry;
+import io.distric.command.TaggedFields;
+import io.distric.command.TaggedFields.Field;
+import io.distric.protocol.InboundMessage;
+import io.distric.verticle.RefusedException;
+import io.distric.workflow.InstanceIds;
+import io.distric.workflow.InstanceQueries;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds, cancels, retries and moves workflow instances. An instance that any coordinator has
+ * acknowledged is never reported as missing. Thread-safe.
+ */
+public final class Instances {
+
+  /**
+   * Client name of the messages that start a new instance as a retry. The same for all operators,
+   * so that a repeated retry starts no further instance: ids are compared only within a client.
+   */
+  private static final String RETRIES = "retry";
+
+  private final PartitionGateway gateway;
+  private final InstanceQueries queries;
+  private final Function<String, List<Entry.Definition>> workflows;
+  private final InstantSource clock = InstantSource.system();
+
+  /**
+   * Creates the service.
+   *
+   * @param workflows returns the current definitions of a workflow and its child workflows; an
+   *     empty list if there is no such workflow
+   */
+  public Instances(
+      PartitionGateway gateway,
+      InstanceQueries queries,
+      Function<String, List<Entry.Definition>> workflows) {
+    this.gateway = gateway;
+    this.queries = queries;
+    this.workflows = workflows;
+  }
+
+  /** Returns an open or finished instance. */
+  public InstanceRecord find(UUID id) throws IOException {
+    return gateway.confirmed(() -> local(id));
+  }
+
+  /** Returns an instance without asking a leader if it is missing. */
+  InstanceRecord local(UUID id) throws IOException {
+    return queries
+        .find(id)
+        .orElseThrow(
+            () ->
+                new RefusedException(
+                    ProblemCode.INSTANCE_NOT_FOUND.problem(
+                        "there is no instance with the id " + id + missing())));
+  }
+
+  /** Returns a task of an open or finished instance. */
+  public InstanceRecord.TaskRecord task(UUID id) throws IOException {
+    return gateway.confirmed(
+        () ->
+            queries.find(InstanceIds.instanceOf(id)).stream()
+                .flatMap(instance -> instance.tasks().stream())
+                .filter(task -> task.id().equals(id))
+                .findFirst()
+                .orElseThrow(
+                    () ->
+                        new RefusedException(
+                            ProblemCode.TASK_NOT_FOUND.problem(
+                                "there is no task with the id " + id + missing()))));
+  }
+
+  /** Returns a note for error messages if this node does not have all finished instances. */
+  private String missing() {
+    String missing = queries.missing();
+    return missing.isEmpty() ? "" : "; " + missing;
+  }
+
+  /**
+   * Prepares the first page of a list. If its filter names a message, a business key or a parent,
+   * waits until this node has all acknowledged instances.
+   *
+   * @throws RefusedException if a leader does not confirm this, and the list would be empty
+   */
+  public void catchUpFor(InstanceFilter filter) throws IOException {
+    if (filter.messageId() == null && filter.businessKey() == null && filter.parent() == null) {
+      return;
+    }
+    Optional<Problem> unconfirmed = gateway.catchUp().join();
+    if (unconfirmed.isPresent() && queries.list(filter, "", 1).instances().isEmpty()) {
+      throw new RefusedException(unconfirmed.get());
+    }
+  }
+
+  /**
+   * Cancels an open instance.
+   *
+   * @param now whether it ends without undoing its tasks
+   */
+  public Changed<InstanceRecord> cancel(UUID id, String reason, boolean now) throws IOException {
+    Command cancel = new Command.CancelInstance(id, reason, now);
+    return gateway.confirmed(
+        () -> {
+          InstanceRecord instance = local(id);
+          OptionalInt partition = queries.partition(id);
+          if (instance.completedAt() != 0 || partition.isEmpty()) {
+            throw ended(local(id));
+          }
+          Changed<InstanceRecord> cancelled = submit(partition.getAsInt(), cancel, id);
+          if (cancelled.value().status() == Status.COMPLETED) {
+            throw ended(cancelled.value());
+          }
+          return cancelled;
+        });
+  }
+
+  private static RefusedException ended(InstanceRecord instance) {
+    return new RefusedException(
+        ProblemCode.INSTANCE_ENDED.problem(
+            "instance %s cannot be cancelled, because it has ended with the status '%s'"
+                .formatted(instance.id(), instance.status().word())));
+  }
+
+  /**
+   * Continues a dead letter, or starts a new instance for one that was undone or cancelled.
+   *
+   * @param from the step at which a dead letter continues; null: the failed step
+   */
+  public Changed<InstanceRecord> retry(UUID id, @Nullable String from) throws IOException {
+    return gateway.confirmed(() -> retry(local(id), from));
+  }
+
+  private Changed<InstanceRecord> retry(InstanceRecord failed, @Nullable String from)
+      throws IOException {
+    UUID id = failed.id();
+    InstanceRecord.Parent parent = failed.parent();
+    if (parent != null) {
+      throw new RefusedException(
+          ProblemCode.NOT_POSSIBLE.problem(
+              "instance %1$s belongs to instance %2$s; retry instance %2$s"
+                  .formatted(id, parent.instance())));
+    }
+    boolean undone = failed.status() == Status.COMPENSATED || failed.status() == Status.CANCELLED;
+    if (undone && from == null) {
+      return runAgain(failed);
+    }
+    OptionalInt partition = queries.deadLetterPartition(id);
+    if (partition.isEmpty()) {
+      throw refused(
+          failed,
+          undone
+              ? "can only be retried from its beginning; leave out 'from'"
+              : "cannot be retried, because it is not in the list of dead letters");
+    }
+    return submit(partition.getAsInt(), new Command.RetryInstance(id, from), id);
+  }
+
+  /** Starts a workflow in the same way as {@code POST /api/v1/workflows/ID/run}. */
+  private Changed<InstanceRecord> runAgain(InstanceRecord ended) throws IOException {
+    TaggedFields fields =
+        TaggedFields.NONE
+            .with(Field.MESSAGE, ended.fields().text(Field.MESSAGE))
+            .with(Field.BUSINESS_KEY, ended.fields().text(Field.BUSINESS_KEY))
+            .with(Field.KEY_LIMIT, ended.fields().text(Field.KEY_LIMIT));
+    byte[] input = ended.input();
+    InboundMessage message =
+        new InboundMessage(
+            0,
+            RETRIES,
+            "retry-" + ended.id(),
+            null,
+            null,
+            null,
+            input,
+            0,
+            input.length,
+            ended.workflow(),
+            fields,
+            InboundMessage.Format.JSON,
+            null,
+            false);
+    Receipt receipt = gateway.accept(message, clock.millis());
+    return new Changed<>(local(receipt.instances().getFirst()), receipt.position());
+  }
+
+  /**
+   * Moves an open instance or a dead letter to another version of its workflow.
+   *
+   * @param to the version; empty: the latest one
+   */
+  public Changed<InstanceRecord> move(UUID id, OptionalLong to) throws IOException {
+    return gateway.confirmed(() -> move(local(id), to));
+  }
+
+  private Changed<InstanceRecord> move(InstanceRecord instance, OptionalLong to)
+      throws IOException {
+    UUID id = instance.id();
+    List<Entry.Definition> latest = workflows.apply(instance.workflow());
+    if (latest.isEmpty()) {
+      throw new RefusedException(
+          ProblemCode.ITEM_NOT_FOUND.problem(
+              "the catalog has no workflow '%s'".formatted(instance.workflow())));
+    }
+    OptionalInt partition =
+        instance.completedAt() == 0 ? queries.partition(id) : queries.deadLetterPartition(id);
+    if (partition.isEmpty()) {
+      throw refused(
+          instance, "cannot be moved, because it is neither open nor in the list of dead letters");
+    }
+    long newest = latest.getFirst().version();
+    long version = to.orElse(newest);
+    // The catalog has only the newest definitions, so the partition must already have others.
+    List<Entry.Definition> known = version == newest ? latest : List.of();
+    return submit(partition.getAsInt(), new Command.MoveInstance(id, version, known), id);
+  }
+
+  private Changed<InstanceRecord> submit(int partition, Command command, UUID id)
+      throws IOException {
+    String position = gateway.submit(partition, command);
+    return new Changed<>(local(id), position);
+  }
+
+  static RefusedException refused(InstanceRecord instance, String why) {
+    return new RefusedException(
+        ProblemCode.NOT_POSSIBLE.problem(
+            "instance %s with the status '%s' %s"
+                .formatted(instance.id(), instance.status().word(), why)));
+  }
+}
