@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.access.ReviewStep;
 import io.distric.catalog.CatalogOutcome.Done;
 import java.util.HashSet;
 import java.util.List;
@@ -60,6 +61,27 @@ class RollbackTest {
 
     // then
     assertEquals(List.of(), again.changes());
+    assertEquals("rule a good", content("a"));
+    assertEquals("rule b y", content("b"));
+  }
+
+  @Test
+  void shouldProposeARollbackOfSingleItemsIfChangesNeedApproval() throws Exception {
+    // given
+    harness.done(folder("rule a good", "rule b x"));
+    harness.done(folder("rule a bad", "rule b y"));
+    harness.service.access().review(CatalogHarness.AUTHOR, new ReviewStep.Require());
+    CatalogChange rollback =
+        new CatalogChange.RollbackItems(1, List.of(rule("a")), OptionalLong.empty());
+
+    // when
+    harness.service.apply(rollback, new Author("somebody-else", ""), false).join();
+    String waiting = content("a");
+    harness.done(new CatalogChange.Approve(1, ""));
+    harness.done(folder("rule a bad", "rule b y"));
+
+    // then
+    assertEquals("rule a bad", waiting);
     assertEquals("rule a good", content("a"));
     assertEquals("rule b y", content("b"));
   }

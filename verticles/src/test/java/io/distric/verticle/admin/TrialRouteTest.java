@@ -98,6 +98,35 @@ class TrialRouteTest {
   }
 
   @Test
+  void shouldReportTheRefusalOfAMessageThatViolatesItsSchema() {
+    try (CatalogServer strict = new CatalogServer(Map.of("ingest.validation", "strict"))) {
+      // given
+      String rules = "schema Order { amount: int }\nrule a { on Order  run w  emit \"a\" }";
+      JsonObject body =
+          JsonObject.of(
+              "rules",
+              rules,
+              "alone",
+              true,
+              "type",
+              "Order",
+              "message",
+              JsonObject.of("amount", "x"));
+
+      // when
+      JsonObject trial =
+          strict.send("POST", "/catalog/trial", "application/json", body.encode()).json();
+
+      // then
+      assertTrue(trial.getJsonObject("refusal").getString("detail").startsWith("/amount "));
+      assertEquals(
+          "/amount", trial.getJsonArray("violations").getJsonObject(0).getString("pointer"));
+      assertEquals(JsonArray.of(), trial.getJsonArray("workflows"));
+      assertEquals(JsonArray.of(), trial.getJsonArray("events"));
+    }
+  }
+
+  @Test
   void shouldRefuseInvalidRequests() {
     // given
     apply(RULES);
