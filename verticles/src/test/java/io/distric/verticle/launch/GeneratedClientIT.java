@@ -124,6 +124,7 @@ final class GeneratedClientIT {
   private static String run(String... command) throws IOException, InterruptedException {
     List<String> whole = new ArrayList<>(List.of(command));
     whole.set(0, JAVA.resolve(command[0]).toString());
+    whole.add(1, (command[0].equals("javac") ? "-J" : "") + "-XX:TieredStopAtLevel=1");
     Process process = new ProcessBuilder(whole).redirectErrorStream(true).start();
     String printed = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertEquals(0, process.waitFor(), printed);

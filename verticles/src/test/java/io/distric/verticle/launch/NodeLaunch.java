@@ -3,7 +3,6 @@ package io.distric.verticle.launch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -98,14 +97,9 @@ final class NodeLaunch {
    */
   ProcessBuilder process(
       String name, Path hosts, List<String> arguments, Map<String, String> settings) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    List<String> command = JavaCommand.forNode();
     command.addAll(
         List.of(
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow",
-            "-XX:+UseCompactObjectHeaders",
-            "-Xmx512m",
             "-XX:+UseSerialGC",
             "-Djdk.net.hosts.file=" + hosts,
             "-Dvertx.disableDnsResolver=true"));

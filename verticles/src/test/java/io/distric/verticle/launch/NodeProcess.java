@@ -67,11 +67,7 @@ final class NodeProcess implements AutoCloseable {
   }
 
   private static List<String> command(Path data, Path catalog, String... more) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(
-        List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
-    command.addAll(List.of("-XX:+UseCompactObjectHeaders", "-Xmx512m"));
+    List<String> command = JavaCommand.forNode();
     command.addAll(List.of("-jar", System.getProperty("distric.jar"), "dev"));
     command.addAll(List.of("--data", data.toString(), "--catalog", catalog.toString()));
     command.addAll(List.of("--insecure", "--http-port", "0"));
