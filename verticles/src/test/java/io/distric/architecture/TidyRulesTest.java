@@ -54,6 +54,19 @@ final class TidyRulesTest {
   }
 
   @Test
+  void shouldAskForTheTagOfATestThatStartsANode() {
+    // given
+    String text = "class ATest { Object node = %s.start(dir); }".formatted("LocalNode");
+
+    // when
+    List<Finding> findings = SystemTag.check("ATest.java", text);
+
+    // then
+    assertEquals(1, findings.size(), findings::toString);
+    assertEquals(List.of(), SystemTag.check("ATest.java", "@Tag(\"system\") " + text));
+  }
+
+  @Test
   void shouldBanSynchronizedMethodsInVerticles() {
     // given
     String text = "class A { synchronized void run() {} }";

@@ -5,31 +5,41 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Checks the source files and documents. {@link TidyRulesTest} tests the rules themselves. */
 final class TidyTest {
 
   private static final Repository REPOSITORY = Repository.here();
+  private static List<JavaText> files;
 
   @Test
-  void shouldKeepFilesAndMethodsShort() throws IOException {
-    assertNone(java().stream().flatMap(file -> LengthLimits.check(file).stream()).toList());
+  void shouldKeepFilesAndMethodsShort() {
+    assertNone(files.stream().flatMap(file -> LengthLimits.check(file).stream()).toList());
   }
 
   @Test
-  void shouldMakeNoBannedCalls() throws IOException {
-    assertNone(java().stream().flatMap(file -> BannedUse.check(file).stream()).toList());
+  void shouldMakeNoBannedCalls() {
+    assertNone(files.stream().flatMap(file -> BannedUse.check(file).stream()).toList());
   }
 
   @Test
-  void shouldNameTypesAfterConcepts() throws IOException {
-    assertNone(java().stream().flatMap(file -> TypeNames.check(file).stream()).toList());
+  void shouldNameTypesAfterConcepts() {
+    assertNone(files.stream().flatMap(file -> TypeNames.check(file).stream()).toList());
   }
 
   @Test
-  void shouldDocumentPublicTypes() throws IOException {
-    assertNone(java().stream().flatMap(file -> TypeJavadoc.check(file).stream()).toList());
+  void shouldDocumentPublicTypes() {
+    assertNone(files.stream().flatMap(file -> TypeJavadoc.check(file).stream()).toList());
+  }
+
+  @Test
+  void shouldTagTestsThatStartASystem() throws IOException {
+    assertNone(
+        REPOSITORY.texts(".java").entrySet().stream()
+            .flatMap(file -> SystemTag.check(file.getKey(), file.getValue()).stream())
+            .toList());
   }
 
   @Test
@@ -37,10 +47,10 @@ final class TidyTest {
     assertNone(new DocLinks(REPOSITORY.texts(".md"), REPOSITORY::exists).check());
   }
 
-  private static List<JavaText> java() throws IOException {
-    List<JavaText> files = JavaText.parse(REPOSITORY.texts(".java"));
+  @BeforeAll
+  static void parse() throws IOException {
+    files = JavaText.parse(REPOSITORY.texts(".java"));
     assertTrue(files.size() > 20, () -> "the work tree looks empty: " + files.size() + " files");
-    return files;
   }
 
   private static void assertNone(List<Finding> findings) {
