@@ -50,7 +50,12 @@ record BannedUse(Pattern use, String where, List<String> except, String instead)
               "^synchronized$",
               "verticles/src/main/",
               "confine the state to one context, so that it needs no lock"),
-          ban("\\.getenv\\(", "/src/main/", "use io.distric.config", "/config/"));
+          ban(
+              "\\.getenv\\(",
+              "/src/main/",
+              "use io.distric.config",
+              "/config/",
+              "/client/Client.java"));
 
   static List<Finding> check(JavaText file) {
     List<Finding> findings = new ArrayList<>();

@@ -1,5 +1,5 @@
 /**
- * Client for the HTTP API of DistriC.
+ * Client for the HTTP API of DistriC. Begin with {@link io.distric.client.Client}.
  *
  * <p>The library needs Java 17 and no other library. Calls block their thread, and all types are
  * thread-safe unless they say otherwise.

@@ -1,0 +1,89 @@
+package io.distric.client;
+
+import io.distric.client.model.CatalogChange;
+import io.distric.client.model.CatalogVersion;
+import java.util.List;
+import java.util.Map;
+
+/** Reads and changes the rules, workflows and schedules of a cluster. */
+public final class Catalog {
+
+  private final Transport transport;
+
+  Catalog(Transport transport) {
+    this.transport = transport;
+  }
+
+  /** Returns the calls for single rules. */
+  public CatalogItems rules() {
+    return new CatalogItems(transport, "rules");
+  }
+
+  /** Returns the calls for single workflows. */
+  public CatalogItems workflows() {
+    return new CatalogItems(transport, "workflows");
+  }
+
+  /** Returns the calls for single schedules. */
+  public CatalogItems schedules() {
+    return new CatalogItems(transport, "schedules");
+  }
+
+  /** Returns the calls for descriptor sets, which have the types of Protobuf messages. */
+  public CatalogItems descriptors() {
+    return new CatalogItems(transport, "descriptors");
+  }
+
+  /** Creates or replaces several items as one change. If one has an error, nothing changes. */
+  public CatalogChange apply(Definition bundle) {
+    return apply(bundle, ChangeOptions.NONE);
+  }
+
+  /** Like {@link #apply(Definition)}, with options. */
+  public CatalogChange apply(Definition bundle, ChangeOptions options) {
+    return change(bundle.addTo(Request.post("/catalog")), options);
+  }
+
+  /** Applies a bundle, and deletes the items that were applied earlier and are not in it. */
+  public CatalogChange applyAndPrune(Definition bundle, ChangeOptions options) {
+    return change(bundle.addTo(Request.post("/catalog")).query("prune", true), options);
+  }
+
+  /** Returns the number of the current version. */
+  public long currentVersion() {
+    return versions().pageSize(1).page().json().number("catalog_version");
+  }
+
+  /** Lists the versions, newest first. */
+  public Listing<CatalogVersion> versions() {
+    return Listing.of(transport, "/catalog/versions", "versions", CatalogVersion::new);
+  }
+
+  /** Reads a version with its content. */
+  public CatalogVersion version(long number) {
+    return transport.call(Request.get("/catalog/versions/{}", number), CatalogVersion::new);
+  }
+
+  /** Creates a new version with the content of an old one. */
+  public CatalogChange rollback(long version, ChangeOptions options) {
+    return change(Request.post("/catalog/rollback").json(Map.of("to", version)), options);
+  }
+
+  /** Turns rules off at once, without approval. The audit log records the reason. */
+  public CatalogChange disableInEmergency(List<String> rules, String reason, boolean dryRun) {
+    return emergency(Map.of("reason", reason, "disable", rules), dryRun);
+  }
+
+  /** Restores a version at once, without approval. The audit log records the reason. */
+  public CatalogChange rollbackInEmergency(long version, String reason, boolean dryRun) {
+    return emergency(Map.of("reason", reason, "rollback", version), dryRun);
+  }
+
+  private CatalogChange emergency(Map<String, ?> body, boolean dryRun) {
+    return change(Request.post("/catalog/emergency").json(body), ChangeOptions.NONE.dryRun(dryRun));
+  }
+
+  private CatalogChange change(Request request, ChangeOptions options) {
+    return transport.call(options.addTo(request), CatalogChange::new);
+  }
+}

@@ -1,0 +1,103 @@
+package io.distric.client;
+
+import io.distric.client.json.Json;
+import io.distric.client.json.JsonMap;
+import io.distric.client.model.ClusterStatus;
+import io.distric.client.model.Health;
+import io.distric.client.model.MemberList;
+import io.distric.client.model.SourceList;
+import java.io.InputStream;
+
+/**
+ * Shows and changes the coordinators. The answers describe the view of the coordinator that gets
+ * the request; {@link Client#at} selects it.
+ */
+public final class Cluster {
+
+  private final Transport transport;
+
+  Cluster(Transport transport) {
+    this.transport = transport;
+  }
+
+  /** Reads the state of the replicated logs. */
+  public ClusterStatus status() {
+    return call(Request.get("/cluster/status"));
+  }
+
+  /** Lists the coordinators and workers. */
+  public MemberList members() {
+    return transport.call(Request.get("/cluster/nodes"), MemberList::new);
+  }
+
+  /** Lets a coordinator join that {@code cluster.coordinators} does not list. */
+  public ClusterStatus add(String nodeId) {
+    return call(Request.post("/cluster/nodes/{}/add", nodeId));
+  }
+
+  /** Removes a coordinator from all replicated logs. */
+  public ClusterStatus remove(String nodeId) {
+    return call(Request.post("/cluster/nodes/{}/remove", nodeId));
+  }
+
+  /** Makes a coordinator the leader of all replicated logs. */
+  public ClusterStatus transferLeader(String nodeId) {
+    return call(Request.post("/cluster/nodes/{}/transfer-leader", nodeId));
+  }
+
+  /** Prepares a coordinator for a stop: others lead instead of it, and it gets no new tasks. */
+  public ClusterStatus drain(String nodeId) {
+    return call(Request.post("/cluster/nodes/{}/drain", nodeId));
+  }
+
+  /** Turns on the features of a new release. Older releases cannot open the data after that. */
+  public ClusterStatus finishUpgrade() {
+    return call(Request.post("/cluster/finish-upgrade"));
+  }
+
+  /** Lets a cluster start its work that was restored from a backup with a hold. */
+  public ClusterStatus release() {
+    return call(Request.post("/cluster/release"));
+  }
+
+  private ClusterStatus call(Request request) {
+    return transport.call(request, ClusterStatus::new);
+  }
+
+  /** Lists the brokers from which the coordinator reads messages. */
+  public SourceList sources() {
+    return transport.call(Request.get("/sources"), SourceList::new);
+  }
+
+  /**
+   * Requests a backup of the cluster as a ZIP file, without a time-out. The caller closes it.
+   *
+   * @param withHistory whether it includes the events and the ended instances
+   */
+  public InputStream backup(boolean withHistory) {
+    return transport.download(Request.get("/backup").query("history", withHistory));
+  }
+
+  /** Asks once whether the coordinator takes messages. */
+  public Health readiness() {
+    return transport.probe(new Request("GET", "/health/ready"), Cluster::health);
+  }
+
+  /** Asks once whether the process of the coordinator works. */
+  public Health liveness() {
+    return transport.probe(new Request("GET", "/health/live"), Cluster::health);
+  }
+
+  private static Health health(String text) {
+    JsonMap json = Json.parseObject(text);
+    if (json.findText("status").isEmpty()) {
+      throw new IllegalArgumentException("the answer has no status");
+    }
+    return new Health(json);
+  }
+
+  /** Reads the metrics of the coordinator, in the text format of Prometheus. */
+  public String metrics() {
+    return transport.read(new Request("GET", "/metrics"), text -> text);
+  }
+}

@@ -1,0 +1,81 @@
+package io.distric.client;
+
+import io.distric.client.model.Status;
+import java.time.Instant;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects workflow instances, or the tasks of these instances. All conditions must hold. Immutable:
+ * each method returns a copy, and null removes a condition.
+ */
+public final class InstanceFilter {
+
+  /** Selects everything except the elements and rounds of loops, which need {@link #parent}. */
+  public static final InstanceFilter ALL = new InstanceFilter(Parameters.NONE);
+
+  private final Parameters conditions;
+
+  private InstanceFilter(Parameters conditions) {
+    this.conditions = conditions;
+  }
+
+  /** Selects the instances or tasks with one of these statuses. */
+  public InstanceFilter status(Status first, Status... others) {
+    return where(
+        "status",
+        Stream.concat(Stream.of(first), Stream.of(others))
+            .map(Status::word)
+            .collect(Collectors.joining(",")));
+  }
+
+  /** Selects the instances of a workflow. */
+  public InstanceFilter workflow(@Nullable String id) {
+    return where("workflow", id);
+  }
+
+  /** Selects the instances that a rule started. */
+  public InstanceFilter rule(@Nullable String id) {
+    return where("rule", id);
+  }
+
+  /** Selects the instances that a message started. */
+  public InstanceFilter message(@Nullable String id) {
+    return where("message", id);
+  }
+
+  /** Selects the instances with a business key. */
+  public InstanceFilter businessKey(@Nullable String key) {
+    return where("business_key", key);
+  }
+
+  /** Selects the instances that failed with an error code, such as {@code timeout}. */
+  public InstanceFilter errorCode(@Nullable String code) {
+    return where("error_code", code);
+  }
+
+  /** Selects the instances that were created at a time or later. */
+  public InstanceFilter createdFrom(@Nullable Instant time) {
+    return new InstanceFilter(conditions.with("created_from", time));
+  }
+
+  /** Selects the instances that were created before a time. */
+  public InstanceFilter createdBefore(@Nullable Instant time) {
+    return new InstanceFilter(conditions.with("created_before", time));
+  }
+
+  /** Selects the child workflows and the elements and rounds of the loops of an instance. */
+  public InstanceFilter parent(@Nullable String id) {
+    return where("parent", id);
+  }
+
+  /** Sets a parameter of the HTTP API as text, which the node checks. This suits input of users. */
+  public InstanceFilter where(String parameter, @Nullable String value) {
+    return new InstanceFilter(conditions.with(parameter, value));
+  }
+
+  Parameters conditions() {
+    return conditions;
+  }
+}

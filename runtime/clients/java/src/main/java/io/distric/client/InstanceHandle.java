@@ -1,0 +1,135 @@
+package io.distric.client;
+
+import io.distric.client.json.Json;
+import io.distric.client.model.Instance;
+import io.distric.client.model.Status;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The operations on one workflow instance. Changes return the instance as it is after them. */
+public final class InstanceHandle {
+
+  /** Longest wait of one request, so that proxies do not close its connection as idle. */
+  private static final Duration REQUEST_WAIT_MAX = Duration.ofSeconds(25);
+
+  private static final long POLL_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final long POLL_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
+  private final Transport transport;
+  private final String id;
+
+  InstanceHandle(Transport transport, String id) {
+    this.transport = transport;
+    this.id = id;
+  }
+
+  /** Returns the id of the instance. */
+  public String id() {
+    return id;
+  }
+
+  /** Reads the instance with its tasks. */
+  public Instance get() {
+    return call(Request.get("/instances/{}", id));
+  }
+
+  /**
+   * Waits until the instance has ended, with any status.
+   *
+   * @throws WaitTimeoutException if the instance is still open after this time
+   */
+  public Instance await(Duration timeout) {
+    long nanos = TimeUnit.NANOSECONDS.convert(timeout);
+    long began = System.nanoTime();
+    for (long poll = POLL_NANOS_MIN; ; poll = Math.min(POLL_NANOS_MAX, poll * 2)) {
+      long asked = System.nanoTime();
+      Duration wait =
+          Duration.ofNanos(Math.min(nanos - (asked - began), REQUEST_WAIT_MAX.toNanos()));
+      Instance instance =
+          call(Request.get("/instances/{}", id).awaiting(new Request.ResultWait(wait)));
+      if (instance.completedAt().isPresent()) {
+        return instance;
+      }
+      long now = System.nanoTime();
+      long left = nanos - (now - began);
+      if (left <= 0) {
+        throw new WaitTimeoutException(instance, timeout);
+      }
+      // Nodes of older releases answer at once.
+      Attempts.pause(Duration.ofNanos(Math.min(left, poll - (now - asked))));
+    }
+  }
+
+  /**
+   * Waits until the instance has completed, and returns its output as {@link Json} reads it.
+   *
+   * @throws InstanceFailedException if the instance has failed or was cancelled
+   * @throws WaitTimeoutException if the instance is still open after this time
+   */
+  public @Nullable Object result(Duration timeout) {
+    Instance instance = await(timeout);
+    if (instance.status() != Status.COMPLETED) {
+      throw new InstanceFailedException(instance);
+    }
+    return instance.output();
+  }
+
+  /** Like {@link #result(Duration)}, and {@linkplain Json#convert converts} the output. */
+  public <T> T result(Class<T> type, Duration timeout) {
+    return Json.convert(result(timeout), type);
+  }
+
+  /** Sends a signal without an idempotency key. */
+  public Instance signal(String name, @Nullable Object payload) {
+    return signal(new Signal(name, payload));
+  }
+
+  /** Sends a signal. If no step waits for it yet, the instance keeps it. */
+  public Instance signal(Signal signal) {
+    return call(signal.addTo(Request.post("/instances/{}/signals", id)));
+  }
+
+  /**
+   * Stops the instance, and undoes its completed tasks.
+   *
+   * @param reason text that the instance shows as its error, or null
+   */
+  public Instance cancel(@Nullable String reason) {
+    return call(Request.post("/instances/{}/cancel", id).query("reason", reason));
+  }
+
+  /** Like {@link #cancel}, but ends the instance without undoing its tasks. */
+  public Instance cancelNow(@Nullable String reason) {
+    return call(
+        Request.post("/instances/{}/cancel", id).query("now", true).query("reason", reason));
+  }
+
+  /** Continues a failed instance. Its completed tasks keep their results. */
+  public Instance retry() {
+    return call(Request.post("/instances/{}/retry", id));
+  }
+
+  /** Continues a failed instance. A step and all steps after it run again. */
+  public Instance retryFrom(String step) {
+    return call(Request.post("/instances/{}/retry", id).query("from", step));
+  }
+
+  /**
+   * Moves an open or failed instance to another version of its workflow.
+   *
+   * @param version a number, or {@code latest}
+   */
+  public Instance move(String version) {
+    return call(Request.post("/instances/{}/move", id).query("to", version));
+  }
+
+  private Instance call(Request request) {
+    return transport.call(request, Instance::new);
+  }
+
+  @Override
+  public String toString() {
+    return "instance " + id;
+  }
+}

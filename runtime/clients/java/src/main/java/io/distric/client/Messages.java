@@ -1,0 +1,110 @@
+package io.distric.client;
+
+import io.distric.client.json.Json;
+import io.distric.client.model.ExplainedMessage;
+import io.distric.client.model.Problem;
+import io.distric.client.model.Receipt;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Sends messages, and explains why rules matched them. */
+public final class Messages {
+
+  /** The path that takes messages, for tools with an HTTP client of their own. */
+  public static final String PATH = Request.API + "/messages";
+
+  private final Transport transport;
+
+  Messages(Transport transport) {
+    this.transport = transport;
+  }
+
+  /** Sends one message, and returns when it is stored. All attempts have the same id. */
+  public Receipt send(Message message) {
+    if (message.batchSize() > 0) {
+      throw new InvalidRequestException("the message is a batch; use sendAll", null);
+    }
+    return transport.call(message.request(transport.idOrNew(message.givenId())), Receipt::new);
+  }
+
+  /**
+   * Sends a batch, or an encoded body with any number of messages. All attempts have the same ids.
+   *
+   * <p>If the node refuses a part of a {@link Message#batch} for a temporary reason, these messages
+   * are sent again one by one. They are then stored after the others.
+   */
+  public Receipts sendAll(Message batch) {
+    String id = transport.idOrNew(batch.givenId());
+    Receipts first = transport.read(batch.request(id), Receipts::parse);
+    boolean repeatable =
+        !transport.retryFor().isZero() && first.items().size() == batch.batchSize();
+    return id != null && repeatable ? repeatRefused(batch, id, first) : first;
+  }
+
+  private Receipts repeatRefused(Message batch, String id, Receipts first) {
+    List<Receipt> items = new ArrayList<>(first.items());
+    List<Problem> temporary =
+        items.stream().flatMap(item -> temporaryError(item).stream()).toList();
+    Duration pause =
+        temporary.stream()
+            .flatMap(problem -> problem.retryAfter().stream())
+            .max(Comparator.naturalOrder())
+            .orElse(Duration.ZERO);
+    if (temporary.isEmpty() || pause.compareTo(transport.retryFor()) > 0) {
+      return first;
+    }
+    Attempts.pause(pause);
+    boolean available = true;
+    for (int i = 0; i < items.size() && available; i++) {
+      Optional<Problem> earlier = temporaryError(items.get(i));
+      if (earlier.isPresent()) {
+        try {
+          items.set(i, transport.call(batch.item(i).request(id + "#" + i), Receipt::new));
+        } catch (ProblemException | UnreachableException e) {
+          items.set(i, refused(i, earlier.get(), e));
+          available = !Attempts.isTemporary(e);
+        }
+      }
+    }
+    return new Receipts(items, Json.write(items.stream().map(Receipt::json).toList()));
+  }
+
+  private static Optional<Problem> temporaryError(Receipt item) {
+    return item.error().filter(problem -> problem.status() == 429 || problem.status() == 503);
+  }
+
+  /** Returns the last answer of a node. Its outcome is unknown if that of any attempt is. */
+  private static Receipt refused(int index, Problem earlier, DistricException failure) {
+    Problem last = failure instanceof ProblemException answer ? answer.problem() : earlier;
+    Map<String, @Nullable Object> error = new LinkedHashMap<>(last.json());
+    if (earlier.isOutcomeUnknown() || failure.isOutcomeUnknown()) {
+      error.put("outcome", "unknown");
+    }
+    String item = Json.write(Map.of("index", index, "status", "refused", "error", error));
+    return new Receipt(Json.parseObject(item));
+  }
+
+  /**
+   * Explains why rules matched a message that the node has kept.
+   *
+   * @param all whether to explain all rules, and not only those that matched or nearly matched
+   */
+  public ExplainedMessage explain(String messageId, boolean all) {
+    return transport.call(explanation(messageId).query("all", all), ExplainedMessage::new);
+  }
+
+  /** Explains why one rule matched a message that the node has kept, or did not. */
+  public ExplainedMessage explain(String messageId, String rule) {
+    return transport.call(explanation(messageId).query("rule", rule), ExplainedMessage::new);
+  }
+
+  private static Request explanation(String messageId) {
+    return Request.get("/messages/{}/explain", messageId);
+  }
+}

@@ -1,0 +1,57 @@
+package io.distric.client;
+
+import io.distric.client.model.Approval;
+import io.distric.client.model.CatalogChange;
+import io.distric.client.model.Proposal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Decides about changes of the catalog that need the approval of a second person. */
+public final class Proposals {
+
+  private final Transport transport;
+
+  Proposals(Transport transport) {
+    this.transport = transport;
+  }
+
+  /** Returns whether changes need approval. */
+  public Approval approval() {
+    return transport.call(Request.get("/proposals"), Approval::new);
+  }
+
+  /** Makes approval necessary, or proposes to end this. */
+  public Approval requireApproval(boolean required) {
+    Request request = Request.post("/catalog/approval").query("required", required);
+    return transport.call(request, Approval::new);
+  }
+
+  /** Lists the open proposals and the last decisions, newest first. */
+  public List<Proposal> list() {
+    return transport.list(Request.get("/proposals"), "proposals", Proposal::new);
+  }
+
+  /** Reads a proposal with its difference to the catalog. */
+  public Proposal get(long id) {
+    return transport.call(Request.get("/proposals/{}", id), Proposal::new);
+  }
+
+  /** Applies the change of another author. The comment can be null. */
+  public CatalogChange approve(long id, @Nullable String comment) {
+    return transport.call(decision(id, "approve", comment), CatalogChange::new);
+  }
+
+  /** Refuses the change of another author. The comment can be null. */
+  public Proposal reject(long id, @Nullable String comment) {
+    return transport.call(decision(id, "reject", comment), Proposal::new);
+  }
+
+  /** Takes back a change of the caller. The comment can be null. */
+  public Proposal withdraw(long id, @Nullable String comment) {
+    return transport.call(decision(id, "withdraw", comment), Proposal::new);
+  }
+
+  private static Request decision(long id, String verb, @Nullable String comment) {
+    return Request.post("/proposals/{}/{}", id, verb).query("comment", comment);
+  }
+}

@@ -1,0 +1,53 @@
+package io.distric.client;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Options for the start of a workflow. Immutable: each option returns a copy. */
+public final class RunOptions {
+
+  /** No options. */
+  public static final RunOptions NONE = new RunOptions(null, null, null);
+
+  private final @Nullable String id;
+  private final @Nullable String businessKey;
+  private final Request.@Nullable ResultWait wait;
+
+  private RunOptions(
+      @Nullable String id, @Nullable String businessKey, Request.@Nullable ResultWait wait) {
+    this.id = id;
+    this.businessKey = businessKey;
+    this.wait = wait;
+  }
+
+  /**
+   * Sets the idempotency key: a repeated start with it starts nothing, and gets the first instance.
+   * Default: a new key for each call.
+   */
+  public RunOptions id(@Nullable String id) {
+    return new RunOptions(id, businessKey, wait);
+  }
+
+  /** Sets the business key, by which lists and signals can find the instance. */
+  public RunOptions businessKey(@Nullable String businessKey) {
+    return new RunOptions(id, businessKey, wait);
+  }
+
+  /** Waits up to 30 s for the {@linkplain Receipt#results result}. */
+  public RunOptions awaitingResult() {
+    return new RunOptions(id, businessKey, new Request.ResultWait(null));
+  }
+
+  /**
+   * Waits for the {@linkplain Receipt#results result}.
+   *
+   * @param timeout at most 5 minutes
+   */
+  public RunOptions awaitingResult(Duration timeout) {
+    return new RunOptions(id, businessKey, new Request.ResultWait(timeout));
+  }
+
+  Request addTo(Request request, Transport transport) {
+    return request.awaiting(wait).query("business_key", businessKey).id(transport.idOrNew(id));
+  }
+}

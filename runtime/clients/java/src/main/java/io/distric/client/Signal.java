@@ -1,0 +1,28 @@
+package io.distric.client;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A signal for a workflow instance.
+ *
+ * @param name the name for which a step waits
+ * @param payload the result of this step
+ * @param id idempotency key, or null. Only a signal with a key is repeated if a node may have
+ *     accepted it. Clusters below engine level 6 ignore the key, and can then deliver it twice
+ */
+public record Signal(String name, @Nullable Object payload, @Nullable String id) {
+
+  /** Creates a signal without an idempotency key. */
+  public Signal(String name, @Nullable Object payload) {
+    this(name, payload, null);
+  }
+
+  Request addTo(Request request) {
+    Map<String, @Nullable Object> body = new LinkedHashMap<>();
+    body.put("name", name);
+    body.put("payload", payload);
+    return request.json(body).id(id);
+  }
+}

@@ -1,0 +1,51 @@
+package io.distric.client;
+
+import io.distric.client.model.TaskLimit;
+import io.distric.client.model.Worker;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Shows and scales workers, and limits the tasks of a type. */
+public final class Workers {
+
+  private final Transport transport;
+
+  Workers(Transport transport) {
+    this.transport = transport;
+  }
+
+  /** Lists the workers that are connected to the coordinator. */
+  public List<Worker> list() {
+    return transport.list(Request.get("/workers"), "workers", Worker::new);
+  }
+
+  /**
+   * Sets the number of instances of a worker, each of which adds {@code execute.capacity} slots.
+   */
+  public Worker scale(String worker, int instances) {
+    Request request = Request.post("/workers/{}/scale", worker).query("instances", instances);
+    return transport.call(request.repeatable(), Worker::new);
+  }
+
+  /** Lists the limits of task types. */
+  public List<TaskLimit> limits() {
+    return transport.list(Request.get("/task-limits"), "limits", TaskLimit::new);
+  }
+
+  /**
+   * Limits the tasks of a type in the whole cluster.
+   *
+   * @param rate how many start in a period, such as {@code 10/1s}; null: any number
+   * @param running how many run at once; null: any number
+   */
+  public TaskLimit limit(String taskType, @Nullable String rate, @Nullable Integer running) {
+    Request request =
+        Request.put("/task-limits/{}", taskType).query("rate", rate).query("running", running);
+    return transport.call(request.repeatable(), TaskLimit::new);
+  }
+
+  /** Removes the limit of a task type. */
+  public TaskLimit removeLimit(String taskType) {
+    return transport.call(Request.delete("/task-limits/{}", taskType), TaskLimit::new);
+  }
+}

@@ -1,0 +1,50 @@
+package io.distric.client.model;
+
+import io.distric.client.json.JsonMap;
+import java.time.Instant;
+
+/**
+ * A record of the audit log.
+ *
+ * @param json the object as the node sent it
+ */
+public record AuditEntry(JsonMap json) implements View {
+
+  public long number() {
+    return json.number("number");
+  }
+
+  public Instant createdAt() {
+    return json.time("created_at");
+  }
+
+  public String who() {
+    return json.text("who");
+  }
+
+  public String what() {
+    return json.text("what");
+  }
+
+  /** The address of the request. */
+  public String from() {
+    return json.text("from");
+  }
+
+  public long catalogVersion() {
+    return json.number("catalog_version");
+  }
+
+  /** The hash of the catalog. */
+  public String root() {
+    return json.text("root");
+  }
+
+  public String previousHash() {
+    return json.text("audit_previous");
+  }
+
+  public String hash() {
+    return json.text("audit_hash");
+  }
+}

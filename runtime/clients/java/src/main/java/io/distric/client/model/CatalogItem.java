@@ -1,0 +1,45 @@
+package io.distric.client.model;
+
+import io.distric.client.json.JsonMap;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * A rule, workflow, schedule or descriptor set. {@link #json} has its definition.
+ *
+ * @param json the object as the node sent it
+ */
+public record CatalogItem(JsonMap json) implements View {
+
+  public String id() {
+    return json.text("id");
+  }
+
+  /** The version of this item, for conditional changes. */
+  public long version() {
+    return json.number("version");
+  }
+
+  /** Where the item was defined, such as {@code api}. */
+  public String origin() {
+    return json.text("origin");
+  }
+
+  public Instant createdAt() {
+    return json.time("created_at");
+  }
+
+  public Instant updatedAt() {
+    return json.time("updated_at");
+  }
+
+  /** The warnings about the definition. */
+  public List<Diagnostic> diagnostics() {
+    return json.objects("diagnostics", Diagnostic::new);
+  }
+
+  /** The types of Protobuf messages in a descriptor set. */
+  public List<String> messageTypes() {
+    return json.texts("messages");
+  }
+}

@@ -1,0 +1,38 @@
+package io.distric.client.model;
+
+import io.distric.client.json.JsonMap;
+import java.util.List;
+
+/**
+ * The state of the replicated logs of a cluster.
+ *
+ * @param json the object as the node sent it
+ */
+public record ClusterStatus(JsonMap json) implements View {
+
+  public String clusterId() {
+    return json.text("cluster_id");
+  }
+
+  public long catalogVersion() {
+    return json.number("catalog_version");
+  }
+
+  public List<ReplicatedLog> logs() {
+    return json.objects("groups", ReplicatedLog::new);
+  }
+
+  /** The numbers of {@code active}, {@code suspected} and {@code failed} members. */
+  public JsonMap nodeCounts() {
+    return json.object("nodes");
+  }
+
+  public EngineLevel engineLevel() {
+    return new EngineLevel(json.object("engine_level"));
+  }
+
+  /** Whether the cluster was restored with a hold, and starts nothing. */
+  public boolean isHeld() {
+    return json.flag("held");
+  }
+}

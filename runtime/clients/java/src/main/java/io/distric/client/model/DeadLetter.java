@@ -1,0 +1,37 @@
+package io.distric.client.model;
+
+import io.distric.client.json.JsonMap;
+import java.time.Instant;
+
+/**
+ * A failed workflow instance that can be retried.
+ *
+ * @param json the object as the node sent it
+ */
+public record DeadLetter(JsonMap json) implements View {
+
+  public String instanceId() {
+    return json.text("workflow_instance_id");
+  }
+
+  public String workflowId() {
+    return json.text("workflow_id");
+  }
+
+  public long workflowVersion() {
+    return json.number("workflow_version");
+  }
+
+  /** The name of the step that failed. */
+  public String step() {
+    return json.text("task_definition_id");
+  }
+
+  public Failure error() {
+    return new Failure(json.object("error"));
+  }
+
+  public Instant failedAt() {
+    return json.time("failed_at");
+  }
+}

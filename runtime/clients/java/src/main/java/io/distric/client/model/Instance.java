@@ -1,0 +1,89 @@
+package io.distric.client.model;
+
+import io.distric.client.json.JsonMap;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A workflow instance with its tasks.
+ *
+ * @param json the object as the node sent it
+ */
+public record Instance(JsonMap json) implements View {
+
+  public String id() {
+    return json.text("workflow_instance_id");
+  }
+
+  public String workflowId() {
+    return json.text("workflow_id");
+  }
+
+  public long workflowVersion() {
+    return json.number("workflow_version");
+  }
+
+  public Status status() {
+    return Status.of(json.text("status"));
+  }
+
+  /** The id of the message that started the instance. */
+  public String messageId() {
+    return json.text("message_id");
+  }
+
+  /** The id of the rule that started the instance. */
+  public String ruleId() {
+    return json.text("rule_id");
+  }
+
+  public Optional<String> parentId() {
+    return json.findText("parent_instance_id");
+  }
+
+  /** The step of the parent instance that runs this one. */
+  public Optional<String> parentTask() {
+    return json.findText("parent_task");
+  }
+
+  public Optional<String> businessKey() {
+    return json.findText("business_key");
+  }
+
+  /** Why the instance has not started. */
+  public Optional<String> waitingFor() {
+    return json.findText("waiting_for");
+  }
+
+  public @Nullable Object input() {
+    return json.get("input");
+  }
+
+  public @Nullable Object output() {
+    return json.get("output");
+  }
+
+  public Optional<Failure> error() {
+    return json.findObject("error").map(Failure::new);
+  }
+
+  public Instant createdAt() {
+    return json.time("created_at");
+  }
+
+  /** When the instance ended, with any status; empty while it is open. */
+  public Optional<Instant> completedAt() {
+    return json.findTime("completed_at");
+  }
+
+  public List<Task> tasks() {
+    return json.objects("tasks", Task::new);
+  }
+
+  /** The attempts of tasks that failed and were repeated. */
+  public List<Attempt> pastAttempts() {
+    return json.objects("past_attempts", Attempt::new);
+  }
+}

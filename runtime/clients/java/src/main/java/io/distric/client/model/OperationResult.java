@@ -1,0 +1,26 @@
+package io.distric.client.model;
+
+import io.distric.client.json.JsonMap;
+import java.util.Optional;
+
+/**
+ * The result for one instance of an operation on several.
+ *
+ * @param json the object as the node sent it
+ */
+public record OperationResult(JsonMap json) implements View {
+
+  public String instanceId() {
+    return json.text("workflow_instance_id");
+  }
+
+  /** {@code done} or {@code refused}. */
+  public String status() {
+    return json.text("status");
+  }
+
+  /** The reason for a refusal. */
+  public Optional<Failure> error() {
+    return json.findObject("error").map(Failure::new);
+  }
+}

@@ -1,0 +1,68 @@
+package io.distric.client.model;
+
+import io.distric.client.json.JsonMap;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The answer to a message, or to the start of a workflow. In a batch, it can also be a refusal.
+ *
+ * @param json the object as the node sent it
+ */
+public record Receipt(JsonMap json) implements View {
+
+  /** The id of the message. A refused message may have none: check {@link #error} first. */
+  public String messageId() {
+    return json.text("message_id");
+  }
+
+  /** Whether the node had accepted the message before. This is then its first receipt. */
+  public boolean isDuplicate() {
+    return json.flag("duplicate");
+  }
+
+  /** The version of the rules that evaluated the message. */
+  public long catalogVersion() {
+    return json.number("catalog_version");
+  }
+
+  /** The ids of the rules that matched. */
+  public List<String> matched() {
+    return json.texts("matched");
+  }
+
+  /** The ids of the workflow instances that the message started. */
+  public List<String> instances() {
+    return json.texts("instances");
+  }
+
+  /** The position of the message in its replicated log; empty if it was not stored. */
+  public Optional<String> position() {
+    return json.findText("position");
+  }
+
+  /** The fields that violate the schema of the message. */
+  public List<Violation> violations() {
+    return json.objects("violations", Violation::new);
+  }
+
+  /** The results of the instances; empty unless they were awaited and ended in time. */
+  public List<Result> results() {
+    return json.objects("results", Result::new);
+  }
+
+  /** Why rules matched or did not, if the message asked for it. */
+  public Optional<JsonMap> explanation() {
+    return json.findObject("explain");
+  }
+
+  /** The reason for which a message of a batch was refused. */
+  public Optional<Problem> error() {
+    return json.findObject("error").map(Problem::new);
+  }
+
+  /** Whether the message is stored. Otherwise it was refused, or no rule had a use for it. */
+  public boolean isAccepted() {
+    return json.text("status").equals("accepted");
+  }
+}

@@ -1,0 +1,65 @@
+package io.distric.client.model;
+
+import io.distric.client.json.JsonMap;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A task of a workflow instance.
+ *
+ * @param json the object as the node sent it
+ */
+public record Task(JsonMap json) implements View {
+
+  public String id() {
+    return json.text("task_instance_id");
+  }
+
+  public String instanceId() {
+    return json.text("workflow_instance_id");
+  }
+
+  /** The name of the step in the workflow. */
+  public String step() {
+    return json.text("task_definition_id");
+  }
+
+  public String type() {
+    return json.text("task_type");
+  }
+
+  public Status status() {
+    return Status.of(json.text("status"));
+  }
+
+  public Optional<String> worker() {
+    return json.findText("assigned_worker");
+  }
+
+  public Optional<Instant> startedAt() {
+    return json.findTime("started_at");
+  }
+
+  public Optional<Instant> completedAt() {
+    return json.findTime("completed_at");
+  }
+
+  /** The number of the last attempt; 0 before the first one. */
+  public long attempt() {
+    return json.number("attempt");
+  }
+
+  /** What the task waits for, such as a signal or a worker. */
+  public Optional<String> waitingFor() {
+    return json.findText("waiting_for");
+  }
+
+  public @Nullable Object result() {
+    return json.get("result");
+  }
+
+  public Optional<Failure> error() {
+    return json.findObject("error").map(Failure::new);
+  }
+}

@@ -1,0 +1,35 @@
+package io.distric.client.model;
+
+import io.distric.client.json.JsonMap;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * A worker that is connected to a coordinator.
+ *
+ * @param json the object as the node sent it
+ */
+public record Worker(JsonMap json) implements View {
+
+  public String name() {
+    return json.text("worker");
+  }
+
+  /** The number of instances; empty if the worker cannot be scaled. */
+  public OptionalLong instances() {
+    return json.findNumber("instances");
+  }
+
+  /** How many tasks the worker can run at once. */
+  public long slots() {
+    return json.number("slots");
+  }
+
+  public long running() {
+    return json.number("running");
+  }
+
+  public List<String> taskTypes() {
+    return json.texts("task_types");
+  }
+}

@@ -1,0 +1,160 @@
+package io.distric.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.client.model.Status;
+import io.distric.client.model.View;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Compares the requests of the client, and the fields that it reads, with the OpenAPI file. */
+final class ApiContractTest {
+
+  private static final Instant TIME = Instant.parse("2026-01-31T08:00:00Z");
+  private static final Duration WAIT = Duration.ofSeconds(1);
+  private static final ChangeOptions CHECKED = ChangeOptions.NONE.dryRun(true).ifVersion(3);
+
+  /** For each method of the views: whether an answer has given it a value. */
+  private final Map<String, Boolean> accessors = new TreeMap<>();
+
+  @Test
+  void shouldUseOnlyDocumentedOperationsParametersAndFields() throws Exception {
+    try (ScriptedNode node = new ScriptedNode()) {
+      // given
+      node.always(new DocumentedApi());
+      Client client = Client.builder().url(node.url()).build();
+
+      // when
+      read(List.of(messages(client), instances(client), catalog(client), operations(client)));
+
+      // then
+      assertTrue(accessors.size() > 150, accessors.toString());
+      accessors.values().removeIf(hasValue -> hasValue);
+      assertEquals(Set.of(), accessors.keySet(), "these methods read no documented field");
+    }
+  }
+
+  private static List<?> messages(Client client) {
+    Message message = Message.of(Map.of()).id("m").type("t").key("k").source("s").time(TIME);
+    RunOptions options = RunOptions.NONE.id("r").businessKey("b");
+    return List.of(
+        client.send(message.explained().awaitingResults(WAIT)),
+        client.send(Message.encoded("application/octet-stream", new byte[1]).awaitingResults()),
+        client.sendAll(List.of(Map.of())),
+        client.messages().explain("m", true),
+        client.messages().explain("m", "rule"),
+        client.instances().start("w", Map.of(), options.awaitingResult()),
+        client.instances().start("w", Map.of(), options.awaitingResult(WAIT)));
+  }
+
+  private static List<?> instances(Client client) {
+    InstanceHandle instance = client.instance("i");
+    InstanceFilter filter =
+        InstanceFilter.ALL
+            .status(Status.FAILED)
+            .workflow("w")
+            .rule("r")
+            .message("m")
+            .businessKey("b")
+            .errorCode("e")
+            .createdFrom(TIME)
+            .createdBefore(TIME)
+            .parent("p");
+    DeadLetters.Filter letters = new DeadLetters.Filter("w", "s", "e");
+    return List.of(
+        instance.get(),
+        instance.signal(new Signal("s", 1, "k")),
+        instance.cancel("r"),
+        instance.cancelNow("r"),
+        instance.retry(),
+        instance.retryFrom("s"),
+        instance.move("latest"),
+        client.instances().signal("w", "b", new Signal("s", 1, "k")),
+        client.instances().list(filter).pageSize(1).from("c").page(),
+        client.instances().tasks(filter).page(),
+        client.instances().task("t"),
+        client.deadLetters().causes(letters),
+        client.deadLetters().list(letters).page(),
+        client.deadLetters().retry(List.of("i")),
+        client.deadLetters().discard(List.of("i")));
+  }
+
+  private static List<?> catalog(Client client) {
+    Catalog catalog = client.catalog();
+    Proposals proposals = client.proposals();
+    return List.of(
+        catalog.rules().list().page().items().size(),
+        catalog.workflows().get("w").version(),
+        catalog.schedules().delete("s", CHECKED),
+        catalog.rules().put("r", Definition.json("{}"), ChangeOptions.NONE.ifAbsent()),
+        catalog.descriptors().put("d", Definition.descriptorSet(new byte[1]), CHECKED),
+        catalog.apply(Definition.language("")),
+        catalog.applyAndPrune(Definition.yaml("rules: []"), CHECKED),
+        catalog.currentVersion(),
+        catalog.version(1),
+        catalog.rollback(1, CHECKED),
+        catalog.disableInEmergency(List.of("r"), "reason", true),
+        catalog.rollbackInEmergency(1, "reason", false),
+        proposals.approval(),
+        proposals.requireApproval(false),
+        proposals.list(),
+        proposals.get(1),
+        proposals.approve(1, "c"),
+        proposals.reject(1, "c"),
+        proposals.withdraw(1, "c"));
+  }
+
+  private static List<?> operations(Client client) {
+    Cluster cluster = client.cluster();
+    Subscription events = Subscription.ALL.message("m").client("c").instance("i").topic("t");
+    return List.of(
+        List.of(cluster.status(), cluster.members(), cluster.sources(), cluster.metrics()),
+        List.of(cluster.add("n"), cluster.remove("n"), cluster.drain("n")),
+        List.of(cluster.transferLeader("n"), cluster.finishUpgrade(), cluster.release()),
+        List.of(cluster.readiness(), cluster.liveness()),
+        client.workers().list(),
+        client.workers().scale("w", 2),
+        client.workers().limits(),
+        client.workers().limit("t", "1/1s", 2),
+        client.workers().removeLimit("t"),
+        client.access().keys(),
+        client.access().createKey("c", List.of("client"), TIME),
+        client.access().revokeKey("k"),
+        client.access().ticketForEvents(events),
+        client.access().ticketForMessages(),
+        client.access().audit().page(),
+        client.webhooks().list(),
+        client.webhooks().create("u", List.of("t"), Subscription.NOW),
+        client.webhooks().delete("w"));
+  }
+
+  /** Calls all accessors of the views in a value. Returns whether the value has content. */
+  private boolean read(Object value) throws ReflectiveOperationException {
+    if (value instanceof View view) {
+      for (Method method : view.getClass().getDeclaredMethods()) {
+        if (Modifier.isPublic(method.getModifiers()) && method.getParameterCount() == 0) {
+          String name = view.getClass().getSimpleName() + "." + method.getName();
+          accessors.merge(name, read(method.invoke(view)), Boolean::logicalOr);
+        }
+      }
+    } else if (value instanceof List<?> list) {
+      for (Object item : list) {
+        read(item);
+      }
+    } else if (value instanceof Optional<?> optional) {
+      return read(optional.orElse(null));
+    }
+    return value != null
+        && !List.of(false, List.of(), Map.of(), OptionalLong.empty()).contains(value);
+  }
+}
