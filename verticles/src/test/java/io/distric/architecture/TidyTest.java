@@ -1,9 +1,13 @@
 package io.distric.architecture;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -40,6 +44,15 @@ final class TidyTest {
         REPOSITORY.texts(".java").entrySet().stream()
             .flatMap(file -> SystemTag.check(file.getKey(), file.getValue()).stream())
             .toList());
+  }
+
+  @Test
+  void shouldLeaveThePathsOfTheApiToTheJavaClient() throws IOException {
+    Map<String, String> commands = new TreeMap<>(REPOSITORY.texts(".java"));
+    commands.keySet().removeIf(path -> !path.contains("/src/main/java/io/distric/verticle/cli/"));
+    assertTrue(commands.size() > 20, commands.keySet()::toString);
+    commands.values().removeIf(text -> !text.contains("api/v1"));
+    assertEquals(Set.of(), commands.keySet(), "add a method to io.distric.client instead");
   }
 
   @Test

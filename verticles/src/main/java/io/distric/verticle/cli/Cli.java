@@ -1,7 +1,9 @@
 package io.distric.verticle.cli;
 
 import io.distric.api.ProblemCode;
+import io.distric.client.DistricException;
 import io.distric.config.ConfigException;
+import io.distric.verticle.cli.client.ClientErrors;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.DiagnosticText;
@@ -114,6 +116,7 @@ public final class Cli {
             .forEach(diagnostic -> terminal.err().println(DiagnosticText.of(diagnostic)));
         yield known.exitCode();
       }
+      case DistricException call -> report(ClientErrors.of(call));
       case ConfigException bad -> {
         terminal.printError(ProblemCode.BAD_CONFIGURATION.code() + ": " + bad.getMessage());
         yield ExitCode.USAGE;

@@ -185,7 +185,7 @@ final class ClientCommandsTest {
   @Test
   void shouldReadUtf16FromStandardInput() {
     // given
-    node.answers("POST /api/v1/workflows/w/run?wait=accepted", "{\"instances\":[\"i1\"]}");
+    node.answers("POST /api/v1/workflows/w/run", "{\"instances\":[\"i1\"]}");
     console.input("{\"name\":\"Zoë\"}".getBytes(StandardCharsets.UTF_16LE));
 
     // when
@@ -193,8 +193,7 @@ final class ClientCommandsTest {
 
     // then
     assertEquals(0, exit, console.err());
-    assertEquals(
-        List.of("POST /api/v1/workflows/w/run?wait=accepted dk_1 {\"name\":\"Zoë\"}"), node.seen);
+    assertEquals(List.of("POST /api/v1/workflows/w/run dk_1 {\"name\":\"Zoë\"}"), node.seen);
   }
 
   @Test
@@ -268,7 +267,7 @@ final class ClientCommandsTest {
     node.answers("GET /api/v1/rules/r%2F1", "{\"id\":\"r/1\"}");
     node.answers("GET /api/v1/catalog/versions", "{\"versions\":[{\"version\":2}]}");
     node.answers("POST /api/v1/catalog/rollback", "{\"catalog_version\":3}");
-    node.answers("POST /api/v1/catalog?dry_run=true&prune=false", "{\"changed\":0}");
+    node.answers("POST /api/v1/catalog?dry_run=true", "{\"changed\":0}");
 
     // then
     assertEquals(0, run("get rules -o name"), console.err());
@@ -309,7 +308,7 @@ final class ClientCommandsTest {
   void shouldDeleteUndeclaredItems() throws IOException {
     // given
     Path file = Files.writeString(data.resolve("r.yaml"), "rules: []\n");
-    node.answers("POST /api/v1/catalog?dry_run=true&prune=true", "{}");
+    node.answers("POST /api/v1/catalog?prune=true&dry_run=true", "{}");
 
     // then
     assertEquals(0, run("apply --dry-run --prune -f " + file), console.err());
@@ -322,7 +321,7 @@ final class ClientCommandsTest {
     Files.writeString(folder.resolve("a.yaml"), "rules:\n  - id: a");
     Files.writeString(folder.resolve("b.yaml"), "rules:\n  - id: b\n");
     node.answers(
-        "POST /api/v1/catalog?dry_run=false&prune=false",
+        "POST /api/v1/catalog",
         "422 {\"code\":\"DC-2001\",\"detail\":\"wrong\",\"diagnostics\":[{\"file\":\"body.yaml\","
             + "\"line\":6,\"column\":3,\"severity\":\"error\",\"code\":\"R106\","
             + "\"message\":\"a key is missing\",\"hint\":\"\"}]}");

@@ -1,12 +1,16 @@
 package io.distric.verticle.launch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.client.Client;
+import io.distric.client.ClientBuilder;
+import io.distric.client.UnreachableException;
 import io.distric.security.ClientTls;
 import io.distric.verticle.cli.Console;
 import io.vertx.core.Future;
@@ -217,6 +221,21 @@ final class HttpsTest {
       assertEquals(202, client.message(BODY).status());
     }
     assertThrows(IOException.class, () -> FrameClient.open(node.node()));
+  }
+
+  @Test
+  void shouldServeTheJavaClient() {
+    // given
+    ClientBuilder settings =
+        Client.builder().url(node.node().url()).key(node.node().key().orElseThrow());
+    Client plain = settings.retryFor(Duration.ofHours(1)).build();
+    Client trusting =
+        settings.environment(Map.of("DISTRIC_AUTHORITIES", file("authority.pem"))).build();
+
+    // when, then
+    assertTrue(trusting.cluster().readiness().isUp());
+    assertFalse(
+        assertThrows(UnreachableException.class, () -> plain.send(Map.of())).isOutcomeUnknown());
   }
 
   @Test

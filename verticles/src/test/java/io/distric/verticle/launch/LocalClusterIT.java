@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.verticle.cli.local.LocalCluster;
 import io.distric.verticle.cli.local.LocalNode;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -195,7 +196,7 @@ final class LocalClusterIT {
   }
 
   private static List<String> urls(LocalCluster cluster) throws IOException {
-    return cluster.clients().stream().map(client -> client.base().toString()).toList();
+    return cluster.client().orElseThrow().build().urls().stream().map(URI::toString).toList();
   }
 
   private static void awaitReceipts(ClusterLoad load, int count) {

@@ -93,8 +93,8 @@ final class ApiContractTest {
     Catalog catalog = client.catalog();
     Proposals proposals = client.proposals();
     return List.of(
-        catalog.rules().list().page().items().size(),
-        catalog.workflows().get("w").version(),
+        catalog.rules().list().page(),
+        catalog.workflows().get("w"),
         catalog.schedules().delete("s", CHECKED),
         catalog.rules().put("r", Definition.json("{}"), ChangeOptions.NONE.ifAbsent()),
         catalog.descriptors().put("d", Definition.descriptorSet(new byte[1]), CHECKED),

@@ -4,7 +4,7 @@ import io.distric.api.ProblemCode;
 import io.distric.backup.BackupFile;
 import io.distric.backup.BackupInfo;
 import io.distric.backup.RestoredFolder;
-import io.distric.verticle.cli.client.NodeClient;
+import io.distric.client.Client;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
@@ -83,7 +83,7 @@ public final class BackupCommand implements CliCommand {
     return ExitCode.OK;
   }
 
-  private void create(Terminal terminal, NodeClient client)
+  private void create(Terminal terminal, Client client)
       throws CliException, IOException, InterruptedException {
     Path target = file.toAbsolutePath();
     if (Files.exists(target) && !replace) {
@@ -98,7 +98,7 @@ public final class BackupCommand implements CliCommand {
     // Only the owner can read files of createTempFile. This protects the messages in the backup.
     Path part = Files.createTempFile(target.getParent(), target.getFileName().toString(), ".part");
     try {
-      try (InputStream backup = client.download("/api/v1/backup?history=" + !withoutHistory);
+      try (InputStream backup = client.cluster().backup(!withoutHistory);
           FileChannel out = FileChannel.open(part, StandardOpenOption.WRITE)) {
         backup.transferTo(Channels.newOutputStream(out));
         out.force(true);

@@ -1,8 +1,14 @@
 package io.distric.verticle.cli.catalog;
 
+import io.distric.client.Catalog;
+import io.distric.client.ChangeOptions;
+import io.distric.client.Definition;
+import io.distric.client.ProblemException;
+import io.distric.client.model.CatalogChange;
 import io.distric.verticle.cli.author.RuleFiles;
-import io.distric.verticle.cli.client.NodeClient;
+import io.distric.verticle.cli.client.ClientErrors;
 import io.distric.verticle.cli.client.NodeOption;
+import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -10,8 +16,6 @@ import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,34 +50,35 @@ public final class ApplyCommand implements CliCommand {
     Terminal terminal = session.terminal();
     RuleFiles.warnOfSkipped(path, terminal);
     Bundle bundle = Bundle.of(RuleFiles.under(path));
-    String query = "?dry_run=" + dryRun + "&prune=" + prune;
-    byte[] body = bundle.text().getBytes(StandardCharsets.UTF_8);
-    HttpResponse<String> answer;
+    Catalog catalog = node.client().catalog();
+    Definition definition = Definition.yaml(bundle.text());
+    ChangeOptions options = ChangeOptions.NONE.dryRun(dryRun);
+    CatalogChange answer;
     try {
-      answer = node.client().post("/api/v1/catalog" + query, "application/yaml", body);
-    } catch (CliException e) {
+      answer =
+          prune ? catalog.applyAndPrune(definition, options) : catalog.apply(definition, options);
+    } catch (ProblemException refused) {
+      CliException e = ClientErrors.of(refused);
       List<JsonObject> placed = e.diagnostics().stream().map(bundle::withOriginalPosition).toList();
       throw CliException.withDiagnostics(String.valueOf(e.getMessage()), e.exitCode(), placed);
     }
     print(terminal, bundle, answer);
-    ProposalCommand.tellIfWaitingForApproval(terminal, answer);
+    ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
     return ExitCode.OK;
   }
 
   /** Prints the warnings for people, and the whole answer for programs. */
-  private static void print(Terminal terminal, Bundle bundle, HttpResponse<String> answer)
-      throws CliException {
-    JsonObject result = NodeClient.json(answer);
+  private static void print(Terminal terminal, Bundle bundle, CatalogChange answer) {
     List<JsonObject> placed = new ArrayList<>(bundle.warnings());
-    result.getJsonArray("diagnostics", new JsonArray()).stream()
-        .map(JsonObject.class::cast)
+    answer.diagnostics().stream()
+        .map(AnswerJson::of)
         .map(bundle::withOriginalPosition)
         .forEach(placed::add);
     if (placed.isEmpty()) {
-      terminal.print(answer.body());
+      terminal.print(answer.json().toString());
       return;
     }
     placed.forEach(warning -> terminal.err().println(bundle.print(warning)));
-    terminal.print(result.put("diagnostics", new JsonArray(placed)).encode());
+    terminal.print(AnswerJson.of(answer).put("diagnostics", new JsonArray(placed)).encode());
   }
 }

@@ -1,11 +1,12 @@
 package io.distric.verticle.cli.catalog;
 
-import io.distric.verticle.cli.client.NodeClient;
+import io.distric.client.Proposals;
+import io.distric.client.model.Approval;
+import io.distric.client.model.Proposal;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Session;
-import io.vertx.core.json.JsonObject;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -33,21 +34,19 @@ public final class ApprovalCommand implements CliCommand {
 
   @Override
   public int run(Session session) throws Exception {
-    NodeClient client = node.client();
-    JsonObject answer =
-        verb == Verb.status
-            ? client.get("/api/v1/proposals")
-            : client.post("/api/v1/catalog/approval?required=" + (verb == Verb.on));
-    JsonObject proposal = answer.getJsonObject("proposal");
+    Proposals proposals = node.client().proposals();
+    Approval answer =
+        verb == Verb.status ? proposals.approval() : proposals.requireApproval(verb == Verb.on);
     String state =
-        answer.getBoolean("approval_required")
+        answer.isRequired()
             ? "Changes of the catalog need the approval of a second person."
             : "One person can change the catalog alone.";
     String next =
-        proposal == null
-            ? ""
-            : " To end this, another person must run 'distric proposal approve %d'."
-                .formatted(proposal.getLong("proposal_id"));
+        answer
+            .proposal()
+            .map(Proposal::id)
+            .map(" To end this, another person must run 'distric proposal approve %d'."::formatted)
+            .orElse("");
     session.terminal().print(state + next);
     return ExitCode.OK;
   }

@@ -1,11 +1,13 @@
 package io.distric.verticle.cli.catalog;
 
+import io.distric.client.ChangeOptions;
+import io.distric.client.Client;
+import io.distric.client.model.CatalogChange;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.diff.Change;
 import io.distric.dsl.diff.ModelDiff;
 import io.distric.verticle.cli.author.DiffCommand;
 import io.distric.verticle.cli.author.OfflineModel;
-import io.distric.verticle.cli.client.NodeClient;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
@@ -14,9 +16,7 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -71,11 +71,11 @@ public final class CatalogCommand implements CliCommand {
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    NodeClient client = node.client();
+    Client client = node.client();
     switch (verb) {
       case history -> {
         new ItemList("catalog_version", "created_at", "who", "what", "rule_count", "workflow_count")
-            .print(terminal, output, client.all("/api/v1/catalog/versions", "versions"));
+            .print(terminal, output, client.catalog().versions());
       }
       case diff -> {
         return diff(terminal, client);
@@ -85,12 +85,11 @@ public final class CatalogCommand implements CliCommand {
     return ExitCode.OK;
   }
 
-  private int diff(Terminal terminal, NodeClient client)
-      throws CliException, InterruptedException, IOException {
+  private int diff(Terminal terminal, Client client) throws CliException, IOException {
     if (files != null && later != null) {
       throw CliException.usage("give a second version or --file, not both");
     }
-    long current = client.get("/api/v1/catalog/versions?limit=1").getLong("catalog_version");
+    long current = client.catalog().currentVersion();
     long to = later == null ? current : later;
     long previous = files == null ? to - 1 : current;
     long from = version == null ? previous : version;
@@ -105,12 +104,10 @@ public final class CatalogCommand implements CliCommand {
         : DiffCommand.print(terminal, output, ModelDiff.of(before.model(), after.get()));
   }
 
-  private void rollback(Terminal terminal, NodeClient client)
-      throws CliException, InterruptedException {
+  private void rollback(Terminal terminal, Client client) throws CliException {
     long to = CliException.required(version, "give a version: distric catalog rollback VERSION");
-    String path = "/api/v1/catalog/rollback" + (dryRun ? "?dry_run=true" : "");
-    HttpResponse<String> answer = client.post(path, new JsonObject().put("to", to));
-    terminal.print(answer.body());
-    ProposalCommand.tellIfWaitingForApproval(terminal, answer);
+    CatalogChange answer = client.catalog().rollback(to, ChangeOptions.NONE.dryRun(dryRun));
+    terminal.print(answer.json().toString());
+    ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
   }
 }

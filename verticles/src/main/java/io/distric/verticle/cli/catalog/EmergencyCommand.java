@@ -1,12 +1,11 @@
 package io.distric.verticle.cli.catalog;
 
+import io.distric.client.model.CatalogChange;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Session;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,13 +48,15 @@ public final class EmergencyCommand implements CliCommand {
 
   @Override
   public int run(Session session) throws Exception {
-    JsonObject body = new JsonObject().put("reason", reason);
-    switch (verb) {
-      case disable -> body.put("disable", new JsonArray(subjects));
-      case rollback -> body.put("rollback", version());
-    }
-    String path = "/api/v1/catalog/emergency" + (dryRun ? "?dry_run=true" : "");
-    session.terminal().print(node.client().post(path, body).body());
+    CatalogChange change =
+        switch (verb) {
+          case disable -> node.client().catalog().disableInEmergency(subjects, reason, dryRun);
+          case rollback -> {
+            long version = version();
+            yield node.client().catalog().rollbackInEmergency(version, reason, dryRun);
+          }
+        };
+    session.terminal().print(change.json().toString());
     return ExitCode.OK;
   }
 

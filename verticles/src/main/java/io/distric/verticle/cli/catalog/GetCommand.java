@@ -1,7 +1,9 @@
 package io.distric.verticle.cli.catalog;
 
-import io.distric.verticle.cli.client.NodeClient;
+import io.distric.client.Catalog;
+import io.distric.client.CatalogItems;
 import io.distric.verticle.cli.client.NodeOption;
+import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.ItemList;
@@ -36,14 +38,20 @@ public final class GetCommand implements CliCommand {
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    NodeClient client = node.client();
+    Catalog catalog = node.client().catalog();
+    CatalogItems items =
+        switch (kind) {
+          case rules -> catalog.rules();
+          case workflows -> catalog.workflows();
+          case schedules -> catalog.schedules();
+        };
     if (id != null) {
-      JsonObject item = client.get("/api/v1/" + kind + "/" + NodeClient.encoded(id));
+      JsonObject item = AnswerJson.of(items.get(id));
       terminal.print(output.json() ? item.encode() : item.encodePrettily());
       return ExitCode.OK;
     }
     new ItemList("id", "title", "version", "origin")
-        .print(terminal, output, client.all("/api/v1/" + kind + "?limit=1000", kind.name()));
+        .print(terminal, output, items.list().pageSize(1000));
     return ExitCode.OK;
   }
 }

@@ -1,11 +1,14 @@
 package io.distric.verticle.cli.catalog;
 
+import io.distric.client.Proposals;
+import io.distric.client.model.Proposal;
+import io.distric.client.model.View;
 import io.distric.dsl.diff.Change;
 import io.distric.dsl.diff.Change.How;
 import io.distric.dsl.diff.ModelDiff;
 import io.distric.verticle.cli.author.DiffCommand;
-import io.distric.verticle.cli.client.NodeClient;
 import io.distric.verticle.cli.client.NodeOption;
+import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -13,13 +16,11 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,9 +38,6 @@ import picocli.CommandLine.Parameters;
       "'distric approval on' makes the approval necessary."
     })
 public final class ProposalCommand implements CliCommand {
-
-  private static final String PATH = "/api/v1/proposals";
-  private static final int ACCEPTED = 202;
 
   enum Verb {
     list,
@@ -68,67 +66,65 @@ public final class ProposalCommand implements CliCommand {
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    NodeClient client = node.client();
-    if (verb == Verb.list) {
-      JsonArray proposals = client.get(PATH).getJsonArray("proposals");
-      new ItemList("proposal_id", "status", "who", "what", "created_at", "decided_by", "comment")
-          .print(terminal, output, proposals);
-      return ExitCode.OK;
+    Proposals proposals = node.client().proposals();
+    String reason = comment.isEmpty() ? null : comment;
+    switch (verb) {
+      case list ->
+          new ItemList(
+                  "proposal_id", "status", "who", "what", "created_at", "decided_by", "comment")
+              .print(terminal, output, proposals.list());
+      case show -> show(terminal, proposals.get(id()));
+      case approve -> print(terminal, proposals.approve(id(), reason));
+      case reject -> print(terminal, proposals.reject(id(), reason));
+      case withdraw -> print(terminal, proposals.withdraw(id(), reason));
     }
-    if (id == null) {
-      throw CliException.usage(verb + " needs the number of a proposal, see distric proposal list");
-    }
-    if (verb == Verb.show) {
-      show(terminal, client.get(PATH + "/" + id));
-      return ExitCode.OK;
-    }
-    String query = comment.isEmpty() ? "" : "?comment=" + NodeClient.encoded(comment);
-    JsonObject answer = client.post(PATH + "/" + id + "/" + verb + query);
-    terminal.print(output.json() ? answer.encode() : answer.encodePrettily());
     return ExitCode.OK;
   }
 
-  private void show(Terminal terminal, JsonObject proposal) {
+  private long id() throws CliException {
+    return CliException.required(
+        id, verb + " needs the number of a proposal, see distric proposal list");
+  }
+
+  private void print(Terminal terminal, View decision) {
+    JsonObject answer = AnswerJson.of(decision);
+    terminal.print(output.json() ? answer.encode() : answer.encodePrettily());
+  }
+
+  private void show(Terminal terminal, Proposal proposal) {
     if (output.json()) {
-      terminal.print(proposal.encode());
+      terminal.print(AnswerJson.of(proposal).encode());
       return;
     }
     terminal.print(
         "Proposal %s by '%s' is %s: %s"
-            .formatted(
-                id,
-                proposal.getString("who"),
-                proposal.getString("status"),
-                proposal.getString("what")));
-    if (proposal.containsKey("after")) {
+            .formatted(id, proposal.who(), proposal.status(), proposal.what()));
+    if (proposal.after().isPresent()) {
       List<Change> changes =
           new ArrayList<>(
               ModelDiff.of(
                   StoredVersion.model(proposal, "before"), StoredVersion.model(proposal, "after")));
-      for (Map.Entry<String, Object> set :
-          proposal.getJsonObject("descriptors", new JsonObject())) {
-        How how = How.valueOf(set.getValue().toString().toUpperCase(Locale.ROOT));
-        changes.add(new Change(how, "descriptor", set.getKey(), List.of()));
+      for (String set : proposal.descriptors().keySet()) {
+        How how = How.valueOf(proposal.descriptors().text(set).toUpperCase(Locale.ROOT));
+        changes.add(new Change(how, "descriptor", set, List.of()));
       }
       DiffCommand.print(terminal, output, changes);
-      JsonArray outdated = proposal.getJsonArray("outdated");
+      List<String> outdated = proposal.outdated();
       terminal.print(
           outdated.isEmpty()
-              ? "It can be approved until %s.".formatted(proposal.getString("expires_at"))
+              ? "It can be approved until %s.".formatted(proposal.json().text("expires_at"))
               : "It cannot be approved, because %s has changed since the proposal. Send the change again."
-                  .formatted(outdated.getString(0)));
+                  .formatted(outdated.getFirst()));
     }
   }
 
   /** Tells the author of a change if it waits for approval. */
-  static void tellIfWaitingForApproval(Terminal terminal, HttpResponse<String> answer)
-      throws CliException {
-    if (answer.statusCode() == ACCEPTED) {
-      Long proposal = NodeClient.json(answer).getJsonObject("proposal").getLong("proposal_id");
+  static void tellIfWaitingForApproval(Terminal terminal, Optional<Proposal> proposal) {
+    if (proposal.isPresent()) {
       terminal.printError(
           ("the change is not in force: it waits for the approval of a second person. Somebody else"
                   + " with the role approver can apply it with 'distric proposal approve %d'")
-              .formatted(proposal));
+              .formatted(proposal.get().id()));
     }
   }
 }

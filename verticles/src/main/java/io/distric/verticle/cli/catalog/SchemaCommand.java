@@ -1,8 +1,13 @@
 package io.distric.verticle.cli.catalog;
 
+import io.distric.client.ChangeOptions;
+import io.distric.client.Definition;
+import io.distric.client.model.CatalogChange;
+import io.distric.client.model.CatalogItem;
+import io.distric.client.model.ItemOutcome;
 import io.distric.dsl.read.RulesSchema;
-import io.distric.verticle.cli.client.NodeClient;
 import io.distric.verticle.cli.client.NodeOption;
+import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -10,9 +15,6 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
-import io.vertx.core.json.JsonObject;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +34,6 @@ import picocli.CommandLine.Parameters;
       "list: lists the stored files. delete ID: deletes one."
     })
 public final class SchemaCommand implements CliCommand {
-
-  private static final String PATH = "/api/v1/descriptors";
 
   enum Verb {
     rules,
@@ -69,13 +69,13 @@ public final class SchemaCommand implements CliCommand {
       case push -> push(terminal);
       case list ->
           new ItemList("id", "version", "messages")
-              .print(terminal, output, node.client().all(PATH, "descriptors"));
+              .print(terminal, output, node.client().catalog().descriptors().list());
       case delete -> {
         String set = CliException.required(subject, "delete needs an id, see distric schema list");
-        String path = PATH + "/" + NodeClient.encoded(set);
-        HttpResponse<String> answer = node.client().delete(path);
-        terminal.print(answer.body());
-        ProposalCommand.tellIfWaitingForApproval(terminal, answer);
+        CatalogChange answer =
+            node.client().catalog().descriptors().delete(set, ChangeOptions.NONE);
+        terminal.print(answer.json().toString());
+        ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
       }
     }
     return ExitCode.OK;
@@ -87,21 +87,22 @@ public final class SchemaCommand implements CliCommand {
             CliException.required(subject, "push needs a file: distric schema push shop.binpb"));
     byte[] set = Files.readAllBytes(file);
     String name = String.valueOf(file.getFileName()).replaceFirst("\\.[^.]*$", "");
-    String path = PATH + "/" + NodeClient.encoded(id == null ? name : id);
-    HttpResponse<String> answer =
+    ItemOutcome answer =
         node.client()
-            .send("PUT", path, "application/octet-stream", BodyPublishers.ofByteArray(set));
-    JsonObject stored = NodeClient.json(answer);
+            .catalog()
+            .descriptors()
+            .put(id == null ? name : id, Definition.descriptorSet(set), ChangeOptions.NONE);
     terminal.print(
-        output.json() || !stored.containsKey("messages")
-            ? stored.encode()
-            : "version %d of '%s' has these messages:%n%s"
-                .formatted(
-                    stored.getLong("version"),
-                    stored.getString("id"),
-                    String.join(
-                        "\n",
-                        stored.getJsonArray("messages").stream().map(Object::toString).toList())));
-    ProposalCommand.tellIfWaitingForApproval(terminal, answer);
+        answer
+            .item()
+            .filter(stored -> !output.json())
+            .map(SchemaCommand::describe)
+            .orElseGet(() -> AnswerJson.of(answer).encode()));
+    ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
+  }
+
+  private static String describe(CatalogItem set) {
+    return "version %d of '%s' has these messages:%n%s"
+        .formatted(set.version(), set.id(), String.join("\n", set.messageTypes()));
   }
 }

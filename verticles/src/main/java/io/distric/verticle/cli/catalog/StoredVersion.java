@@ -1,18 +1,19 @@
 package io.distric.verticle.cli.catalog;
 
+import io.distric.client.Client;
+import io.distric.client.model.CatalogVersion;
+import io.distric.client.model.View;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.diff.Change;
 import io.distric.dsl.diff.Change.How;
 import io.distric.dsl.diff.ModelDiff;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
-import io.distric.verticle.cli.client.NodeClient;
-import io.distric.verticle.cli.session.CliException;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A version of the catalog that a node has stored.
@@ -20,22 +21,20 @@ import java.util.TreeSet;
  * @param model its rules and workflows
  * @param descriptors versions of its descriptor sets, by their ids
  */
-record StoredVersion(Model model, Map<String, Object> descriptors) {
+record StoredVersion(Model model, Map<String, @Nullable Object> descriptors) {
 
   /** Reads a version. Version 0 is empty. */
-  static StoredVersion get(NodeClient client, long version)
-      throws CliException, InterruptedException {
+  static StoredVersion get(Client client, long version) {
     if (version == 0) {
       return new StoredVersion(Model.EMPTY, Map.of());
     }
-    JsonObject found = client.get("/api/v1/catalog/versions/" + version);
-    return new StoredVersion(
-        model(found, "content"), found.getJsonObject("descriptors", new JsonObject()).getMap());
+    CatalogVersion found = client.catalog().version(version);
+    return new StoredVersion(model(found, "content"), found.descriptors());
   }
 
   /** Reads the rules and workflows in a field of a response. */
-  static Model model(JsonObject response, String field) {
-    String text = response.getJsonObject(field).encode();
+  static Model model(View response, String field) {
+    String text = response.json().object(field).toString();
     return new SourceReader().read(new SourceText(field + ".json", text)).model();
   }
 

@@ -2,6 +2,7 @@ package io.distric.verticle.cli.client;
 
 import io.distric.access.AuditRecord;
 import io.distric.api.ProblemCode;
+import io.distric.client.model.AuditEntry;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -9,10 +10,6 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -51,14 +48,12 @@ public final class AuditCommand implements CliCommand {
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    JsonArray records = node.client().all("/api/v1/audit?limit=1000", "records");
+    List<AuditEntry> records = node.client().access().audit().pageSize(1000).toList();
     if (verb == Verb.list) {
       new ItemList("number", "created_at", "who", "from", "what").print(terminal, output, records);
       return ExitCode.OK;
     }
-    List<AuditRecord> log = new ArrayList<>();
-    records.forEach(each -> log.add(record((JsonObject) each)));
-    verify(terminal, log);
+    verify(terminal, records.stream().map(AuditCommand::record).toList());
     return ExitCode.OK;
   }
 
@@ -93,16 +88,16 @@ public final class AuditCommand implements CliCommand {
             .formatted(log.getFirst().number(), log.getLast().number(), previous));
   }
 
-  private static AuditRecord record(JsonObject json) {
+  private static AuditRecord record(AuditEntry entry) {
     return new AuditRecord(
-        json.getLong("number"),
-        json.getLong("catalog_version"),
-        json.getString("root"),
-        Instant.parse(json.getString("created_at")).toEpochMilli(),
-        json.getString("who"),
-        json.getString("what"),
-        json.getString("from"),
-        json.getString("audit_previous"),
-        json.getString("audit_hash"));
+        entry.number(),
+        entry.catalogVersion(),
+        entry.root(),
+        entry.createdAt().toEpochMilli(),
+        entry.who(),
+        entry.what(),
+        entry.from(),
+        entry.previousHash(),
+        entry.hash());
   }
 }

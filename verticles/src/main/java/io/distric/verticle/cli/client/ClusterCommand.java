@@ -1,6 +1,13 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.client.Cluster;
+import io.distric.client.json.JsonMap;
+import io.distric.client.model.ClusterStatus;
+import io.distric.client.model.EngineLevel;
+import io.distric.client.model.MemberList;
+import io.distric.client.model.ReplicatedLog;
 import io.distric.command.Hold;
+import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -9,9 +16,9 @@ import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -76,105 +83,113 @@ public final class ClusterCommand implements CliCommand {
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    if (verb == Verb.recover) {
-      return new Recovery(terminal, output).run(node.data(), acceptLoss);
-    }
-    JsonObject answer = answer();
-    if (output.json()) {
-      terminal.print(answer.encode());
-    } else if (verb == Verb.nodes) {
-      new ItemList(
-              "node_id",
-              "node_type",
-              "address",
-              "status",
-              "last_seen",
-              "capacity",
-              "current_load",
-              "zone",
-              "version",
-              "incarnation",
-              "labels",
-              "paused",
-              "cpu",
-              "memory")
-          .print(terminal, output, ResourceColumns.addTo(answer.getJsonArray("nodes")));
-    } else {
-      status(terminal, answer);
-    }
-    return reportStopped(terminal, answer);
+    return switch (verb) {
+      case recover -> new Recovery(terminal, output).run(node.data(), acceptLoss);
+      case nodes -> print(terminal, cluster().members());
+      case status -> print(terminal, cluster().status());
+      case finishUpgrade -> print(terminal, cluster().finishUpgrade());
+      case release -> print(terminal, cluster().release());
+      case add -> change(terminal, Cluster::add);
+      case remove -> change(terminal, Cluster::remove);
+      case transferLeader -> change(terminal, Cluster::transferLeader);
+      case drain -> change(terminal, Cluster::drain);
+    };
   }
 
-  private JsonObject answer() throws CliException, InterruptedException {
-    if (verb == Verb.status || verb == Verb.nodes) {
-      return node.client().get("/api/v1/cluster/" + verb);
-    }
-    if (verb == Verb.finishUpgrade || verb == Verb.release) {
-      return node.client().post("/api/v1/cluster/" + verb);
-    }
+  private Cluster cluster() throws CliException {
+    return node.client().cluster();
+  }
+
+  private int change(Terminal terminal, BiFunction<Cluster, String, ClusterStatus> change)
+      throws CliException {
     String coordinator =
         CliException.required(
             name,
             "cluster %s needs the node id of a coordinator, see distric cluster nodes"
                 .formatted(verb));
-    return node.client()
-        .post("/api/v1/cluster/nodes/%s/%s".formatted(NodeClient.encoded(coordinator), verb));
+    return print(terminal, change.apply(cluster(), coordinator));
+  }
+
+  private int print(Terminal terminal, MemberList members) {
+    if (output.json()) {
+      terminal.print(AnswerJson.of(members).encode());
+      return ExitCode.OK;
+    }
+    new ItemList(
+            "node_id",
+            "node_type",
+            "address",
+            "status",
+            "last_seen",
+            "capacity",
+            "current_load",
+            "zone",
+            "version",
+            "incarnation",
+            "labels",
+            "paused",
+            "cpu",
+            "memory")
+        .print(terminal, output, ResourceColumns.addTo(AnswerJson.ofAll(members.members())));
+    return ExitCode.OK;
+  }
+
+  private int print(Terminal terminal, ClusterStatus status) {
+    if (output.json()) {
+      terminal.print(AnswerJson.of(status).encode());
+    } else {
+      status(terminal, status);
+    }
+    return reportStopped(terminal, status);
   }
 
   /** Reports each replicated log that cannot accept entries. Returns the exit code. */
-  private int reportStopped(Terminal terminal, JsonObject answer) {
+  private int reportStopped(Terminal terminal, ClusterStatus status) {
     int code = ExitCode.OK;
-    for (Object each : answer.getJsonArray("groups", new JsonArray())) {
-      JsonObject group = (JsonObject) each;
-      boolean running = group.getBoolean("running", true);
-      if (!running || group.getString("leader") == null) {
-        String why = running ? "has no leader" : "is stopped: " + group.getString("detail");
+    for (ReplicatedLog log : status.logs()) {
+      if (!log.isRunning() || log.leader().isEmpty()) {
+        String why = log.isRunning() ? "has no leader" : "is stopped: " + log.detail();
         terminal.printError(
-            "replicated log %s %s; 'distric doctor' says what to do"
-                .formatted(group.getString("id"), why));
+            "replicated log %s %s; 'distric doctor' says what to do".formatted(log.id(), why));
         code = ExitCode.UNAVAILABLE;
       }
     }
     return code;
   }
 
-  private void status(Terminal terminal, JsonObject answer) {
-    JsonObject nodes = answer.getJsonObject("nodes", new JsonObject());
+  private void status(Terminal terminal, ClusterStatus status) {
+    JsonMap nodes = status.nodeCounts();
     terminal.print(
         "cluster %s, catalog version %s, nodes active %s, suspected %s, failed %s"
             .formatted(
-                answer.getString("cluster_id"),
-                answer.getValue("catalog_version"),
-                nodes.getValue("active"),
-                nodes.getValue("suspected"),
-                nodes.getValue("failed")));
-    JsonArray groups = new JsonArray();
-    for (Object each : answer.getJsonArray("groups", new JsonArray())) {
-      JsonObject group = ((JsonObject) each).copy();
+                status.json().get("cluster_id"),
+                status.json().get("catalog_version"),
+                nodes.get("active"),
+                nodes.get("suspected"),
+                nodes.get("failed")));
+    JsonArray logs = new JsonArray();
+    for (ReplicatedLog log : status.logs()) {
       // Without spaces, so that the members are one word for tools such as awk.
-      String members = names(group.getJsonArray("members", new JsonArray())).replace(", ", ",");
-      groups.add(group.put("members", members));
+      logs.add(AnswerJson.of(log).put("members", names(log.members()).replace(", ", ",")));
     }
     new ItemList("id", "leader", "term", "commit", "applied", "members")
-        .print(terminal, output, groups);
-    if (answer.getBoolean("held", false)) {
+        .print(terminal, output, logs);
+    if (status.isHeld()) {
       terminal.print("Held: " + Hold.REASON + ".");
     }
-    upgrade(terminal, answer.getJsonObject("engine_level", new JsonObject()));
+    upgrade(terminal, status.engineLevel());
   }
 
   /**
    * Prints the next step if the coordinators support a newer engine level than the data has. An
    * engine level is a version of the rules by which the workflow engine processes commands.
    */
-  private void upgrade(Terminal terminal, JsonObject level) {
-    Integer used = level.getInteger("used", 0);
-    Integer newest = level.getInteger("newest", 0);
-    if (used == 0 || used.equals(newest)) {
+  private void upgrade(Terminal terminal, EngineLevel level) {
+    if (level.used().orElse(0) == 0 || level.used().equals(level.newest())) {
       return;
     }
-    JsonArray older = level.getJsonArray("older", new JsonArray());
-    JsonArray unreachable = level.getJsonArray("unreachable", new JsonArray());
+    List<String> older = level.older();
+    List<String> unreachable = level.unreachable();
     terminal.print(
         older.isEmpty() && unreachable.isEmpty()
             ? "All coordinators run the new release, but its new features are still off, so that"
@@ -185,9 +200,7 @@ public final class ClusterCommand implements CliCommand {
                 .formatted(names(older), names(unreachable)));
   }
 
-  private static String names(JsonArray nodes) {
-    return nodes.isEmpty()
-        ? "none"
-        : nodes.stream().map(Object::toString).collect(Collectors.joining(", "));
+  private static String names(List<String> nodes) {
+    return nodes.isEmpty() ? "none" : String.join(", ", nodes);
   }
 }

@@ -1,5 +1,10 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.client.DeadLetters;
+import io.distric.client.Page;
+import io.distric.client.model.DeadLetter;
+import io.distric.client.model.OperationResult;
+import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -7,8 +12,6 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +33,6 @@ import picocli.CommandLine.Parameters;
 public final class DeadLetterCommand implements CliCommand {
 
   private static final int BATCH = 100;
-  private static final String PATH = "/api/v1/dead-letters";
 
   enum Verb {
     list,
@@ -77,44 +79,37 @@ public final class DeadLetterCommand implements CliCommand {
     if (rate < 1) {
       throw CliException.usage("--rate must be 1 or more");
     }
-    NodeClient client = node.client();
+    DeadLetters letters = node.client().deadLetters();
     return switch (verb) {
       case list -> {
-        JsonArray causes = client.get(filtered(PATH + "?")).getJsonArray("causes");
         String[] columns = {
           "workflow_id", "task_definition_id", "error_code", "count", "last_failed_at", "message"
         };
-        new ItemList(columns).print(terminal, output, causes);
+        new ItemList(columns).print(terminal, output, letters.causes(filter()));
         yield ExitCode.OK;
       }
       case show -> {
-        String path = filtered(PATH + "/instances?limit=1000");
         new ItemList(
                 "workflow_instance_id", "workflow_id", "task_definition_id", "failed_at", "error")
-            .print(terminal, output, client.all(path, "instances"));
+            .print(terminal, output, letters.list(filter()).pageSize(1000));
         yield ExitCode.OK;
       }
-      case redrive -> change(terminal, client, "/retry");
-      case discard -> change(terminal, client, "/discard");
+      case redrive, discard -> change(terminal, letters);
     };
   }
 
-  private String filtered(String start) {
-    StringBuilder path = new StringBuilder(start);
-    FilterOptions.add(path, "workflow", workflow);
-    FilterOptions.add(path, "step", step);
-    FilterOptions.add(path, "error_code", errorCode);
-    return path.toString();
+  private DeadLetters.Filter filter() {
+    return new DeadLetters.Filter(workflow, step, errorCode);
   }
 
-  private int change(Terminal terminal, NodeClient client, String action)
+  private int change(Terminal terminal, DeadLetters letters)
       throws CliException, InterruptedException {
     int size = Math.min(BATCH, rate);
     boolean refused = false;
     if (!ids.isEmpty()) {
       for (int from = 0; from < ids.size(); from += size) {
         List<String> some = ids.subList(from, Math.min(ids.size(), from + size));
-        refused |= change(terminal, client, action, new JsonArray(some));
+        refused |= change(terminal, letters, some);
       }
       return refused ? ExitCode.FAILED : ExitCode.OK;
     }
@@ -123,38 +118,27 @@ public final class DeadLetterCommand implements CliCommand {
           "no instances are selected; add their ids from 'distric dead-letter show', or --workflow,"
               + " --step, --error-code or --all");
     }
-    String first = filtered(PATH + "/instances?limit=" + size);
+
     // Instances that fail again are listed before the cursor, so each one is changed once.
-    for (String path = first; !path.isEmpty(); ) {
-      JsonObject page = client.get(path);
-      JsonArray found = new JsonArray();
-      for (Object letter : page.getJsonArray("instances")) {
-        found.add(((JsonObject) letter).getString("workflow_instance_id"));
-      }
-      refused |= !found.isEmpty() && change(terminal, client, action, found);
-      String next = page.getString("next");
-      path = next == null ? "" : first + "&cursor=" + NodeClient.encoded(next);
+    for (Page<DeadLetter> page : letters.list(filter()).pageSize(size).pages()) {
+      List<String> found = page.items().stream().map(DeadLetter::instanceId).toList();
+      refused |= !found.isEmpty() && change(terminal, letters, found);
     }
     return refused ? ExitCode.FAILED : ExitCode.OK;
   }
 
   /** Changes some instances and prints the results. Returns whether one was refused. */
-  private boolean change(Terminal terminal, NodeClient client, String action, JsonArray some)
-      throws CliException, InterruptedException {
-    JsonObject body = new JsonObject().put("instances", some);
-    JsonArray results = NodeClient.json(client.post(PATH + action, body)).getJsonArray("results");
+  private boolean change(Terminal terminal, DeadLetters letters, List<String> some)
+      throws InterruptedException {
     boolean refused = false;
-    for (Object each : results) {
-      JsonObject result = (JsonObject) each;
-      JsonObject error = result.getJsonObject("error");
-      refused |= error != null;
+    for (OperationResult result :
+        verb == Verb.redrive ? letters.retry(some) : letters.discard(some)) {
+      refused |= result.error().isPresent();
+      String why = result.error().map(error -> ": " + error.message()).orElse("");
       terminal.print(
           output.json()
-              ? result.encode()
-              : result.getString("workflow_instance_id")
-                  + " "
-                  + result.getString("status")
-                  + (error == null ? "" : ": " + error.getString("message")));
+              ? AnswerJson.of(result).encode()
+              : result.instanceId() + " " + result.status() + why);
     }
     if (rate < Integer.MAX_VALUE) {
       TimeUnit.MILLISECONDS.sleep(TimeUnit.SECONDS.toMillis(some.size()) / rate);

@@ -1,13 +1,16 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.client.Client;
+import io.distric.client.Subscription;
+import io.distric.client.model.Event;
+import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
-import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,8 +30,8 @@ public final class EventCommand implements CliCommand {
   private static final List<String> DEFAULT_TYPES =
       List.of("catalog.*", "node.*", "leader.changed", "task.failed", "instance.failed");
 
-  /** Gives up after this number of failed subscriptions in a row. */
-  private static final int FAILURES_MAX = 30;
+  /** With several coordinators, the command ends if none of them answers in this time. */
+  private static final Duration RETRY_TIME = Duration.ofSeconds(30);
 
   enum Verb {
     follow
@@ -62,42 +65,23 @@ public final class EventCommand implements CliCommand {
     if (count < 1) {
       throw CliException.usage("--count must be 1 or more");
     }
-    List<NodeClient> clients = node.clients("http");
-    long left = count;
-    String cursor = from;
-    int failures = 0;
-    for (int i = 0; ; i = (i + 1) % clients.size()) {
-      StreamTail tail = new StreamTail(terminal, event -> false, this::line);
-      try {
-        return tail.run(clients.get(i), subscription(cursor), left);
-      } catch (CliException lost) {
-        failures = tail.cursor().isEmpty() ? failures + 1 : 0;
-        if (clients.size() == 1 || tail.refused() || failures >= FAILURES_MAX) {
-          throw lost;
-        }
-        terminal.printError(lost.getMessage() + "; continuing at the next coordinator");
-        left = tail.remaining();
-        cursor = tail.cursor().isEmpty() ? cursor : tail.cursor();
-        TimeUnit.SECONDS.sleep(1);
-      }
+    Client client = node.client();
+    if (client.urls().size() > 1) {
+      client = node.builder("http").retryFor(RETRY_TIME).build();
     }
+    Subscription subscription = Subscription.ALL.named(verb.name()).types(types).from(from);
+    return new StreamTail(terminal, event -> false, this::line).run(client, subscription, count);
   }
 
-  private JsonObject subscription(String cursor) {
-    JsonObject filter = new JsonObject().put("type", String.join(",", types));
-    return StreamTail.subscription(verb.name(), filter, cursor);
-  }
-
-  private String line(String frame) {
+  private String line(Event event) {
     if (output.json()) {
-      return frame;
+      return event.json().toString();
     }
-    JsonObject event = new JsonObject(frame);
     return "%s  %-16s %s  %s"
         .formatted(
-            event.getString("time"),
-            event.getString("type"),
-            event.getString("subject", "-"),
-            event.getJsonObject("data").encode());
+            event.json().text("time"),
+            event.type(),
+            event.subject().orElse("-"),
+            AnswerJson.of(event).getJsonObject("data").encode());
   }
 }

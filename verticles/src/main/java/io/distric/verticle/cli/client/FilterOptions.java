@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.client.InstanceFilter;
 import io.distric.verticle.cli.session.CliException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -47,38 +48,25 @@ final class FilterOptions {
       description = "Only the child workflows and loop elements of this instance.")
   private @Nullable String parent;
 
-  /** Adds the given options to a URL, which must already have a parameter. */
-  void addTo(StringBuilder path) {
-    add(path, "status", status);
-    add(path, "workflow", workflow);
-    add(path, "rule", rule);
-    add(path, "message", message);
-    add(path, "business_key", businessKey);
-    add(path, "error_code", errorCode);
-    add(path, "created_from", createdFrom);
-    add(path, "created_before", createdBefore);
-    add(path, "parent", parent);
+  /** Returns the filter. The node checks statuses and times, and explains their errors. */
+  InstanceFilter filter() {
+    return InstanceFilter.ALL
+        .where("status", status)
+        .workflow(workflow)
+        .rule(rule)
+        .message(message)
+        .businessKey(businessKey)
+        .errorCode(errorCode)
+        .where("created_from", createdFrom)
+        .where("created_before", createdBefore)
+        .parent(parent);
   }
 
-  /**
-   * Returns the path for signals to the instance with the given workflow and business key; null if
-   * no business key is given.
-   */
-  @Nullable String signalsPath() throws CliException {
-    if (businessKey == null) {
-      return null;
-    }
-    if (workflow == null) {
-      throw CliException.usage("add the workflow of the instance: --workflow ID");
-    }
-    return "/api/v1/workflows/%s/signals?business_key=%s"
-        .formatted(NodeClient.encoded(workflow), NodeClient.encoded(businessKey));
+  @Nullable String businessKey() {
+    return businessKey;
   }
 
-  /** Adds a parameter to a URL, unless it is null. */
-  static void add(StringBuilder path, String name, @Nullable Object value) {
-    if (value != null) {
-      path.append('&').append(name).append('=').append(NodeClient.encoded(value.toString()));
-    }
+  String requiredWorkflow() throws CliException {
+    return CliException.required(workflow, "add the workflow of the instance: --workflow ID");
   }
 }

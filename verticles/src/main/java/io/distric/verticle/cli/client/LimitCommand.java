@@ -1,14 +1,13 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.client.model.TaskLimit;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.net.http.HttpRequest.BodyPublishers;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,8 +21,6 @@ import picocli.CommandLine.Parameters;
       "Example: distric limit set http.post --rate 10/1s --running 5"
     })
 public final class LimitCommand implements CliCommand {
-
-  private static final String PATH = "/api/v1/task-limits";
 
   enum Verb {
     list,
@@ -53,31 +50,27 @@ public final class LimitCommand implements CliCommand {
   private @Nullable Integer running;
 
   @Override
-  public int run(Session session) throws CliException, InterruptedException {
-    JsonArray limits =
+  public int run(Session session) throws CliException {
+    List<TaskLimit> limits =
         switch (verb) {
-          case list -> node.client().get(PATH).getJsonArray("limits");
-          case set -> JsonArray.of(set());
-          case remove -> JsonArray.of(NodeClient.json(node.client().delete(path())));
+          case list -> node.client().workers().limits();
+          case set -> List.of(set());
+          case remove -> List.of(node.client().workers().removeLimit(type()));
         };
     new ItemList("task_type", "rate", "running").print(session.terminal(), output, limits);
     return ExitCode.OK;
   }
 
-  private JsonObject set() throws CliException, InterruptedException {
+  private TaskLimit set() throws CliException {
     if (rate == null && running == null) {
       throw CliException.usage(
           "set needs --rate, --running or both, such as --rate 10/1s --running 5");
     }
-    StringBuilder path = new StringBuilder(path() + "?");
-    FilterOptions.add(path, "rate", rate);
-    FilterOptions.add(path, "running", running);
-    return NodeClient.json(
-        node.client().send("PUT", path.toString(), null, BodyPublishers.noBody()));
+    String limited = type();
+    return node.client().workers().limit(limited, rate, running);
   }
 
-  private String path() throws CliException {
-    String given = CliException.required(type, "give a task type: distric limit " + verb + " TYPE");
-    return PATH + "/" + NodeClient.encoded(given);
+  private String type() throws CliException {
+    return CliException.required(type, "give a task type: distric limit " + verb + " TYPE");
   }
 }

@@ -1,19 +1,20 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.client.Client;
+import io.distric.client.Message;
+import io.distric.client.Receipts;
+import io.distric.client.Subscription;
 import io.distric.dsl.source.TextFiles;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -89,33 +90,25 @@ public final class MessageCommand implements CliCommand {
     if (count < 1) {
       throw CliException.usage("--count must be 1 or more");
     }
-    NodeClient client = node.client();
+    Client client = node.client();
     return switch (verb) {
       case send -> {
-        send(terminal, client, type, wait ? "?wait=result" : "");
+        Message one = Message.encoded(type, body(terminal));
+        send(terminal, client, wait ? one.awaitingResults() : one);
         yield ExitCode.OK;
       }
-      case batch ->
-          isAccepted(send(terminal, client, batchType(), "")) ? ExitCode.OK : ExitCode.FAILED;
-      case tail -> new StreamTail(terminal).run(client, subscription(), count);
+      case batch -> {
+        Receipts receipts = send(terminal, client, Message.encoded(batchType(), body(terminal)));
+        yield receipts.hasRefusals() ? ExitCode.FAILED : ExitCode.OK;
+      }
+      case tail -> new StreamTail(terminal, event -> false).run(client, subscription(), count);
     };
   }
 
-  private String send(Terminal terminal, NodeClient client, String contentType, String query)
-      throws Exception {
-    String answer = client.post("/api/v1/messages" + query, contentType, body(terminal)).body();
-    terminal.print(answer.stripTrailing());
-    return answer;
-  }
-
-  /** Returns true if the node accepted all messages of a batch. */
-  private static boolean isAccepted(String answer) {
-    Stream<?> receipts =
-        answer.startsWith("[")
-            ? new JsonArray(answer).stream()
-            : answer.lines().filter(line -> !line.isBlank()).map(JsonObject::new);
-    return receipts.noneMatch(
-        receipt -> receipt instanceof JsonObject object && object.containsKey("error"));
+  private static Receipts send(Terminal terminal, Client client, Message messages) {
+    Receipts receipts = client.messages().sendAll(messages);
+    terminal.print(receipts.text().stripTrailing());
+    return receipts;
   }
 
   private String batchType() {
@@ -145,17 +138,12 @@ public final class MessageCommand implements CliCommand {
         : bytes;
   }
 
-  private JsonObject subscription() {
-    JsonObject filter = new JsonObject();
-    put(filter, "message_id", message);
-    put(filter, "workflow_id", workflow);
-    put(filter, "workflow_instance_id", instance);
-    return StreamTail.subscription("tail", filter, from);
-  }
-
-  private static void put(JsonObject filter, String key, @Nullable String value) {
-    if (value != null) {
-      filter.put(key, value);
-    }
+  private Subscription subscription() {
+    return Subscription.ALL
+        .named("tail")
+        .message(message)
+        .workflow(workflow)
+        .instance(instance)
+        .from(from);
   }
 }

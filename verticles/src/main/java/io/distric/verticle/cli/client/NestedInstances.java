@@ -1,6 +1,10 @@
 package io.distric.verticle.cli.client;
 
-import io.distric.verticle.cli.session.CliException;
+import io.distric.client.Client;
+import io.distric.client.InstanceFilter;
+import io.distric.client.Page;
+import io.distric.client.model.Instance;
+import io.distric.verticle.cli.session.AnswerJson;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -12,16 +16,15 @@ final class NestedInstances {
   /** Maximum number of instances. Each one that has further ones costs a request. */
   private static final int INSTANCES_MAX = 100;
 
-  private final NodeClient client;
+  private final Client client;
   private final List<JsonObject> found = new ArrayList<>();
   private final List<String> incomplete = new ArrayList<>();
 
-  private NestedInstances(NodeClient client) {
+  private NestedInstances(Client client) {
     this.client = client;
   }
 
-  static NestedInstances of(JsonObject instance, NodeClient client)
-      throws CliException, InterruptedException {
+  static NestedInstances of(JsonObject instance, Client client) {
     NestedInstances nested = new NestedInstances(client);
     nested.addBelow(instance, "");
     return nested;
@@ -39,7 +42,7 @@ final class NestedInstances {
     return "distric instance list --parent " + instance.getString("workflow_instance_id");
   }
 
-  private void addBelow(JsonObject parent, String path) throws CliException, InterruptedException {
+  private void addBelow(JsonObject parent, String path) {
     if (!areIn(parent)) {
       return;
     }
@@ -49,13 +52,14 @@ final class NestedInstances {
       return;
     }
     String id = parent.getString("workflow_instance_id");
-    JsonObject page = client.get("/api/v1/instances?limit=" + room + "&parent=" + id);
-    if (page.getString("next") != null) {
+    Page<Instance> page =
+        client.instances().list(InstanceFilter.ALL.parent(id)).pageSize(room).page();
+    if (page.next().isPresent()) {
       incomplete.add(command(parent));
     }
     List<JsonObject> children =
-        page.getJsonArray("instances").stream()
-            .map(JsonObject.class::cast)
+        page.items().stream()
+            .map(AnswerJson::of)
             .map(child -> child.put("path", path + child.getString("parent_task")))
             .toList()
             .reversed();

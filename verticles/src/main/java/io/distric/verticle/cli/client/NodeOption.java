@@ -1,35 +1,31 @@
 package io.distric.verticle.cli.client;
 
 import io.distric.api.ProblemCode;
+import io.distric.client.Client;
+import io.distric.client.ClientBuilder;
 import io.distric.security.ClientTls;
 import io.distric.verticle.cli.session.CliException;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import javax.net.ssl.SSLContext;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Address and key of the node that a command uses. */
 public final class NodeOption {
 
-  private static final Map<String, Integer> DEFAULT_PORTS = Map.of("http", 80, "https", 443);
-  private static final int PORT_MAX = 65_535;
   private static final char DELETE = 0x7f;
 
   @Option(
       names = "--url",
       paramLabel = "URL",
       defaultValue = "${env:DISTRIC_URL}",
-      description = "URL of the node; default: the local node whose data folder is --data.")
+      description =
+          "URL of the node, or of several coordinators with commas between them; default: the local"
+              + " node whose data folder is --data.")
   private @Nullable String url;
 
   @Option(
@@ -59,58 +55,35 @@ public final class NodeOption {
     return data;
   }
 
-  public NodeClient client() throws CliException {
-    return client(url == null || url.isBlank() ? localUrl("http") : url.strip());
+  /** Returns a client that asks each coordinator at most once, so that commands fail fast. */
+  public Client client() throws CliException {
+    return builder("http").build();
   }
 
   /**
-   * Returns a client for each of the URLs in {@code --url}, which commas separate, or for the local
-   * node.
+   * Returns the settings of {@link #client}.
    *
    * @param protocol name of the port of the local node, as in {@code node.json}
    */
-  public List<NodeClient> clients(String protocol) throws CliException {
-    if (url == null || url.isBlank()) {
-      return List.of(client(localUrl(protocol)));
-    }
-    List<NodeClient> clients = new ArrayList<>();
-    for (String one : url.split(",", -1)) {
-      clients.add(client(one.strip()));
-    }
-    return clients;
-  }
-
-  private NodeClient client(String address) throws CliException {
-    URI base = base(address);
-    String secret = key == null || key.isBlank() ? storedKey() : checked(key.strip());
-    return new NodeClient(base, secret, NodeClient.TIMEOUT, trust());
-  }
-
-  private @Nullable SSLContext trust() throws CliException {
+  public ClientBuilder builder(String protocol) throws CliException {
+    ClientBuilder builder =
+        Client.builder()
+            .url(url == null || url.isBlank() ? localUrl(protocol) : url)
+            .key(key())
+            .retryFor(Duration.ZERO);
     if (authorities == null || authorities.toString().isBlank()) {
-      return null;
+      return builder;
     }
     try {
-      return ClientTls.trusting("--authorities", authorities);
+      return builder.tls(ClientTls.trusting("--authorities", authorities));
     } catch (IOException e) {
       throw CliException.usage(String.valueOf(e.getMessage()));
     }
   }
 
-  private static URI base(String url) throws CliException {
-    try {
-      URI base = new URI(url);
-      String scheme = String.valueOf(base.getScheme()).toLowerCase(Locale.ROOT);
-      int port = base.getPort() >= 0 ? base.getPort() : DEFAULT_PORTS.getOrDefault(scheme, 0);
-      if (DEFAULT_PORTS.containsKey(scheme) && base.getHost() != null && port <= PORT_MAX) {
-        // A proxy can serve the node below a path. Users may also copy the address of a route.
-        String path = base.getPath().replaceFirst("(/api/v1.*|/health/.*|/metrics|/+)$", "");
-        return new URI(scheme, null, base.getHost(), port, path, null, null);
-      }
-    } catch (URISyntaxException e) {
-      // Reported below, like other unusable addresses.
-    }
-    throw CliException.usage("'" + url + "' is not a URL such as http://127.0.0.1:8080");
+  /** Returns the key for the node; null if there is none. */
+  public @Nullable String key() throws CliException {
+    return key == null || key.isBlank() ? storedKey() : checked(key.strip());
   }
 
   private static String checked(String key) throws CliException {

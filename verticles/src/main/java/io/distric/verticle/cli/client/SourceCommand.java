@@ -1,12 +1,12 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.client.model.SourceList;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
-import io.vertx.core.json.JsonObject;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -35,14 +35,12 @@ public final class SourceCommand implements CliCommand {
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    JsonObject found = node.client().get("/api/v1/sources");
+    SourceList found = node.client().cluster().sources();
     switch (verb) {
-      case list ->
-          new ItemList("name", "lag", "state")
-              .print(terminal, output, found.getJsonArray("sources"));
+      case list -> new ItemList("name", "lag", "state").print(terminal, output, found.sources());
       case refused ->
           new ItemList("partition", "offset", "refused_at", "error")
-              .print(terminal, output, found.getJsonArray("refused"));
+              .print(terminal, output, found.refused());
     }
     return ExitCode.OK;
   }

@@ -1,5 +1,7 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.client.model.AccessKey;
+import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -7,8 +9,6 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -28,8 +28,6 @@ import picocli.CommandLine.Parameters;
           + " nothing uses it: list shows the last use of each key, to the hour."
     })
 public final class TokenCommand implements CliCommand {
-
-  private static final String PATH = "/api/v1/tokens";
 
   enum Verb {
     create,
@@ -69,13 +67,13 @@ public final class TokenCommand implements CliCommand {
       case create -> create(terminal);
       case list ->
           new ItemList("token_id", "client", "roles", "created_at", "expires_at", "used_at")
-              .print(terminal, output, node.client().get(PATH).getJsonArray("tokens"));
+              .print(terminal, output, node.client().access().keys());
       case revoke -> revoke(terminal);
     }
     return ExitCode.OK;
   }
 
-  private void create(Terminal terminal) throws CliException, InterruptedException {
+  private void create(Terminal terminal) throws CliException {
     String client =
         CliException.required(
             subject,
@@ -83,22 +81,19 @@ public final class TokenCommand implements CliCommand {
     if (roles.isEmpty()) {
       throw CliException.usage("create needs --role, for example --role client");
     }
-    JsonObject body = new JsonObject().put("client", client).put("roles", new JsonArray(roles));
-    if (days != null) {
-      body.put("expires_at", Instant.now().plus(days, ChronoUnit.DAYS).toString());
-    }
-    JsonObject token = NodeClient.json(node.client().post(PATH, body));
+    Instant expiresAt = days == null ? null : Instant.now().plus(days, ChronoUnit.DAYS);
+    AccessKey token = node.client().access().createKey(client, roles, expiresAt);
     // Only the key, so that scripts can store the output in a file.
-    terminal.print(output.json() ? token.encode() : token.getString("key"));
+    terminal.print(output.json() ? AnswerJson.of(token).encode() : token.secret().orElseThrow());
   }
 
-  private void revoke(Terminal terminal) throws CliException, InterruptedException {
+  private void revoke(Terminal terminal) throws CliException {
     String id =
         CliException.required(subject, "revoke needs the id of a key, see distric token list");
-    JsonObject token = NodeClient.json(node.client().delete(PATH + "/" + NodeClient.encoded(id)));
+    AccessKey token = node.client().access().revokeKey(id);
     terminal.print(
         output.json()
-            ? token.encode()
-            : "key %s of client '%s' is revoked".formatted(id, token.getString("client")));
+            ? AnswerJson.of(token).encode()
+            : "key %s of client '%s' is revoked".formatted(id, token.client()));
   }
 }

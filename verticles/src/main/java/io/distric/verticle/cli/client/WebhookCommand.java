@@ -1,5 +1,7 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.client.model.Webhook;
+import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -7,8 +9,6 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -24,8 +24,6 @@ import picocli.CommandLine.Parameters;
           + " list: shows all webhooks, and whether their requests fail. delete ID: ends a webhook."
     })
 public final class WebhookCommand implements CliCommand {
-
-  private static final String PATH = "/api/v1/webhooks";
 
   enum Verb {
     create,
@@ -68,13 +66,13 @@ public final class WebhookCommand implements CliCommand {
       case create -> create(terminal);
       case list ->
           new ItemList("webhook_id", "status", "url", "types", "delivered_at", "error")
-              .print(terminal, output, node.client().get(PATH).getJsonArray("webhooks"));
+              .print(terminal, output, node.client().webhooks().list());
       case delete -> delete(terminal);
     }
     return ExitCode.OK;
   }
 
-  private void create(Terminal terminal) throws CliException, InterruptedException {
+  private void create(Terminal terminal) throws CliException {
     String url =
         CliException.required(
             subject,
@@ -82,21 +80,20 @@ public final class WebhookCommand implements CliCommand {
     if (types.isEmpty()) {
       throw CliException.usage("create needs --type, for example --type task.failed");
     }
-    JsonObject body =
-        new JsonObject().put("url", url).put("types", new JsonArray(types)).put("from", from);
-    JsonObject webhook = NodeClient.json(node.client().post(PATH, body));
+    Webhook webhook = node.client().webhooks().create(url, types, from);
     // Only the secret, so that scripts can store the output in a file.
-    terminal.print(output.json() ? webhook.encode() : webhook.getString("secret"));
+    terminal.print(
+        output.json() ? AnswerJson.of(webhook).encode() : webhook.secret().orElseThrow());
   }
 
-  private void delete(Terminal terminal) throws CliException, InterruptedException {
+  private void delete(Terminal terminal) throws CliException {
     String id =
         CliException.required(
             subject, "delete needs the id of a webhook, see distric webhook list");
-    JsonObject webhook = NodeClient.json(node.client().delete(PATH + "/" + NodeClient.encoded(id)));
+    Webhook webhook = node.client().webhooks().delete(id);
     terminal.print(
         output.json()
-            ? webhook.encode()
-            : "webhook %s to %s is deleted".formatted(id, webhook.getString("url")));
+            ? AnswerJson.of(webhook).encode()
+            : "webhook %s to %s is deleted".formatted(id, webhook.url()));
   }
 }

@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.client;
 
-import io.distric.verticle.cli.session.CliException;
+import io.distric.client.Client;
+import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Terminal;
@@ -12,12 +13,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Prints what an instance or one of its tasks waits for, and its attempts. */
-record WhyReport(Terminal terminal, OutputOption output, NodeClient client) {
+record WhyReport(Terminal terminal, OutputOption output, Client client) {
 
   private static final String STEP = "task_definition_id";
 
   /** Includes the tasks of loops and child workflows. */
-  void printInstance(JsonObject instance) throws CliException, InterruptedException {
+  void printInstance(JsonObject instance) {
     NestedInstances nested = NestedInstances.of(instance, client);
     List<JsonObject> tasks = objects(instance, "tasks");
     tasks.addAll(nested.tasks("tasks"));
@@ -32,8 +33,9 @@ record WhyReport(Terminal terminal, OutputOption output, NodeClient client) {
     nested.incomplete().forEach(command -> terminal.err().println("for more, run " + command));
   }
 
-  void printTask(JsonObject task) throws CliException, InterruptedException {
-    JsonObject instance = client.get("/api/v1/instances/" + task.getString("workflow_instance_id"));
+  void printTask(JsonObject task) {
+    JsonObject instance =
+        AnswerJson.of(client.instance(task.getString("workflow_instance_id")).get());
     List<JsonObject> past = objects(instance, "past_attempts");
     past.removeIf(attempt -> !task.getString(STEP).equals(attempt.getString(STEP)));
     print(task, instance, List.of(task.copy()), past);

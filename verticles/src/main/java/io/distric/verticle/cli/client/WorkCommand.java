@@ -1,6 +1,15 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.client.Client;
+import io.distric.client.InstanceHandle;
+import io.distric.client.Listing;
+import io.distric.client.Page;
+import io.distric.client.ProblemException;
+import io.distric.client.Signal;
 import io.distric.client.json.Json;
+import io.distric.client.model.Instance;
+import io.distric.client.model.View;
+import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -12,8 +21,6 @@ import io.distric.verticle.cli.session.Terminal;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -93,7 +100,7 @@ public final class WorkCommand implements CliCommand {
   @Option(names = "--now", description = "For cancel: end the instance without undoing its tasks.")
   private boolean now;
 
-  /** {@code instances} or {@code tasks}, as in URLs. */
+  /** {@code instance} or {@code task}. */
   private final String kind;
 
   private final ItemList columns;
@@ -106,13 +113,13 @@ public final class WorkCommand implements CliCommand {
   public static CommandLine instances() {
     ItemList columns =
         new ItemList("workflow_instance_id", "workflow_id", "status", "message_id", "created_at");
-    return new CommandLine(new WorkCommand("instances", columns));
+    return new CommandLine(new WorkCommand("instance", columns));
   }
 
   public static CommandLine tasks() {
     ItemList columns =
         new ItemList("task_instance_id", "task_definition_id", "status", "attempt", "started_at");
-    return new CommandLine(new WorkCommand("tasks", columns));
+    return new CommandLine(new WorkCommand("task", columns));
   }
 
   @Override
@@ -120,106 +127,109 @@ public final class WorkCommand implements CliCommand {
     Terminal terminal = session.terminal();
     switch (verb) {
       case list -> list(terminal, node.client());
-      case show -> show(terminal, node.client().get("/api/v1/" + kind + "/" + id()));
+      case show ->
+          show(
+              terminal,
+              isTask() ? node.client().instances().task(id()) : instance(node.client()).get());
       case why -> why(terminal, node.client());
-      case cancel -> show(terminal, cancel(node.client()));
+      case cancel -> show(terminal, cancel(instance(node.client())));
       case retry -> show(terminal, retry(terminal, node.client()));
       case signal -> show(terminal, signal(terminal, node.client()));
-      case move ->
-          show(terminal, node.client().post(instance() + "/move?to=" + NodeClient.encoded(to)));
+      case move -> show(terminal, instance(node.client()).move(to));
     }
     return ExitCode.OK;
   }
 
-  private void list(Terminal terminal, NodeClient client)
-      throws CliException, InterruptedException {
-    StringBuilder path = new StringBuilder("/api/v1/" + kind + "?limit=" + limit);
-    filter.addTo(path);
-    FilterOptions.add(path, "cursor", cursor);
-    JsonObject page = client.get(path.toString());
-    columns.print(terminal, output, page.getJsonArray(kind));
-    String next = page.getString("next");
-    if (next != null && !output.json() && !output.names()) {
-      terminal.err().println("for more, add --cursor " + next);
+  private boolean isTask() {
+    return kind.equals("task");
+  }
+
+  private void list(Terminal terminal, Client client) {
+    Listing<? extends View> all =
+        isTask()
+            ? client.instances().tasks(filter.filter())
+            : client.instances().list(filter.filter());
+    Page<? extends View> page = all.pageSize(limit).from(cursor).page();
+    columns.print(terminal, output, page.items());
+    if (!output.json() && !output.names()) {
+      page.next().ifPresent(next -> terminal.err().println("for more, add --cursor " + next));
     }
   }
 
   private String id() throws CliException {
-    return NodeClient.encoded(
-        CliException.required(
-            id,
-            "give an id: distric %s %s ID".formatted(kind.substring(0, kind.length() - 1), verb)));
+    return CliException.required(id, "give an id: distric %s %s ID".formatted(kind, verb));
   }
 
-  private JsonObject cancel(NodeClient client) throws CliException, InterruptedException {
-    StringBuilder path = new StringBuilder(instance() + "/cancel?now=" + now);
-    FilterOptions.add(path, "reason", reason);
-    return client.post(path.toString());
+  private Instance cancel(InstanceHandle instance) {
+    return now ? instance.cancelNow(reason) : instance.cancel(reason);
   }
 
-  private JsonObject retry(Terminal terminal, NodeClient client)
-      throws CliException, InterruptedException {
-    String path = instance() + "/retry" + (from == null ? "" : "?from=" + NodeClient.encoded(from));
-    JsonObject instance = client.post(path);
-    String workflow = instance.getString("workflow_id", "");
-    long used = instance.getLong("workflow_version", 0L);
-    HttpResponse<String> stored =
-        client.answer("/api/v1/workflows/" + NodeClient.encoded(workflow));
-    long newest = stored.statusCode() == 200 ? NodeClient.json(stored).getLong("version", 0L) : 0;
-    if (newest > used) {
+  private Instance retry(Terminal terminal, Client client) throws CliException {
+    Instance instance = from == null ? instance(client).retry() : instance(client).retryFrom(from);
+    long newest = newestVersion(client, instance.workflowId());
+    if (newest > instance.workflowVersion()) {
       terminal
           .err()
           .println(
               ("the instance continues with version %d of workflow '%s', but there is version %d;"
                       + " to use that, run 'distric instance move %s' before a retry")
-                  .formatted(used, workflow, newest, id));
+                  .formatted(instance.workflowVersion(), instance.workflowId(), newest, id));
     }
     return instance;
   }
 
-  private JsonObject signal(Terminal terminal, NodeClient client)
-      throws CliException, InterruptedException, IOException {
-    String byKey = filter.signalsPath();
+  /** Returns 0 if the workflow was deleted, or if the key may not read it. */
+  private static long newestVersion(Client client, String workflow) {
+    try {
+      return client.catalog().workflows().get(workflow).version();
+    } catch (ProblemException unreadable) {
+      return 0;
+    }
+  }
+
+  private Instance signal(Terminal terminal, Client client) throws CliException, IOException {
+    String businessKey = filter.businessKey();
+    String workflow = businessKey == null ? "" : filter.requiredWorkflow();
     // With a business key, the name of the signal is the first argument.
-    String name = byKey == null ? signal : id;
-    if (name == null || (byKey != null && signal != null)) {
+    String name = businessKey == null ? signal : id;
+    if (name == null || (businessKey != null && signal != null)) {
       throw CliException.usage(
           "give the name of the signal, and either the id or the business key of the instance:"
               + " distric instance signal ID NAME, or distric instance signal NAME --workflow ID"
               + " --business-key KEY");
     }
-    // Also called with a business key, because instance() refuses distric task signal.
-    String byId = instance() + "/signals";
-    String path = byKey == null ? byId : byKey;
-    // The payload is not parsed here, so that its numbers stay exact.
-    String body = "{\"name\":%s,\"payload\":%s}".formatted(Json.write(name), data.read(terminal));
-    JsonObject instance =
-        NodeClient.json(
-            client.postOnce(path, body.getBytes(StandardCharsets.UTF_8), idempotencyKey));
-    instance
-        .getJsonArray("warnings", new JsonArray())
-        .forEach(warning -> terminal.printError("warning: " + warning));
+    requireInstances();
+    Signal sent = new Signal(name, Json.raw(data.read(terminal)), idempotencyKey);
+    Instance instance =
+        businessKey == null
+            ? instance(client).signal(sent)
+            : client.instances().signal(workflow, businessKey, sent);
+    instance.warnings().forEach(warning -> terminal.printError("warning: " + warning));
     return instance;
   }
 
-  private String instance() throws CliException {
-    if (!kind.equals("instances")) {
+  private InstanceHandle instance(Client client) throws CliException {
+    requireInstances();
+    return client.instance(id());
+  }
+
+  private void requireInstances() throws CliException {
+    if (isTask()) {
       throw CliException.usage("this is only possible for instances: distric instance " + verb);
     }
-    return "/api/v1/instances/" + id();
   }
 
-  private void why(Terminal terminal, NodeClient client) throws CliException, InterruptedException {
-    JsonObject item = client.get("/api/v1/" + kind + "/" + id());
+  private void why(Terminal terminal, Client client) throws CliException {
     WhyReport report = new WhyReport(terminal, output, client);
-    if (kind.equals("tasks")) {
-      report.printTask(item);
+    if (isTask()) {
+      report.printTask(AnswerJson.of(client.instances().task(id())));
     } else {
-      report.printInstance(item);
+      report.printInstance(AnswerJson.of(instance(client).get()));
     }
   }
 
-  private void show(Terminal terminal, JsonObject item) {
+  private void show(Terminal terminal, View answer) {
+    JsonObject item = AnswerJson.of(answer);
     if (output.json()) {
       terminal.print(item.encode());
       return;

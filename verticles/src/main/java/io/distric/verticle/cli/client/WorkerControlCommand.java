@@ -1,16 +1,15 @@
 package io.distric.verticle.cli.client;
 
 import io.distric.api.ProblemCode;
+import io.distric.client.model.Worker;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -69,12 +68,12 @@ public final class WorkerControlCommand implements CliCommand {
   }
 
   @Override
-  public int run(Session session) throws CliException, InterruptedException {
+  public int run(Session session) throws CliException {
     if (verb == Verb.REMOVE && instances != null) {
       throw CliException.usage(
           "distric worker remove ends all instances; to keep some, use distric worker scale");
     }
-    JsonArray workers =
+    List<Worker> workers =
         switch (verb) {
           case LIST -> workers();
           case DEPLOY -> deploy(instances == null ? 1 : instances);
@@ -86,32 +85,30 @@ public final class WorkerControlCommand implements CliCommand {
     return ExitCode.OK;
   }
 
-  private JsonArray workers() throws CliException, InterruptedException {
-    return node.client().get("/api/v1/workers").getJsonArray("workers");
+  private List<Worker> workers() throws CliException {
+    return node.client().workers().list();
   }
 
-  private JsonArray deploy(int wanted) throws CliException, InterruptedException {
+  private List<Worker> deploy(int wanted) throws CliException {
     String name = host();
-    Optional<JsonObject> running =
+    long running =
         workers().stream()
-            .map(JsonObject.class::cast)
-            .filter(worker -> worker.getString("worker").equals(name))
-            .filter(worker -> worker.getInteger("instances", 0) > 0)
-            .findFirst();
-    if (running.isPresent()) {
+            .filter(worker -> worker.name().equals(name))
+            .mapToLong(worker -> worker.instances().orElse(0))
+            .sum();
+    if (running > 0) {
       throw CliException.of(
           ProblemCode.USAGE,
           "the worker '%s' has instances already: %d; to change this, use distric worker scale"
-              .formatted(name, running.get().getInteger("instances")),
+              .formatted(name, running),
           ExitCode.CONFLICT);
     }
     return scale(wanted);
   }
 
-  private JsonArray scale(int wanted) throws CliException, InterruptedException {
-    String path =
-        "/api/v1/workers/%s/scale?instances=%d".formatted(NodeClient.encoded(host()), wanted);
-    return JsonArray.of(node.client().post(path));
+  private List<Worker> scale(int wanted) throws CliException {
+    String name = host();
+    return List.of(node.client().workers().scale(name, wanted));
   }
 
   private String host() throws CliException {

@@ -1,5 +1,19 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.client.Client;
+import io.distric.client.DistricException;
+import io.distric.client.InstanceFilter;
+import io.distric.client.InstanceHandle;
+import io.distric.client.RunOptions;
+import io.distric.client.Subscription;
+import io.distric.client.json.Json;
+import io.distric.client.model.Event;
+import io.distric.client.model.Instance;
+import io.distric.client.model.Receipt;
+import io.distric.client.model.Result;
+import io.distric.client.model.Status;
+import io.distric.client.model.Violation;
+import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -7,10 +21,9 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -60,12 +73,12 @@ public final class WorkflowCommand implements CliCommand {
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    NodeClient client = node.client();
+    Client client = node.client();
     return switch (verb) {
       case run -> start(terminal, client);
       case list -> {
         new ItemList("id", "title", "version", "origin")
-            .print(terminal, output, client.all("/api/v1/workflows?limit=1000", "workflows"));
+            .print(terminal, output, client.catalog().workflows().list().pageSize(1000));
         yield ExitCode.OK;
       }
       case show -> show(terminal, client);
@@ -74,47 +87,38 @@ public final class WorkflowCommand implements CliCommand {
   }
 
   private String id() throws CliException {
-    return NodeClient.encoded(
-        CliException.required(id, "give an id: distric workflow %s ID".formatted(verb)));
+    return CliException.required(id, "give an id: distric workflow %s ID".formatted(verb));
   }
 
   /** Starts a workflow. The exit code is 1 if it was awaited and did not complete. */
-  private int start(Terminal terminal, NodeClient client)
-      throws CliException, InterruptedException, IOException {
-    String path = "/api/v1/workflows/" + id() + "/run?wait=" + (wait ? "result" : "accepted");
-    if (businessKey != null) {
-      path += "&business_key=" + NodeClient.encoded(businessKey);
-    }
-    byte[] input = data.read(terminal).getBytes(StandardCharsets.UTF_8);
-    JsonObject receipt = NodeClient.json(client.post(path, "application/json", input));
-    JsonArray results = receipt.getJsonArray("results");
-    for (Object each : receipt.getJsonArray("violations", new JsonArray())) {
-      JsonObject violation = (JsonObject) each;
-      terminal.printError(
-          "warning: the input "
-              + violation.getString("pointer")
-              + " "
-              + violation.getString("reason"));
+  private int start(Terminal terminal, Client client) throws CliException, IOException {
+    RunOptions options = RunOptions.NONE.businessKey(businessKey);
+    Receipt receipt =
+        client
+            .instances()
+            .start(id(), Json.raw(data.read(terminal)), wait ? options.awaitingResult() : options);
+    List<Result> results = receipt.results();
+    for (Violation violation : receipt.violations()) {
+      terminal.printError("warning: the input " + violation.pointer() + " " + violation.reason());
     }
     if (output.json()) {
-      terminal.print(receipt.encode());
-    } else if (results == null) {
-      terminal.print(receipt.getJsonArray("instances").getString(0));
+      terminal.print(AnswerJson.of(receipt).encode());
+    } else if (results.isEmpty()) {
+      terminal.print(receipt.instances().getFirst());
     } else {
       new ItemList("workflow_instance_id", "status", "output", "error")
           .print(terminal, output, results);
     }
-    boolean completed =
-        results == null || results.getJsonObject(0).getString("status").equals("completed");
+    boolean completed = results.isEmpty() || results.getFirst().status() == Status.COMPLETED;
     return completed ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  private int show(Terminal terminal, NodeClient client) throws CliException, InterruptedException {
-    JsonObject workflow = client.get("/api/v1/workflows/" + id());
-    JsonArray instances =
-        client.get("/api/v1/instances?limit=10&workflow=" + id()).getJsonArray("instances");
+  private int show(Terminal terminal, Client client) throws CliException {
+    JsonObject workflow = AnswerJson.of(client.catalog().workflows().get(id()));
+    List<Instance> instances =
+        client.instances().list(InstanceFilter.ALL.workflow(id())).pageSize(10).page().items();
     if (output.json()) {
-      terminal.print(workflow.put("instances", instances).encode());
+      terminal.print(workflow.put("instances", AnswerJson.ofAll(instances)).encode());
       return ExitCode.OK;
     }
     terminal.print(workflow.encodePrettily());
@@ -124,24 +128,19 @@ public final class WorkflowCommand implements CliCommand {
     return ExitCode.OK;
   }
 
-  private int watch(Terminal terminal, NodeClient client)
-      throws CliException, InterruptedException {
-    String path = "/api/v1/instances/" + id();
-    String instance = client.get(path).getString("workflow_instance_id");
-    JsonObject filter = new JsonObject().put("workflow_instance_id", instance);
-    return new StreamTail(terminal, event -> isLast(event, client, path), frame -> frame)
-        .run(client, StreamTail.subscription("watch", filter, "start"), Long.MAX_VALUE);
+  private int watch(Terminal terminal, Client client) throws CliException {
+    InstanceHandle instance = client.instance(id());
+    Subscription events =
+        Subscription.ALL.named("watch").instance(instance.get().id()).from(Subscription.START);
+    return new StreamTail(terminal, event -> isLast(event, instance))
+        .run(client, events, Long.MAX_VALUE);
   }
 
   /** Also asks the node, because an instance can be retried after its event instance.failed. */
-  private static boolean isLast(JsonObject event, NodeClient client, String path) {
+  private static boolean isLast(Event event, InstanceHandle instance) {
     try {
-      return ENDS.contains(event.getString("type"))
-          && client.get(path).getString("completed_at") != null;
-    } catch (CliException e) {
-      return true;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      return ENDS.contains(event.type()) && instance.get().completedAt().isPresent();
+    } catch (DistricException e) {
       return true;
     }
   }

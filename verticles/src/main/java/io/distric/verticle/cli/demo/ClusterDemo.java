@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.demo;
 
+import io.distric.client.Client;
 import io.distric.verticle.cli.local.LocalCluster;
 import io.distric.verticle.cli.local.LocalNode;
 import io.distric.verticle.cli.node.Nodes;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 
@@ -17,6 +19,7 @@ final class ClusterDemo {
 
   private static final int COORDINATORS = 3;
   private static final int WORKERS = 2;
+  private static final Duration RETRY_TIME = Duration.ofSeconds(60);
 
   /** The replicated log whose leader is killed. */
   private static final String LOG = "tasks-0";
@@ -43,7 +46,8 @@ final class ClusterDemo {
       terminal.print("starting %d coordinators and %d workers".formatted(COORDINATORS, WORKERS));
       cluster.start(
           new LocalCluster.Plan(COORDINATORS, WORKERS, catalog.toString(), false), Map.of());
-      boolean complete = new DemoRun(terminal, cluster.clients(), () -> kill(cluster)).run();
+      Client client = cluster.client().orElseThrow().retryFor(RETRY_TIME).build();
+      boolean complete = new DemoRun(terminal, client, () -> kill(cluster)).run();
       terminal.print("the bank answered " + bank.requests() + " requests");
       if (keep) {
         terminal.print("the cluster keeps running in " + folder + "; Ctrl-C stops it");

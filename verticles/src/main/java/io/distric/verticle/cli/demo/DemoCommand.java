@@ -1,18 +1,16 @@
 package io.distric.verticle.cli.demo;
 
+import io.distric.client.Client;
 import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
-import io.distric.verticle.cli.client.NodeClient;
 import io.distric.verticle.cli.node.Nodes;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.RunningNode;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -67,9 +65,9 @@ public final class DemoCommand implements CliCommand {
     terminal.print("node " + node.nodeId() + " is ready: " + node.url());
     terminal.print("simulated bank for its tasks: " + bank.url());
     try {
-      NodeClient client = new NodeClient(URI.create(node.url()), node.key().orElse(null));
+      Client client = Client.builder().url(node.url()).key(node.key().orElse(null)).build();
       // Only the demo of a cluster does something after half of the messages.
-      boolean complete = new DemoRun(terminal, List.of(client), () -> {}).run();
+      boolean complete = new DemoRun(terminal, client, () -> {}).run();
       terminal.print("the bank answered " + bank.requests() + " requests");
       if (keep) {
         terminal.print("");

@@ -1,13 +1,14 @@
 package io.distric.verticle.cli.demo;
 
 import io.distric.api.ProblemCode;
-import io.distric.verticle.cli.client.NodeClient;
-import io.distric.verticle.cli.session.CliException;
+import io.distric.client.Client;
+import io.distric.client.ProblemException;
+import io.distric.client.UnreachableException;
+import io.distric.client.json.Json;
+import io.distric.client.model.Receipt;
+import io.distric.verticle.cli.client.ClientErrors;
 import io.distric.verticle.cli.session.Table;
 import io.distric.verticle.cli.session.Terminal;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,7 +29,7 @@ final class DemoRun {
   private static final Duration TICK = Duration.ofMillis(100);
 
   private final Terminal terminal;
-  private final DemoNodes nodes;
+  private final Client client;
   private final List<String> messages = PaymentsExample.messages();
   private final Action halfway;
   private final DemoRecords records = new DemoRecords();
@@ -38,12 +39,12 @@ final class DemoRun {
   /**
    * Prepares a run.
    *
-   * @param nodes the coordinators
+   * @param client client for all coordinators
    * @param halfway is called once when half of the messages were sent
    */
-  DemoRun(Terminal terminal, List<NodeClient> nodes, Action halfway) {
+  DemoRun(Terminal terminal, Client client, Action halfway) {
     this.terminal = terminal;
-    this.nodes = new DemoNodes(nodes);
+    this.client = client;
     this.halfway = halfway;
     screen = new DemoScreen(terminal, records, messages.size());
   }
@@ -51,28 +52,24 @@ final class DemoRun {
   /** Returns true if no message was refused, and no result is missing or contradictory. */
   boolean run() throws Exception {
     long began = System.nanoTime();
-    DemoStream stream = subscribe("start");
-    stream.subscribed().get(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
-    List<Action> sending = new ArrayList<>();
-    for (int i = 0; i < messages.size(); i++) {
-      int index = i;
-      sending.add(() -> send(index));
+    try (DemoStream stream = new DemoStream(client, records, screen)) {
+      List<Action> sending = new ArrayList<>();
+      for (int i = 0; i < messages.size(); i++) {
+        int index = i;
+        sending.add(() -> send(index));
+      }
+      inParallel(sending, true);
+      awaitResults(stream);
+      screen.done();
+      // Other coordinators may not have applied the last results yet.
+      Client reader = client.at(stream.node());
+      List<Action> checks = new ArrayList<>();
+      records.endings().forEach((id, end) -> checks.add(() -> reconcile(reader, id, end.status())));
+      inParallel(checks, false);
     }
-    inParallel(sending, true);
-    stream = awaitResults(stream);
-    screen.done();
-    NodeClient reader = stream.node();
-    List<Action> checks = new ArrayList<>();
-    records.endings().forEach((id, end) -> checks.add(() -> reconcile(reader, id, end.status())));
-    inParallel(checks, false);
-    stream.close();
     faults.addAll(records.faults());
     summary(System.nanoTime() - began);
     return faults.isEmpty() && records.refusedCount() == 0;
-  }
-
-  private DemoStream subscribe(String from) throws CliException, InterruptedException {
-    return nodes.request(node -> new DemoStream(node, from, records, screen));
   }
 
   /** Work that one thread does. */
@@ -106,51 +103,39 @@ final class DemoRun {
     if (index == messages.size() / 2) {
       halfway.run();
     }
-    byte[] body = messages.get(index).getBytes(StandardCharsets.UTF_8);
     try {
-      JsonObject receipt =
-          nodes.request(
-              node -> NodeClient.json(node.post("/api/v1/messages", "application/json", body)));
+      Receipt receipt = client.send(Json.raw(messages.get(index)));
       records.receipt(
-          receipt.getString("message_id"),
-          "accepted".equals(receipt.getString("status")),
-          texts(receipt.getJsonArray("matched")),
-          texts(receipt.getJsonArray("instances")));
-    } catch (CliException e) {
+          receipt.messageId(), receipt.isAccepted(), receipt.matched(), receipt.instances());
+    } catch (ProblemException | UnreachableException e) {
       records.refused();
-      faults.add("message " + (index + 1) + " was refused: " + e.getMessage());
+      faults.add("message " + (index + 1) + " was refused: " + ClientErrors.of(e).getMessage());
     }
     records.sent();
   }
 
-  /** Waits for the results. Returns the open stream: another node continues a broken one. */
-  private DemoStream awaitResults(DemoStream first) throws CliException, InterruptedException {
-    DemoStream stream = first;
+  private void awaitResults(DemoStream stream) throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS_MAX);
     while (!records.isComplete() && System.nanoTime() < deadline) {
       if (stream.broken().isDone()) {
-        if (!nodes.hasSeveral()) {
-          faults.add(stream.broken().join());
-          return stream;
-        }
-        stream = subscribe(stream.cursor());
+        faults.add(stream.broken().join());
+        return;
       }
       screen.tick();
       Thread.sleep(TICK);
     }
-    return stream;
   }
 
   /** Checks that event stream and queries return the same status of a workflow instance. */
-  private void reconcile(NodeClient node, String id, String reported) throws InterruptedException {
+  private void reconcile(Client node, String id, String reported) {
     try {
-      String status = node.get("/api/v1/instances/" + id).getString("status");
+      String status = node.instance(id).get().status().word();
       if (!status.equals(reported)) {
         faults.add(
             "instance " + id + " is " + status + ", but the event stream reported " + reported);
       }
-    } catch (CliException e) {
-      faults.add("instance " + id + " cannot be read: " + e.getMessage());
+    } catch (ProblemException | UnreachableException e) {
+      faults.add("instance " + id + " cannot be read: " + ClientErrors.of(e).getMessage());
     }
   }
 
@@ -198,9 +183,5 @@ final class DemoRun {
     counts.forEach(
         (workflow, count) -> table.row(workflow, "" + count[0], "" + count[1], "" + count[2]));
     table.print(terminal);
-  }
-
-  private static List<String> texts(JsonArray array) {
-    return array.stream().map(String::valueOf).toList();
   }
 }

@@ -1,80 +1,65 @@
 package io.distric.verticle.cli.demo;
 
-import io.distric.verticle.cli.client.NodeClient;
-import io.distric.verticle.cli.client.StreamFrames;
-import io.distric.verticle.cli.session.CliException;
+import io.distric.client.Client;
+import io.distric.client.EventStream;
+import io.distric.client.Subscription;
+import io.distric.client.model.Event;
+import io.distric.client.model.Gap;
+import io.distric.client.model.StreamItem;
+import io.distric.verticle.cli.session.AnswerJson;
 import io.vertx.core.json.JsonObject;
-import java.net.http.WebSocket;
+import java.net.URI;
 import java.util.concurrent.CompletableFuture;
 
-/** Records and prints the events that one node sends. Called by one thread at a time. */
-final class DemoStream {
+/** Records and prints the events of a stream, on a thread of its own. */
+final class DemoStream implements AutoCloseable {
 
   private final DemoRecords records;
   private final DemoScreen screen;
   private final CompletableFuture<String> broken = new CompletableFuture<>();
-  private final CompletableFuture<Void> subscribed = new CompletableFuture<>();
-  private final NodeClient node;
-  private final WebSocket socket;
-  private volatile String cursor;
+  private final EventStream events;
 
-  /**
-   * Subscribes to all events of a node.
-   *
-   * @param from {@code start}, or the cursor of the last event that was received
-   */
-  DemoStream(NodeClient node, String from, DemoRecords records, DemoScreen screen)
-      throws CliException {
-    this.node = node;
-    this.cursor = from;
+  /** Subscribes to all events. */
+  DemoStream(Client client, DemoRecords records, DemoScreen screen) {
     this.records = records;
     this.screen = screen;
-    socket = node.stream(new StreamFrames(this::receive, broken::complete));
-    JsonObject subscribe = new JsonObject().put("op", "subscribe").put("id", "demo");
-    var _ = socket.sendText(subscribe.put("from", from).encode(), true);
+    events = client.events(Subscription.ALL.named("demo").from(Subscription.START));
+    Thread.ofVirtual().name("demo-events").start(this::read);
   }
 
-  NodeClient node() {
-    return node;
+  /** The coordinator that has sent the last events. */
+  URI node() {
+    return events.node();
   }
 
-  /** The position after the last event that was received. */
-  String cursor() {
-    return cursor;
-  }
-
-  /** Completes when the node has confirmed the subscription. */
-  CompletableFuture<Void> subscribed() {
-    return subscribed;
-  }
-
-  /** Completes with the reason when the stream ends. */
+  /** Completes with the reason if events are missing. */
   CompletableFuture<String> broken() {
     return broken;
   }
 
-  void close() {
-    socket.abort();
+  @Override
+  public void close() {
+    events.close();
   }
 
-  private void receive(String text) {
-    JsonObject frame = new JsonObject(text);
-    switch (frame.getString("op")) {
-      case "subscribed" -> subscribed.complete(null);
-      case "event" -> {
-        event(frame.getString("type"), frame);
-        cursor = frame.getString("cursor", cursor);
+  private void read() {
+    try {
+      for (StreamItem item : events) {
+        switch (item) {
+          case Event event -> receive(event);
+          case Gap gap -> broken.complete("unexpected frame in the event stream: " + gap.json());
+        }
       }
-      default -> broken.complete("unexpected frame in the event stream: " + text);
+    } catch (RuntimeException e) {
+      broken.complete(String.valueOf(e.getMessage()));
     }
   }
 
-  private void event(String type, JsonObject frame) {
-    JsonObject data = frame.getJsonObject("data");
-    switch (type) {
-      case "message.accepted" -> records.announced(data.getString("message_id"));
+  private void receive(Event event) {
+    switch (event.type()) {
+      case "message.accepted" -> records.announced(event.data().text("message_id"));
       case "instance.completed", "instance.failed", "instance.compensated", "instance.cancelled" ->
-          ended(frame.getString("time"), data);
+          ended(event.json().text("time"), AnswerJson.of(event).getJsonObject("data"));
       default -> {
         // Progress of tasks is not shown.
       }

@@ -1,9 +1,11 @@
 package io.distric.verticle.cli.demo;
 
+import io.distric.client.ChangeOptions;
+import io.distric.client.Client;
+import io.distric.client.Definition;
 import io.distric.config.ConfigLoader;
 import io.distric.dsl.ast.Dialects;
 import io.distric.verticle.cli.author.OfflineModel;
-import io.distric.verticle.cli.client.NodeClient;
 import io.distric.verticle.cli.load.LoadPlan;
 import io.distric.verticle.cli.load.LoadRequests;
 import io.distric.verticle.cli.load.LoadRun;
@@ -16,7 +18,6 @@ import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +64,7 @@ public final class TrainCommand implements CliCommand {
       RunningNode node =
           Nodes.launch(session, ConfigLoader.with(PaymentsExample.settings(folder, 0)));
       try {
-        train(new NodeClient(URI.create(node.url()), node.key().orElse(null)));
+        train(node);
       } finally {
         node.stop();
       }
@@ -88,7 +89,7 @@ public final class TrainCommand implements CliCommand {
     }
   }
 
-  private static void train(NodeClient node) throws CliException, InterruptedException {
+  private static void train(RunningNode node) throws CliException, InterruptedException {
     List<String> mixed = messages(MATCHING_EVERY);
     load(node, LoadRequests.of(PaymentsExample.messages(), 1), true, 1);
     load(node, LoadRequests.of(mixed, 1), false, 3);
@@ -97,25 +98,22 @@ public final class TrainCommand implements CliCommand {
     changeRule(node);
   }
 
-  private static void changeRule(NodeClient node) throws CliException, InterruptedException {
+  private static void changeRule(RunningNode node) {
+    Client client = Client.builder().url(node.url()).key(node.key().orElse(null)).build();
     for (int i = 0; i < EDITS; i++) {
       String rule = "{\"id\":\"edited\",\"when\":{\"expr\":\"size > %d\"}}".formatted(5000 + i);
-      var _ =
-          node.send(
-              "PUT",
-              "/api/v1/rules/edited",
-              "application/json",
-              HttpRequest.BodyPublishers.ofString(rule));
+      client.catalog().rules().put("edited", Definition.json(rule), ChangeOptions.NONE);
     }
   }
 
-  private static void load(NodeClient node, LoadRequests requests, boolean wait, int seconds)
+  private static void load(RunningNode node, LoadRequests requests, boolean wait, int seconds)
       throws CliException, InterruptedException {
+    URI url = URI.create(node.url());
     // One thread, one request at a time on each connection, and no limit for the rate.
     LoadPlan plan =
         new LoadPlan(
-            List.of(node.base()),
-            requests.encode(node.base(), node.key(), wait),
+            List.of(url),
+            requests.encode(url, node.key().orElse(null), wait),
             requests.batch(),
             CONNECTIONS,
             1,

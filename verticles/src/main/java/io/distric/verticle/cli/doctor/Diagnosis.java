@@ -30,9 +30,9 @@ final class Diagnosis {
    *
    * @param url its URL
    * @param health response of {@code /health/ready}
-   * @param cluster response of {@code /api/v1/cluster/status}
-   * @param nodes elements of {@code /api/v1/cluster/nodes}
-   * @param workers elements of {@code /api/v1/workers}
+   * @param cluster status of the cluster
+   * @param nodes the members that it knows
+   * @param workers the workers that are connected to it
    * @param metrics response of {@code /metrics}
    */
   record Report(

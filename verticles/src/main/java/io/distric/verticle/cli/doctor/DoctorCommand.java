@@ -1,18 +1,25 @@
 package io.distric.verticle.cli.doctor;
 
-import io.distric.verticle.cli.client.NodeClient;
+import io.distric.client.Client;
+import io.distric.client.Cluster;
+import io.distric.client.ProblemException;
+import io.distric.client.UnreachableException;
+import io.distric.verticle.cli.client.ClientErrors;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.doctor.Diagnosis.Report;
+import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
-import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import io.vertx.core.json.JsonObject;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -34,16 +41,18 @@ public final class DoctorCommand implements CliCommand {
     List<Finding> findings = new ArrayList<>();
     List<Report> reports = new ArrayList<>();
     List<Finding> hints = List.of();
-    for (NodeClient client : node.clients("http")) {
+    Client cluster = node.client();
+    for (URI url : cluster.urls()) {
+      Client client = cluster.at(url);
       try {
-        Report report = report(client);
+        Report report = report(url, client);
         if (reports.isEmpty()) {
           hints = PartitionHints.of(report, client);
         }
         reports.add(report);
-      } catch (CliException e) {
-        findings.add(
-            new Finding(true, client.base() + " gives no report", String.valueOf(e.getMessage())));
+      } catch (ProblemException | UnreachableException e) {
+        String why = String.valueOf(ClientErrors.of(e).getMessage());
+        findings.add(new Finding(true, url + " gives no report", why));
       }
     }
     if (!reports.isEmpty()) {
@@ -62,14 +71,29 @@ public final class DoctorCommand implements CliCommand {
     return findings.stream().anyMatch(Finding::problem) ? ExitCode.FAILED : ExitCode.OK;
   }
 
-  private static Report report(NodeClient client) throws CliException, InterruptedException {
+  private static Report report(URI url, Client client) {
+    Cluster cluster = client.cluster();
     return new Report(
-        client.base().toString(),
-        NodeClient.json(client.answer("/health/ready")),
-        client.get("/api/v1/cluster/status"),
-        client.get("/api/v1/cluster/nodes").getJsonArray("nodes"),
-        client.get("/api/v1/workers").getJsonArray("workers"),
-        Metrics.parse(client.answer("/metrics").body()));
+        url.toString(),
+        optional(() -> AnswerJson.of(cluster.readiness())).orElseGet(JsonObject::new),
+        AnswerJson.of(cluster.status()),
+        AnswerJson.ofAll(cluster.members().members()),
+        AnswerJson.ofAll(client.workers().list()),
+        Metrics.parse(optional(cluster::metrics).orElse("")));
+  }
+
+  /** Returns a part of a report that the node or a proxy may refuse. */
+  private static <T> Optional<T> optional(Supplier<T> part) {
+    try {
+      return Optional.of(part.get());
+    } catch (ProblemException refused) {
+      return Optional.empty();
+    } catch (UnreachableException lost) {
+      if (lost.status() < 400) {
+        throw lost;
+      }
+      return Optional.empty();
+    }
   }
 
   private void print(Terminal terminal, Finding finding) {

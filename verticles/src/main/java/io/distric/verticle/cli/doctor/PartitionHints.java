@@ -1,8 +1,8 @@
 package io.distric.verticle.cli.doctor;
 
-import io.distric.verticle.cli.client.NodeClient;
+import io.distric.client.Client;
+import io.distric.client.model.TaskLimit;
 import io.distric.verticle.cli.doctor.Diagnosis.Report;
-import io.distric.verticle.cli.session.CliException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -20,8 +20,7 @@ final class PartitionHints {
    *
    * @param client client of the coordinator that gave the report
    */
-  static List<Finding> of(Report report, NodeClient client)
-      throws CliException, InterruptedException {
+  static List<Finding> of(Report report, Client client) {
     long partitions =
         report.cluster().getJsonArray("groups", new JsonArray()).stream()
             .map(group -> ((JsonObject) group).getString("id"))
@@ -40,10 +39,7 @@ final class PartitionHints {
                   .formatted(rules, partitions),
               "send all messages of a business key with the same header Message-Key"));
     }
-    List<String> types =
-        client.get("/api/v1/task-limits").getJsonArray("limits").stream()
-            .map(limit -> ((JsonObject) limit).getString("task_type"))
-            .toList();
+    List<String> types = client.workers().limits().stream().map(TaskLimit::taskType).toList();
     if (!types.isEmpty()) {
       hints.add(
           new Finding(

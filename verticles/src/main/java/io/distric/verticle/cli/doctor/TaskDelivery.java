@@ -13,7 +13,7 @@ final class TaskDelivery {
   /**
    * Returns the findings.
    *
-   * @param cluster response of {@code /api/v1/cluster/status}
+   * @param cluster status of the cluster
    */
   static List<Finding> findings(JsonObject cluster) {
     List<Finding> findings = new ArrayList<>();

@@ -2,6 +2,7 @@ package io.distric.verticle.cli.evaluate;
 
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.client.Messages;
 import io.distric.dsl.explain.Explainer;
 import io.distric.dsl.explain.Explanation;
 import io.distric.dsl.explain.ExplanationJson;
@@ -11,8 +12,8 @@ import io.distric.dsl.source.TextFiles;
 import io.distric.protocol.Refusals;
 import io.distric.verticle.cli.author.DialectOption;
 import io.distric.verticle.cli.author.OfflineModel;
-import io.distric.verticle.cli.client.NodeClient;
 import io.distric.verticle.cli.client.NodeOption;
+import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -165,11 +166,10 @@ public final class ExplainCommand implements CliCommand {
     return TextFiles.decode(file, name).getBytes(StandardCharsets.UTF_8);
   }
 
-  private int explainAccepted(Terminal terminal, String id)
-      throws CliException, InterruptedException {
-    String query = rule == null ? "?all=" + all : "?rule=" + NodeClient.encoded(rule);
+  private int explainAccepted(Terminal terminal, String id) throws CliException {
+    Messages messages = node.client().messages();
     JsonObject explained =
-        node.client().get("/api/v1/messages/" + NodeClient.encoded(id) + "/explain" + query);
+        AnswerJson.of(rule == null ? messages.explain(id, all) : messages.explain(id, rule));
     if (output.json()) {
       terminal.print(explained.encode());
       return ExitCode.OK;

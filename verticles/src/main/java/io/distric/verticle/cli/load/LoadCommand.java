@@ -3,7 +3,6 @@ package io.distric.verticle.cli.load;
 import io.distric.catalog.TableFiles;
 import io.distric.config.ValueParser;
 import io.distric.dsl.value.Times;
-import io.distric.verticle.cli.client.NodeClient;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
@@ -156,15 +155,14 @@ public final class LoadCommand implements CliCommand {
   }
 
   private LoadPlan nodePlan(LoadRequests requests) throws CliException {
-    List<NodeClient> clients = node.clients(protocol);
-    List<URI> targets = clients.stream().map(NodeClient::base).toList();
+    List<URI> targets = node.builder(protocol).build().urls();
     require(
         targets.stream().allMatch(target -> "http".equals(target.getScheme())),
         "load does not support https; give the http URL of a node in --url");
     require(
         targets.stream().map(URI::getPath).distinct().count() == 1,
         "all URLs in --url must have the same path");
-    return plan(targets, clients.getFirst().key(), requests);
+    return plan(targets, node.key(), requests);
   }
 
   private LoadPlan plan(List<URI> targets, @Nullable String key, LoadRequests requests)

@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.load;
 
+import io.distric.client.Messages;
 import io.distric.verticle.cli.session.CliException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
@@ -66,9 +67,9 @@ public record LoadRequests(List<String> bodies, int batch) {
   public HttpRequests encode(URI target, @Nullable String key, boolean wait) {
     String type = batch > 1 ? "application/x-ndjson" : "application/json";
     String head =
-        "POST %s/api/v1/messages%s HTTP/1.1\r\nHost: %s\r\nContent-Type: %s%s\r\nContent-Length: "
+        "POST %s%s HTTP/1.1\r\nHost: %s\r\nContent-Type: %s%s\r\nContent-Length: "
             .formatted(
-                target.getRawPath(),
+                target.getRawPath() + Messages.PATH,
                 wait ? "?wait=result" : "",
                 target.getRawAuthority(),
                 type,

@@ -1,16 +1,19 @@
 package io.distric.verticle.cli.local;
 
 import io.distric.api.ProblemCode;
-import io.distric.verticle.cli.client.NodeClient;
+import io.distric.client.ClientBuilder;
+import io.distric.client.ProblemException;
+import io.distric.client.UnreachableException;
+import io.distric.client.model.ReplicatedLog;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -148,13 +151,19 @@ public final class LocalCluster {
     }
   }
 
-  /** Clients for all coordinators that run. */
-  public List<NodeClient> clients() throws IOException {
-    List<NodeClient> clients = new ArrayList<>();
+  /** The settings of a client for all coordinators that run; empty if none runs. */
+  public Optional<ClientBuilder> client() throws IOException {
+    List<String> urls = new ArrayList<>();
+    LocalNode running = null;
     for (LocalNode node : nodes()) {
-      node.client().ifPresent(clients::add);
+      Optional<String> url = node.url();
+      if (url.isPresent()) {
+        urls.add(url.get());
+        running = node;
+      }
     }
-    return clients;
+    // All coordinators of a cluster have the same key.
+    return running == null ? Optional.empty() : Optional.of(running.client(String.join(",", urls)));
   }
 
   /** Waits until a coordinator leads a replicated log, and returns it. */
@@ -177,21 +186,17 @@ public final class LocalCluster {
   /** The replicated logs that each node leads, by node. */
   public Map<String, List<String>> leaders() throws IOException, InterruptedException {
     Map<String, List<String>> leaders = new TreeMap<>();
-    for (NodeClient client : clients()) {
-      try {
-        for (Object each : client.get("/api/v1/cluster/status").getJsonArray("groups")) {
-          JsonObject group = (JsonObject) each;
-          String leader = group.getString("leader");
-          // During an election, a log has no leader.
-          if (leader != null) {
-            leaders.computeIfAbsent(leader, _ -> new ArrayList<>()).add(group.getString("id"));
-          }
-        }
-        return leaders;
-      } catch (CliException unreachable) {
-        // Another coordinator knows the leaders too.
+    try {
+      for (ReplicatedLog log :
+          client().map(it -> it.build().cluster().status().logs()).orElse(List.of())) {
+        // During an election, a log has no leader.
+        log.leader()
+            .ifPresent(
+                leader -> leaders.computeIfAbsent(leader, _ -> new ArrayList<>()).add(log.id()));
       }
+      return leaders;
+    } catch (ProblemException | UnreachableException noAnswer) {
+      return Map.of();
     }
-    return leaders;
   }
 }

@@ -1,11 +1,12 @@
 package io.distric.verticle.cli.local;
 
-import io.distric.verticle.cli.client.NodeClient;
-import io.distric.verticle.cli.session.CliException;
+import io.distric.client.Client;
+import io.distric.client.ClientBuilder;
+import io.distric.client.ProblemException;
+import io.distric.client.UnreachableException;
 import io.distric.verticle.cli.session.JavaCommand;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,27 +126,32 @@ public final class LocalNode {
     return Optional.of(node).filter(found -> found.getLong("pid") == process.get().pid());
   }
 
-  /** Returns a client for a coordinator that is ready. */
-  Optional<NodeClient> client() throws IOException {
-    Optional<JsonObject> node = announced();
-    if (node.isEmpty() || !isCoordinator()) {
-      return Optional.empty();
-    }
-    URI url = URI.create("http://" + node.get().getJsonObject("listen").getString("http"));
+  /** Returns the URL of a coordinator that is ready. */
+  Optional<String> url() throws IOException {
+    return announced()
+        .filter(node -> isCoordinator())
+        .map(node -> "http://" + node.getJsonObject("listen").getString("http"));
+  }
+
+  /** Returns the settings of a client with the key of this coordinator, and without retries. */
+  ClientBuilder client(String urls) throws IOException {
     Path key = data.resolve("key");
     // A cluster with --insecure has no key.
-    String sent = Files.exists(key) ? Files.readString(key).strip() : null;
-    return Optional.of(new NodeClient(url, sent, ANSWER_MAX, null));
+    return Client.builder()
+        .url(urls)
+        .key(Files.exists(key) ? Files.readString(key) : null)
+        .timeout(ANSWER_MAX)
+        .retryFor(Duration.ZERO);
   }
 
   boolean isReady() throws IOException, InterruptedException {
     if (!isCoordinator()) {
       return announced().isPresent();
     }
-    Optional<NodeClient> client = client();
+    Optional<String> url = url();
     try {
-      return client.isPresent() && !client.get().get("/health/ready").isEmpty();
-    } catch (CliException notReady) {
+      return url.isPresent() && client(url.get()).build().cluster().readiness().isUp();
+    } catch (ProblemException | UnreachableException notReady) {
       return false;
     }
   }

@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.node;
 
+import io.distric.client.Messages;
 import io.distric.config.NodeConfig;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.RunningNode;
@@ -73,8 +74,11 @@ public final class DevCommand implements CliCommand {
     }
     String key = node.key().map(text -> "-H 'X-API-Key: " + text + "' ").orElse("");
     terminal.print(
-        "  try      curl %s-H 'Content-Type: application/json' -d '%s' %s/api/v1/messages"
-            .formatted(key, example(config.catalog().dir()).replace("'", "'\\''"), node.url()));
+        "  try      curl %s-H 'Content-Type: application/json' -d '%s'  %s"
+            .formatted(
+                key,
+                example(config.catalog().dir()).replace("'", "'\\''"),
+                node.url() + Messages.PATH));
     terminal.print("Ctrl-C stops it.");
   }
 

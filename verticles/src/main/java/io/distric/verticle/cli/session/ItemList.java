@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.session;
 
+import io.distric.client.model.View;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -14,6 +15,10 @@ public final class ItemList {
   /** Creates a printer for the given fields. The first one is the id. */
   public ItemList(String... fields) {
     this.fields = List.of(fields);
+  }
+
+  public void print(Terminal terminal, OutputOption output, Iterable<? extends View> items) {
+    print(terminal, output, AnswerJson.ofAll(items));
   }
 
   public void print(Terminal terminal, OutputOption output, JsonArray items) {

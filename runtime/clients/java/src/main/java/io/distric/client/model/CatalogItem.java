@@ -3,6 +3,7 @@ package io.distric.client.model;
 import io.distric.client.json.JsonMap;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A rule, workflow, schedule or descriptor set. {@link #json} has its definition.
@@ -12,7 +13,10 @@ import java.util.List;
 public record CatalogItem(JsonMap json) implements View {
 
   public String id() {
-    return json.text("id");
+    return Stream.of("rule_id", "workflow_id", "schedule_id", "descriptor_id")
+        .flatMap(field -> json.findText(field).stream())
+        .findFirst()
+        .orElseGet(() -> json.text("id"));
   }
 
   /** The version of this item, for conditional changes. */

@@ -1,0 +1,161 @@
+package io.distric.verticle.launch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.client.Client;
+import io.distric.client.EventStream;
+import io.distric.client.InstanceFilter;
+import io.distric.client.Listing;
+import io.distric.client.Message;
+import io.distric.client.Subscription;
+import io.distric.client.model.Event;
+import io.distric.client.model.Instance;
+import io.distric.client.model.Receipt;
+import io.distric.client.model.Status;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the Java client with real nodes. */
+@Tag("system")
+final class JavaClientTest {
+
+  private static final String CATALOG =
+      """
+      rules:
+        - {id: all, actions: [{workflow: pay}]}
+      workflows:
+        - {id: pay, tasks: [{id: book, task: core.noop}]}
+      """;
+
+  private static final Duration LONG = Duration.ofMinutes(2);
+  private static final int SENDERS = 4;
+  private static final int EVENTS = 100;
+
+  @TempDir private Path dir;
+
+  @Test
+  void shouldRunTheProgramOfTheManualWithOnlyTheClient() throws Exception {
+    // given
+    String page = Files.readString(Path.of("../docs/java-client.md"));
+    Path program =
+        Files.writeString(dir.resolve("Payouts.java"), between(page, "```java Payouts.java\n"));
+    Path library =
+        Path.of(Client.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    ProcessBuilder command =
+        new ProcessBuilder(
+            java,
+            "-XX:TieredStopAtLevel=1",
+            "--source",
+            "17",
+            "-cp",
+            library.toString(),
+            program.toString());
+    try (LocalNode node = LocalNode.start(dir, CATALOG)) {
+      command.environment().put("DISTRIC_URL", node.node().url());
+
+      // when
+      Process process = command.redirectErrorStream(true).start();
+      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+      // then
+      assertEquals(between(page, ".jar Payouts.java\n"), output);
+      assertEquals(0, process.waitFor());
+    }
+  }
+
+  @Test
+  void shouldGiveTheMessagesOfABatchTheIdsWithWhichTheClientRepeatsThem() throws Exception {
+    try (LocalNode node = LocalNode.start(dir, CATALOG)) {
+      // given
+      Client client = Client.builder().url(node.node().url()).build();
+      List<?> orders = List.of(Map.of("n", 0), Map.of("n", 1));
+      Receipt first = client.messages().sendAll(Message.batch(orders).id("b")).items().getLast();
+
+      // when
+      Receipt again = client.send(Message.of(orders.getLast()).id("b#1").awaitingResults(LONG));
+
+      // then
+      assertTrue(again.isDuplicate());
+      assertEquals(first.instances(), again.instances());
+      assertEquals(Status.COMPLETED, again.results().getFirst().status());
+    }
+  }
+
+  @Test
+  void shouldLoseAndRepeatNothingWhenItsCoordinatorStops() throws Exception {
+    AtomicBoolean enough = new AtomicBoolean();
+    Set<String> started = ConcurrentHashMap.newKeySet();
+    try (LocalCluster cluster = LocalCluster.start(dir, CATALOG, "coordinate.leaseDuration", "3s");
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        AutoCloseable _ = () -> enough.set(true)) {
+      // given
+      LocalNode leader = cluster.leader();
+      String urls = leader.node().url() + "," + String.join(",", cluster.urls());
+      Client client = Client.builder().url(urls).retryFor(LONG).build();
+      List<String> completed = new ArrayList<>();
+      try (EventStream stream =
+          client.events(Subscription.ALL.types(List.of("instance.completed")))) {
+        List<Future<?>> senders = new ArrayList<>();
+        for (int i = 0; i < SENDERS; i++) {
+          senders.add(threads.submit(() -> sendUntil(enough, client, started)));
+        }
+        readUntil(() -> completed.size() >= EVENTS, stream, completed);
+
+        // when
+        cluster.stop(leader);
+        int before = started.size();
+        readUntil(() -> completed.size() >= before + EVENTS, stream, completed);
+        enough.set(true);
+        for (Future<?> sender : senders) {
+          sender.get();
+        }
+        readUntil(() -> completed.containsAll(started), stream, completed);
+
+        // then
+        assertNotEquals(leader.node().url(), stream.node().toString());
+        assertEquals(started.size(), completed.size(), "each instance has one event");
+        Listing<Instance> all = client.at(stream.node()).instances().list(InstanceFilter.ALL);
+        assertEquals(started, all.stream().map(Instance::id).collect(Collectors.toSet()));
+      }
+    }
+  }
+
+  private static void sendUntil(AtomicBoolean enough, Client client, Set<String> started) {
+    while (!enough.get()) {
+      started.addAll(client.send(Map.of()).instances());
+    }
+  }
+
+  private static void readUntil(BooleanSupplier done, EventStream stream, List<String> instances) {
+    while (!done.getAsBoolean()) {
+      Event event = assertInstanceOf(Event.class, stream.poll(LONG).orElseThrow());
+      instances.add(event.subject().orElseThrow());
+    }
+  }
+
+  /** Returns the rest of a code block. */
+  private static String between(String page, String start) {
+    int from = page.indexOf(start) + start.length();
+    return page.substring(from, page.indexOf("```", from));
+  }
+}
