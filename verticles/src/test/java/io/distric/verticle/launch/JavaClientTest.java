@@ -5,16 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.client.Catalog;
 import io.distric.client.Client;
+import io.distric.client.Definition;
 import io.distric.client.EventStream;
 import io.distric.client.InstanceFilter;
 import io.distric.client.Listing;
 import io.distric.client.Message;
 import io.distric.client.Subscription;
+import io.distric.client.Trial;
+import io.distric.client.json.Json;
 import io.distric.client.model.Event;
 import io.distric.client.model.Instance;
+import io.distric.client.model.ItemDifference;
 import io.distric.client.model.Receipt;
 import io.distric.client.model.Status;
+import io.distric.verticle.cli.Console;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,6 +104,43 @@ final class JavaClientTest {
       assertTrue(again.isDuplicate());
       assertEquals(first.instances(), again.instances());
       assertEquals(Status.COMPLETED, again.results().getFirst().status());
+    }
+  }
+
+  @Test
+  void shouldSearchTryAndRestoreRules() throws Exception {
+    try (LocalNode node = LocalNode.start(dir, CATALOG)) {
+      // given
+      String url = " --url " + node.node().url();
+      Catalog catalog = Client.builder().url(node.node().url()).build().catalog();
+      String rules = "rule a { when n > %d run pay } rule b { when n > %<d run pay }";
+      long old = catalog.apply(Definition.language(rules.formatted(1))).catalogVersion();
+      long changed = catalog.apply(Definition.language(rules.formatted(77))).catalogVersion();
+      Console console = new Console();
+
+      // when
+      int exit = console.run("catalog rollback " + old + " --item rule/a" + url);
+
+      // then
+      assertEquals(0, exit, console.err());
+      assertEquals(
+          List.of("a"),
+          catalog.difference(changed, catalog.currentVersion()).stream()
+              .map(ItemDifference::id)
+              .toList());
+      assertEquals(
+          0, console.run("get rules -o name --text 77 --workflow pay" + url), console::err);
+      assertEquals("b\n", console.out());
+      assertEquals(0, console.run("message trial {\"n\":2}" + url), console::err);
+      assertEquals(
+          Set.of("a", "all"), Set.copyOf(Json.parseObject(console.out()).texts("matched")));
+      Trial alone =
+          Trial.of(Map.of("n", 2)).rules(Definition.language("rule c { when n > 0 stop }")).alone();
+      assertEquals(List.of("c"), catalog.tryMessage(alone).matched());
+      assertEquals(0, console.run("token whoami" + url), console::err);
+      assertTrue(console.out().contains("admin"), console.out());
+      assertEquals(2, console.run("catalog rollback 1 --item a" + url));
+      assertEquals(2, console.run("get workflows --tag t" + url));
     }
   }
 

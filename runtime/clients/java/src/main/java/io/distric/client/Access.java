@@ -2,6 +2,7 @@ package io.distric.client;
 
 import io.distric.client.model.AccessKey;
 import io.distric.client.model.AuditEntry;
+import io.distric.client.model.Identity;
 import io.distric.client.model.Ticket;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -16,6 +17,11 @@ public final class Access {
 
   Access(Transport transport) {
     this.transport = transport;
+  }
+
+  /** Returns the name and the roles of this client. */
+  public Identity identity() {
+    return transport.call(Request.get("/identity"), Identity::new);
   }
 
   /** Lists the access keys, without their secrets. */

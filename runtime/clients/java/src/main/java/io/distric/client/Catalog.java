@@ -1,12 +1,23 @@
 package io.distric.client;
 
 import io.distric.client.model.CatalogChange;
+import io.distric.client.model.CatalogItem;
 import io.distric.client.model.CatalogVersion;
+import io.distric.client.model.ItemDifference;
+import io.distric.client.model.TrialResult;
 import java.util.List;
 import java.util.Map;
 
 /** Reads and changes the rules, workflows and schedules of a cluster. */
 public final class Catalog {
+
+  /**
+   * The name of an item.
+   *
+   * @param kind such as {@code rule}, {@code workflow}, {@code schedule} or {@code constant}
+   * @param id the id among the items of this kind
+   */
+  public record Item(String kind, String id) {}
 
   private final Transport transport;
 
@@ -17,6 +28,11 @@ public final class Catalog {
   /** Returns the calls for single rules. */
   public CatalogItems rules() {
     return new CatalogItems(transport, "rules");
+  }
+
+  /** Lists the rules that pass a filter. */
+  public Listing<CatalogItem> searchRules(RuleFilter filter) {
+    return rules().list().where(filter.conditions());
   }
 
   /** Returns the calls for single workflows. */
@@ -67,6 +83,24 @@ public final class Catalog {
   /** Creates a new version with the content of an old one. */
   public CatalogChange rollback(long version, ChangeOptions options) {
     return change(Request.post("/catalog/rollback").json(Map.of("to", version)), options);
+  }
+
+  /** Restores up to 1000 items as they were in an old version. Those that it lacks are deleted. */
+  public CatalogChange rollback(long version, List<Item> items, ChangeOptions options) {
+    Map<String, ?> body = Map.of("to", version, "items", items);
+    return change(Request.post("/catalog/rollback-items").json(body), options);
+  }
+
+  /** Lists the items that differ between two versions. */
+  public Listing<ItemDifference> difference(long from, long to) {
+    return Listing.of(transport, "/catalog/diff", "changes", ItemDifference::new)
+        .where(Parameters.NONE.with("from", from).with("to", to));
+  }
+
+  /** Shows what a message would do, without any effect. */
+  public TrialResult tryMessage(Trial trial) {
+    Request request = Request.post("/catalog/trial").json(trial.fields()).withoutEffect();
+    return transport.call(request, TrialResult::new);
   }
 
   /** Turns rules off at once, without approval. The audit log records the reason. */

@@ -35,6 +35,6 @@ public final class ChangeOptions {
 
   Request addTo(Request request) {
     request.headers(headers);
-    return dryRun ? request.query("dry_run", true).repeatable() : request;
+    return dryRun ? request.query("dry_run", true).withoutEffect() : request;
   }
 }

@@ -58,6 +58,16 @@ public final class Client {
   }
 
   /**
+   * Returns a client whose reads show a change, at any coordinator. This holds for instances,
+   * tasks, dead letters, task limits, webhooks and explanations.
+   *
+   * @param position from the receipt or the answer of the change
+   */
+  public Client after(String position) {
+    return new Client(transport.after(position));
+  }
+
+  /**
    * Sends a message, and returns when it is stored.
    *
    * @param message a {@link Message}, or its payload

@@ -138,6 +138,7 @@ public final class ClientBuilder {
     if (tls != null) {
       http.sslContext(tls);
     }
-    return new Client(new Transport(http.build(), new Coordinators(urls), key, timeout, retryFor));
+    return new Client(
+        new Transport(http.build(), new Coordinators(urls), key, timeout, retryFor, null));
   }
 }

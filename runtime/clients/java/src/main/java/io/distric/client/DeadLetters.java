@@ -39,13 +39,14 @@ public final class DeadLetters {
 
   /** Groups the dead letters by workflow, step and error code. */
   public List<DeadLetterCause> causes(Filter filter) {
-    Request request = Request.get("/dead-letters").query(filter.conditions());
+    Request request = Request.state("/dead-letters").query(filter.conditions());
     return transport.list(request, "causes", DeadLetterCause::new);
   }
 
   /** Lists the dead letters, the last failure first. */
   public Listing<DeadLetter> list(Filter filter) {
-    return Listing.of(transport, "/dead-letters/instances", "instances", DeadLetter::new)
+    return Listing.of(
+            transport, () -> Request.state("/dead-letters/instances"), "instances", DeadLetter::new)
         .where(filter.conditions());
   }
 

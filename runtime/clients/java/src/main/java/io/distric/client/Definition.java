@@ -38,6 +38,15 @@ public final class Definition {
     return new Definition("application/octet-stream", file.clone());
   }
 
+  String text() {
+    return new String(bytes, StandardCharsets.UTF_8);
+  }
+
+  /** Returns the name of the format, such as {@code yaml}: the end of the content type. */
+  String format() {
+    return contentType.replaceFirst(".*[/-]", "");
+  }
+
   Request addTo(Request request) {
     return request.body(contentType, bytes);
   }

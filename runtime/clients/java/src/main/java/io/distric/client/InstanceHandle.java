@@ -31,7 +31,7 @@ public final class InstanceHandle {
 
   /** Reads the instance with its tasks. */
   public Instance get() {
-    return call(Request.get("/instances/{}", id));
+    return call(Request.state("/instances/{}", id));
   }
 
   /**
@@ -47,7 +47,7 @@ public final class InstanceHandle {
       Duration wait =
           Duration.ofNanos(Math.min(nanos - (asked - began), REQUEST_WAIT_MAX.toNanos()));
       Instance instance =
-          call(Request.get("/instances/{}", id).awaiting(new Request.ResultWait(wait)));
+          call(Request.state("/instances/{}", id).awaiting(new Request.ResultWait(wait)));
       if (instance.completedAt().isPresent()) {
         return instance;
       }

@@ -28,17 +28,18 @@ public final class Instances {
 
   /** Lists instances, newest first. */
   public Listing<Instance> list(InstanceFilter filter) {
-    return Listing.of(transport, "/instances", "instances", Instance::new)
+    return Listing.of(transport, () -> Request.state("/instances"), "instances", Instance::new)
         .where(filter.conditions());
   }
 
   /** Lists tasks, newest first. */
   public Listing<Task> tasks(InstanceFilter filter) {
-    return Listing.of(transport, "/tasks", "tasks", Task::new).where(filter.conditions());
+    return Listing.of(transport, () -> Request.state("/tasks"), "tasks", Task::new)
+        .where(filter.conditions());
   }
 
   /** Reads a task. */
   public Task task(String id) {
-    return transport.call(Request.get("/tasks/{}", id), Task::new);
+    return transport.call(Request.state("/tasks/{}", id), Task::new);
   }
 }

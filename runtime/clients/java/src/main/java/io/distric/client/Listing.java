@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -35,17 +36,24 @@ public final class Listing<T> implements Iterable<T> {
     this.cursor = cursor;
   }
 
+  /** Creates a list that needs no position. */
+  static <T> Listing<T> of(
+      Transport transport, String path, String field, Function<JsonMap, T> as) {
+    return of(transport, () -> Request.get(path), field, as);
+  }
+
   /**
    * Creates a list.
    *
+   * @param request creates the request for a page, without its parameters
    * @param field name of the items in each page
    */
   static <T> Listing<T> of(
-      Transport transport, String path, String field, Function<JsonMap, T> as) {
+      Transport transport, Supplier<Request> request, String field, Function<JsonMap, T> as) {
     Function<Parameters, Page<T>> pages =
         query ->
             transport.call(
-                Request.get(path).query(query), page -> new Page<>(page.objects(field, as), page));
+                request.get().query(query), page -> new Page<>(page.objects(field, as), page));
     return new Listing<>(pages, Parameters.NONE, null, null);
   }
 

@@ -105,6 +105,6 @@ public final class Messages {
   }
 
   private static Request explanation(String messageId) {
-    return Request.get("/messages/{}/explain", messageId);
+    return Request.state("/messages/{}/explain", messageId);
   }
 }

@@ -23,16 +23,25 @@ final class Request {
   private Parameters headers = Parameters.NONE;
   private byte[] body = new byte[0];
   private boolean repeatable;
+  private boolean read;
+  private boolean takesPosition;
   private Duration wait = Duration.ZERO;
 
   Request(String method, String path) {
     this.method = method;
     this.path = path;
-    repeatable = method.equals("GET");
+    read = method.equals("GET");
   }
 
   static Request get(String path, Object... ids) {
     return new Request("GET", path(path, ids));
+  }
+
+  /** Returns a read of the state of the partitions, which can wait for a position. */
+  static Request state(String path, Object... ids) {
+    Request request = get(path, ids);
+    request.takesPosition = true;
+    return request;
   }
 
   static Request post(String path, Object... ids) {
@@ -111,6 +120,12 @@ final class Request {
     return this;
   }
 
+  /** Says that the request changes nothing, although it is not a GET. */
+  Request withoutEffect() {
+    read = true;
+    return this;
+  }
+
   /** Asks the node to answer when workflows have ended, unless the argument is null. */
   Request awaiting(@Nullable ResultWait results) {
     if (results != null) {
@@ -130,11 +145,11 @@ final class Request {
   record ResultWait(@Nullable Duration timeout) {}
 
   boolean isRepeatable() {
-    return repeatable;
+    return repeatable || read;
   }
 
   boolean isRead() {
-    return method.equals("GET");
+    return read;
   }
 
   /** Returns how long the node may hold back its answer. */
@@ -142,9 +157,10 @@ final class Request {
     return wait;
   }
 
-  HttpRequest.Builder to(URI node) {
+  HttpRequest.Builder to(URI node, @Nullable String position) {
+    Parameters all = takesPosition ? query.with("position", position) : query;
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(node + path + query.query()))
+        HttpRequest.newBuilder(URI.create(node + path + all.query()))
             .method(
                 method,
                 body.length == 0

@@ -30,13 +30,15 @@ import org.jspecify.annotations.Nullable;
  * @param key null: requests have none
  * @param timeout for one attempt
  * @param retryFor time after the first failure of a call in which it is repeated
+ * @param position which reads wait for, or null
  */
 record Transport(
     HttpClient http,
     Coordinators coordinators,
     @Nullable String key,
     Duration timeout,
-    Duration retryFor) {
+    Duration retryFor,
+    @Nullable String position) {
 
   static final String KEY_HEADER = "X-API-Key";
 
@@ -44,7 +46,11 @@ record Transport(
 
   /** Returns a transport that uses only one node. */
   Transport at(URI url) {
-    return new Transport(http, new Coordinators(List.of(url)), key, timeout, retryFor);
+    return new Transport(http, new Coordinators(List.of(url)), key, timeout, retryFor, position);
+  }
+
+  Transport after(String other) {
+    return new Transport(http, coordinators, key, timeout, retryFor, other);
   }
 
   Attempts attempts() {
@@ -152,7 +158,7 @@ record Transport(
   }
 
   private HttpRequest.Builder to(Request request, URI node) {
-    HttpRequest.Builder builder = request.to(node);
+    HttpRequest.Builder builder = request.to(node, position);
     return key == null ? builder : builder.header(KEY_HEADER, key);
   }
 

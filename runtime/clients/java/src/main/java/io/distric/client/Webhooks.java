@@ -15,7 +15,7 @@ public final class Webhooks {
 
   /** Lists the webhooks, without their secrets. */
   public List<Webhook> list() {
-    return transport.list(Request.get("/webhooks"), "webhooks", Webhook::new);
+    return transport.list(Request.state("/webhooks"), "webhooks", Webhook::new);
   }
 
   /**

@@ -29,7 +29,7 @@ public final class Workers {
 
   /** Lists the limits of task types. */
   public List<TaskLimit> limits() {
-    return transport.list(Request.get("/task-limits"), "limits", TaskLimit::new);
+    return transport.list(Request.state("/task-limits"), "limits", TaskLimit::new);
   }
 
   /**

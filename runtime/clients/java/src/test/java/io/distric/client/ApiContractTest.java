@@ -32,7 +32,7 @@ final class ApiContractTest {
     try (ScriptedNode node = new ScriptedNode()) {
       // given
       node.always(new DocumentedApi());
-      Client client = Client.builder().url(node.url()).build();
+      Client client = Client.builder().url(node.url()).build().after("position");
 
       // when
       read(List.of(messages(client), instances(client), catalog(client), operations(client)));
@@ -103,6 +103,16 @@ final class ApiContractTest {
         catalog.currentVersion(),
         catalog.version(1),
         catalog.rollback(1, CHECKED),
+        catalog.rollback(1, List.of(new Catalog.Item("rule", "r")), CHECKED),
+        catalog.searchRules(RuleFilter.ALL.idContains("i").tag("t").text("x").workflow("w")).page(),
+        catalog.difference(1, 2).page(),
+        catalog.tryMessage(
+            Trial.of(Map.of())
+                .type("t")
+                .at(TIME)
+                .rules(Definition.yaml(""))
+                .alone()
+                .explainingAll()),
         catalog.disableInEmergency(List.of("r"), "reason", true),
         catalog.rollbackInEmergency(1, "reason", false),
         proposals.approval(),
@@ -127,6 +137,7 @@ final class ApiContractTest {
         client.workers().limits(),
         client.workers().limit("t", "1/1s", 2),
         client.workers().removeLimit("t"),
+        client.access().identity(),
         client.access().keys(),
         client.access().createKey("c", List.of("client"), TIME),
         client.access().revokeKey("k"),

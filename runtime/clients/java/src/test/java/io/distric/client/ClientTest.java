@@ -2,6 +2,7 @@ package io.distric.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -162,6 +163,21 @@ final class ClientTest {
     assertEquals(Status.FAILED, failed.instance().status());
     assertEquals(Optional.of("DC-7006"), late.code());
     assertTrue(late.getMessage().contains("i1 is still running"), late.getMessage());
+  }
+
+  @Test
+  void shouldAddAPositionOnlyToReadsThatCanWaitForIt() {
+    // given
+    node.answers(200, "{'position':'p1'}").answers(200, "{}").answers(200, "{}");
+
+    // when
+    Client later = client.after(client.instance("i1").retry().position().orElseThrow());
+    later.instances().list(InstanceFilter.ALL).page();
+    later.catalog().rules().list().page();
+
+    // then
+    assertEquals("position=p1", node.seen.get(1).uri().getQuery());
+    assertNull(node.seen.get(2).uri().getQuery());
   }
 
   @Test

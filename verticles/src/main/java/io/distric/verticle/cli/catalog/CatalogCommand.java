@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.catalog;
 
+import io.distric.client.Catalog;
 import io.distric.client.ChangeOptions;
 import io.distric.client.Client;
 import io.distric.client.model.CatalogChange;
@@ -18,6 +19,7 @@ import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -68,9 +70,19 @@ public final class CatalogCommand implements CliCommand {
   @Option(names = "--dry-run", description = "For rollback: only print the changes.")
   private boolean dryRun;
 
+  @Option(
+      names = "--item",
+      paramLabel = "KIND/ID",
+      description = "For rollback: restore only this item, such as rule/large. Can be repeated.")
+  private List<String> items = List.of();
+
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
+    if (!items.isEmpty() && verb != Verb.rollback) {
+      throw CliException.usage(
+          "--item is an option of 'catalog rollback', not of 'catalog " + verb + "'");
+    }
     Client client = node.client();
     switch (verb) {
       case history -> {
@@ -106,8 +118,25 @@ public final class CatalogCommand implements CliCommand {
 
   private void rollback(Terminal terminal, Client client) throws CliException {
     long to = CliException.required(version, "give a version: distric catalog rollback VERSION");
-    CatalogChange answer = client.catalog().rollback(to, ChangeOptions.NONE.dryRun(dryRun));
+    ChangeOptions options = ChangeOptions.NONE.dryRun(dryRun);
+    CatalogChange answer =
+        items.isEmpty()
+            ? client.catalog().rollback(to, options)
+            : client.catalog().rollback(to, items(), options);
     terminal.print(answer.json().toString());
     ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
+  }
+
+  private List<Catalog.Item> items() throws CliException {
+    List<Catalog.Item> named = new ArrayList<>();
+    for (String item : items) {
+      String[] parts = item.split("/", 2);
+      if (parts.length < 2) {
+        throw CliException.usage(
+            "--item '%s' needs a kind and an id, such as rule/large".formatted(item));
+      }
+      named.add(new Catalog.Item(parts[0], parts[1]));
+    }
+    return named;
   }
 }

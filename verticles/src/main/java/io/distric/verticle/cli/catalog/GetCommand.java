@@ -2,9 +2,13 @@ package io.distric.verticle.cli.catalog;
 
 import io.distric.client.Catalog;
 import io.distric.client.CatalogItems;
+import io.distric.client.Listing;
+import io.distric.client.RuleFilter;
+import io.distric.client.model.CatalogItem;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
+import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
@@ -14,6 +18,7 @@ import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code distric get rules|workflows|schedules [ID]}. */
@@ -35,9 +40,26 @@ public final class GetCommand implements CliCommand {
   @Parameters(index = "1", arity = "0..1", paramLabel = "ID")
   private @Nullable String id;
 
+  @Option(names = "--tag", description = "Only rules with this tag.")
+  private @Nullable String tag;
+
+  @Option(names = "--text", description = "Only rules that contain this text, in any case.")
+  private @Nullable String text;
+
+  @Option(
+      names = "--workflow",
+      paramLabel = "ID",
+      description = "Only rules that start this workflow.")
+  private @Nullable String workflow;
+
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
+    boolean searches = tag != null || text != null || workflow != null;
+    if (searches && (kind != Kind.rules || id != null)) {
+      throw CliException.usage(
+          "--tag, --text and --workflow are only for the list of rules: distric get rules");
+    }
     Catalog catalog = node.client().catalog();
     CatalogItems items =
         switch (kind) {
@@ -50,8 +72,11 @@ public final class GetCommand implements CliCommand {
       terminal.print(output.json() ? item.encode() : item.encodePrettily());
       return ExitCode.OK;
     }
-    new ItemList("id", "title", "version", "origin")
-        .print(terminal, output, items.list().pageSize(1000));
+    Listing<CatalogItem> list =
+        searches
+            ? catalog.searchRules(RuleFilter.ALL.tag(tag).text(text).workflow(workflow))
+            : items.list();
+    new ItemList("id", "title", "version", "origin").print(terminal, output, list.pageSize(1000));
     return ExitCode.OK;
   }
 }

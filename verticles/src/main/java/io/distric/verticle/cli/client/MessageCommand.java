@@ -4,6 +4,8 @@ import io.distric.client.Client;
 import io.distric.client.Message;
 import io.distric.client.Receipts;
 import io.distric.client.Subscription;
+import io.distric.client.Trial;
+import io.distric.client.json.Json;
 import io.distric.dsl.source.TextFiles;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
@@ -21,14 +23,19 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code distric message send|batch|tail}. */
-@Command(description = "Sends one message or a batch, or prints events as they happen.")
+/** {@code distric message send|batch|tail|trial}. */
+@Command(
+    description = {
+      "Sends one message or a batch, or prints events as they happen.",
+      "trial: shows what a message would do with the rules of the node, without any effect."
+    })
 public final class MessageCommand implements CliCommand {
 
   enum Verb {
     send,
     batch,
-    tail
+    tail,
+    trial
   }
 
   @Mixin private final NodeOption node = new NodeOption();
@@ -101,6 +108,11 @@ public final class MessageCommand implements CliCommand {
         Receipts receipts = send(terminal, client, Message.encoded(batchType(), body(terminal)));
         yield receipts.hasRefusals() ? ExitCode.FAILED : ExitCode.OK;
       }
+      case trial -> {
+        Trial trial = Trial.of(Json.raw(new String(body(terminal), StandardCharsets.UTF_8)));
+        terminal.print(client.catalog().tryMessage(trial).json().toString());
+        yield ExitCode.OK;
+      }
       case tail -> new StreamTail(terminal, event -> false).run(client, subscription(), count);
     };
   }
@@ -123,9 +135,10 @@ public final class MessageCommand implements CliCommand {
     if (text != null) {
       return text.getBytes(StandardCharsets.UTF_8);
     }
-    if (file == null && verb == Verb.send) {
+    if (file == null && verb != Verb.batch) {
       throw CliException.usage(
-          "give the message: distric message send JSON, or distric message send -f FILE");
+          "give the message: distric message %s JSON, or distric message %s -f FILE"
+              .formatted(verb, verb));
     }
     return utf8(terminal.in().readAllBytes(), "standard input");
   }

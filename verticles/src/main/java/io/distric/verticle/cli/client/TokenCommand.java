@@ -18,12 +18,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code distric token create|list|revoke}. */
+/** {@code distric token create|list|revoke|whoami}. */
 @Command(
     description = {
       "Manages the access keys of clients.",
       "create CLIENT --role ROLE: prints a new key. list: shows all keys without their secrets."
-          + " revoke ID: makes a key invalid.",
+          + " revoke ID: makes a key invalid. whoami: shows the client and the roles of your key.",
       "To replace a key, create another one for the same client, and revoke the old one when"
           + " nothing uses it: list shows the last use of each key, to the hour."
     })
@@ -32,7 +32,8 @@ public final class TokenCommand implements CliCommand {
   enum Verb {
     create,
     list,
-    revoke
+    revoke,
+    whoami
   }
 
   @Mixin private final NodeOption node = new NodeOption();
@@ -69,6 +70,9 @@ public final class TokenCommand implements CliCommand {
           new ItemList("token_id", "client", "roles", "created_at", "expires_at", "used_at")
               .print(terminal, output, node.client().access().keys());
       case revoke -> revoke(terminal);
+      case whoami ->
+          new ItemList("client", "roles")
+              .print(terminal, output, List.of(node.client().access().identity()));
     }
     return ExitCode.OK;
   }

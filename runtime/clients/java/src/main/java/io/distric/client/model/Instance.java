@@ -86,4 +86,9 @@ public record Instance(JsonMap json) implements View {
   public List<Attempt> pastAttempts() {
     return json.objects("past_attempts", Attempt::new);
   }
+
+  /** In the answer to a change: the position that reads at other coordinators can wait for. */
+  public Optional<String> position() {
+    return json.findText("position");
+  }
 }

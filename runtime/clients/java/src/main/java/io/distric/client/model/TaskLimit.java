@@ -24,4 +24,9 @@ public record TaskLimit(JsonMap json) implements View {
   public OptionalLong running() {
     return json.findNumber("running");
   }
+
+  /** In the answer to a change: the position that reads at other coordinators can wait for. */
+  public Optional<String> position() {
+    return json.findText("position");
+  }
 }

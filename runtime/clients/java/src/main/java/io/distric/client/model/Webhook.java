@@ -51,4 +51,9 @@ public record Webhook(JsonMap json) implements View {
   public String toString() {
     return "Webhook[" + json.get("webhook_id") + "]";
   }
+
+  /** In the answer to a change: the position that reads at other coordinators can wait for. */
+  public Optional<String> position() {
+    return json.findText("position");
+  }
 }

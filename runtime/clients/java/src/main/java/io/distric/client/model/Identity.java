@@ -1,0 +1,31 @@
+package io.distric.client.model;
+
+import io.distric.client.json.JsonMap;
+import java.util.List;
+
+/**
+ * The client that has sent a request, as the node sees it.
+ *
+ * @param json the object as the node sent it
+ */
+public record Identity(JsonMap json) implements View {
+
+  /** The name of the client. */
+  public String client() {
+    return json.text("client");
+  }
+
+  public List<String> roles() {
+    return json.texts("roles");
+  }
+
+  /** The operations that the roles allow, by their ids in the OpenAPI file. */
+  public List<String> operations() {
+    return json.texts("operations");
+  }
+
+  /** The filter that limits the events of the client. */
+  public JsonMap events() {
+    return json.object("events");
+  }
+}
