@@ -153,7 +153,8 @@ final class BusinessKeyNodeTest {
     Console console = new Console();
     int exit = console.run("instance " + command + " --url " + node.node().url());
     assertEquals(code, exit, console::err);
-    return console.out() + console.err();
+    // A successful command can print warnings beside its JSON.
+    return code == 0 ? console.out() : console.out() + console.err();
   }
 
   private static JsonObject start(LocalNode node, String message) throws Exception {

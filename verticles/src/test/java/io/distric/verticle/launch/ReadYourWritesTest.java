@@ -42,9 +42,11 @@ final class ReadYourWritesTest {
       """
       rules:
         - {id: order, when: order is present, actions: [{workflow: ship, key: {ref: order}}]}
+        - {id: bad, when: bad is present, actions: [{workflow: broken}]}
         - {id: load, when: load is present, actions: [{workflow: echo}]}
       workflows:
         - {id: ship, tasks: [{id: paid, wait: {signal: go}}]}
+        - {id: broken, tasks: [{id: fail, task: core.fail}]}
         - {id: echo, tasks: [{id: echo, task: core.echo}]}
       """;
 
@@ -166,6 +168,28 @@ final class ReadYourWritesTest {
           ok(post(third, INSTANCES + id + "/retry", "")).getString("workflow_instance_id");
       JsonObject task = ok(node.get(INSTANCES + again)).getJsonArray("tasks").getJsonObject(0);
       ok(other.get("/api/v1/tasks/" + task.getString("task_instance_id")));
+    }
+  }
+
+  @Test
+  void shouldDiscardADeadLetterThatAnotherCoordinatorHasShown() throws Exception {
+    for (int n = 0; n < 3; n++) {
+      // given
+      JsonObject failed = cluster.node(n).result("{\"bad\": 1}");
+      String id = failed.getString("workflow_instance_id");
+      String body = new JsonObject().put("instances", List.of(id)).encode();
+
+      // when
+      JsonObject answer = ok(post(cluster.node((n + 1) % 3), "/api/v1/dead-letters/discard", body));
+
+      // then
+      String list = "/api/v1/dead-letters/instances?position=" + answer.getString("position");
+      assertEquals(
+          "done",
+          answer.getJsonArray("results").getJsonObject(0).getString("status"),
+          answer::encode);
+      assertEquals(
+          new JsonArray(), ok(cluster.node((n + 2) % 3).get(list)).getJsonArray("instances"));
     }
   }
 
