@@ -43,7 +43,7 @@ public enum Clause {
       Value.Bool.TRUE),
   SHADOW(
       "shadow",
-      "`true` evaluates and reports the rule without running its actions.",
+      "`true` evaluates the rule without running its actions. Receipts do not list it.",
       rule -> Value.Bool.of(rule.shadow()),
       Value.Bool.FALSE),
   TAGS(Parent.RULE, "tags", "tags", "Labels that help to find rules."),

@@ -30,7 +30,7 @@ final class CheckCommandTest {
     assertEquals(0, lenient);
     assertTrue(warned.contains("write @2026-01-31"), warned);
     assertEquals(1, strict);
-    assertTrue(console.out().contains("0 errors, 1 warnings"), console.out());
+    assertTrue(console.out().strip().endsWith("0 errors, 1 warning"), console.out());
   }
 
   @Test

@@ -204,7 +204,7 @@ final class CliTest {
     assertEquals(1, exit);
     assertTrue(console.err().contains("b.distric:2:"), console.err());
     assertTrue(console.err().contains("there is no function 'starts'"), console.err());
-    assertTrue(console.out().contains("1 rules, 0 workflows, 1 errors"), console.out());
+    assertTrue(console.out().contains("1 rule, 0 workflows, 1 error"), console.out());
   }
 
   @Test

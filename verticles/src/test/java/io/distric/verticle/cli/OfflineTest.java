@@ -201,7 +201,7 @@ final class OfflineTest {
 
     // then
     assertEquals(0, code, console.err());
-    assertTrue(console.out().startsWith("1 rules"), console.out());
+    assertTrue(console.out().startsWith("1 rule,"), console.out());
   }
 
   @Test

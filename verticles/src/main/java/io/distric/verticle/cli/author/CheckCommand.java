@@ -27,10 +27,17 @@ public final class CheckCommand implements CliCommand {
       all.checkLimits();
     }
     String counts =
-        "%d rules, %d workflows, %d errors"
-            .formatted(all.model().rules().size(), all.model().workflows().size(), all.errors());
-    terminal.print(strict ? counts + ", " + all.warnings() + " warnings" : counts);
+        String.join(
+            ", ",
+            count(all.model().rules().size(), "rule"),
+            count(all.model().workflows().size(), "workflow"),
+            count(all.errors(), "error"));
+    terminal.print(strict ? counts + ", " + count(all.warnings(), "warning") : counts);
     int faults = all.errors() + (strict ? all.warnings() : 0);
     return faults == 0 ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  private static String count(int number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
   }
 }
