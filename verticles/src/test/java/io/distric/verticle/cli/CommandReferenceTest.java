@@ -1,0 +1,117 @@
+package io.distric.verticle.cli;
+
+import static io.distric.verticle.cli.GeneratedPage.escape;
+import static io.distric.verticle.cli.GeneratedPage.row;
+
+import io.distric.verticle.cli.client.NodeOption;
+import io.distric.verticle.cli.session.OutputOption;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Generates {@code docs/reference/commands.md} from the help texts of the commands. */
+final class CommandReferenceTest {
+
+  private static final String HEAD =
+      """
+      # Commands
+
+      `distric COMMAND --help` prints the same texts. [Error codes](errors.md) explains the errors of commands.
+
+      `CommandReferenceTest` generates this page.
+
+      | group | command | purpose |
+      |---|---|---|
+      """;
+
+  private static final String TABLE = "\n| argument | meaning |\n|---|---|\n";
+  private static final String COMMON = "[common options](#common-options)";
+
+  private final List<CommandName> listed =
+      Arrays.stream(CommandName.values()).filter(name -> !name.group().isEmpty()).toList();
+  private final StringBuilder page = new StringBuilder(HEAD);
+
+  @Test
+  void shouldKeepTheReferenceUpToDate() throws IOException {
+    // when
+    for (CommandName name : listed) {
+      String link = "[`%s`](#distric-%1$s)".formatted(name.word());
+      page.append(row(name.group(), link, escape(name.description())));
+    }
+    page.append("\n## Common options\n").append(TABLE);
+    for (Object options : List.of(new NodeOption(), new OutputOption())) {
+      new CommandLine(options).getCommandSpec().options().forEach(this::addArgument);
+    }
+    listed.forEach(name -> addCommand(name.line().getCommandSpec(), "##"));
+
+    // then
+    GeneratedPage.assertUpToDate("commands.md", page.toString());
+  }
+
+  private void addCommand(CommandSpec command, String heading) {
+    page.append("\n%s %s\n".formatted(heading, command.qualifiedName()));
+    for (String line : command.usageMessage().customSynopsis()) {
+      page.append("\n`").append(line).append("`\n");
+    }
+    addDescription(command.usageMessage().description());
+    addArguments(command);
+    addDescription(command.usageMessage().footer());
+    command.subcommands().values().stream()
+        .distinct()
+        .forEach(sub -> addCommand(sub.getCommandSpec(), "###"));
+  }
+
+  /** Keeps the lines of descriptions that are laid out for a terminal, such as lists of actions. */
+  private void addDescription(String[] lines) {
+    String text = String.join("\n", lines).replace("%n", "\n").replace("%%", "%");
+    if (text.contains("  ") || text.contains("\n\n")) {
+      page.append("\n```text\n").append(text.stripTrailing()).append("\n```\n");
+    } else if (!text.isBlank()) {
+      page.append('\n').append(escape(text.strip())).append('\n');
+    }
+  }
+
+  private void addArguments(CommandSpec command) {
+    List<OptionSpec> common =
+        command.mixins().values().stream()
+            .filter(CommandReferenceTest::isCommon)
+            .flatMap(mixin -> mixin.options().stream())
+            .toList();
+    List<ArgSpec> own = new ArrayList<>(command.positionalParameters());
+    command.options().stream().filter(option -> !option.usageHelp()).forEach(own::add);
+    own.removeIf(argument -> argument.hidden() || common.contains(argument));
+    if (!own.isEmpty() || !common.isEmpty()) {
+      page.append(TABLE);
+    }
+    own.forEach(this::addArgument);
+    if (!common.isEmpty()) {
+      List<String> names = common.stream().map(it -> "`" + it.longestName() + "`").toList();
+      page.append(row(String.join(", ", names), "See " + COMMON + "."));
+    }
+  }
+
+  private void addArgument(ArgSpec argument) {
+    String meaning = String.join(" ", argument.description()).replaceAll("\\s+", " ");
+    boolean required = argument.isOption() && argument.required() && argument.group() == null;
+    page.append(row("`" + usage(argument) + "`", escape(meaning) + (required ? " Required." : "")));
+  }
+
+  private static String usage(ArgSpec argument) {
+    String label = argument.paramLabel();
+    if (argument instanceof OptionSpec option) {
+      return String.join(", ", option.names()) + (option.arity().max() == 0 ? "" : " " + label);
+    }
+    String values = argument.isMultiValue() ? label + "..." : label;
+    return argument.arity().min() == 0 ? "[" + values + "]" : values;
+  }
+
+  private static boolean isCommon(CommandSpec mixin) {
+    return mixin.userObject() instanceof NodeOption || mixin.userObject() instanceof OutputOption;
+  }
+}
