@@ -98,7 +98,7 @@ final class ScenarioTest {
     }
   }
 
-  /** Checks the values that {@code docs/gossip.md} states for a thousand members. */
+  /** Checks the values that {@code docs/gossip-protocol.md} states for a thousand members. */
   private static boolean promised(Scenario scenario, SimulationResult outcome) {
     boolean nobodyFalsely = outcome.verdictsOnHealthy == 0;
     return switch (scenario) {
