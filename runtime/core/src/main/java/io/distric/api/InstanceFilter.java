@@ -43,6 +43,13 @@ public record InstanceFilter(
     taskStatuses = copy(taskStatuses);
   }
 
+  /** Returns the filter that selects the open instances of a workflow. */
+  public static InstanceFilter open(String workflow) {
+    Set<Status> open = EnumSet.of(Status.PENDING, Status.RUNNING, Status.COMPENSATING);
+    return new InstanceFilter(
+        open, workflow, null, null, null, 0, Long.MAX_VALUE, Set.of(), null, null);
+  }
+
   private static Set<Status> copy(Set<Status> statuses) {
     return statuses.isEmpty()
         ? Set.of()

@@ -1,6 +1,7 @@
 package io.distric.partition;
 
 import io.distric.api.InstanceRecord;
+import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
 import io.distric.protocol.Assignment;
@@ -10,6 +11,7 @@ import io.distric.storage.EventJournal;
 import io.distric.workflow.Applied;
 import io.distric.workflow.EngineGauges;
 import io.distric.workflow.InstanceLists;
+import io.distric.workflow.Outcome;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.StateView;
 import io.distric.workflow.UnknownLevelException;
@@ -176,6 +178,11 @@ public final class PartitionMachine implements LogMachine {
    */
   synchronized <T> T read(Function<InstanceLists, T> query) {
     return query.apply(listsBeforeReplay == null ? engine.lists() : listsBeforeReplay);
+  }
+
+  /** Returns the outcome that each move would have. Any thread. */
+  synchronized List<Outcome> tryMoves(List<Command.MoveInstance> moves) {
+    return engine.tryMoves(moves);
   }
 
   /** Returns the instance that {@link PartitionEngine#withKey} selects. Any thread. */

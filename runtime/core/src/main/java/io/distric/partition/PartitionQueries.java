@@ -3,6 +3,7 @@ package io.distric.partition;
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
+import io.distric.command.Command;
 import io.distric.command.TaskLimit;
 import io.distric.storage.HistoryStore;
 import io.distric.storage.HistoryStore.Page;
@@ -12,6 +13,7 @@ import io.distric.workflow.DeadLetterGroup;
 import io.distric.workflow.InstanceCounts;
 import io.distric.workflow.InstanceLists;
 import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.Outcome;
 import io.distric.workflow.SentSignal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -128,6 +130,11 @@ public final class PartitionQueries implements InstanceQueries {
           .forEach((workflow, some) -> counts.merge(workflow, some, InstanceCounts::plus));
     }
     return counts;
+  }
+
+  @Override
+  public List<Outcome> tryMoves(int partition, List<Command.MoveInstance> moves) {
+    return machines.get(partition).tryMoves(moves);
   }
 
   @Override

@@ -68,6 +68,13 @@ final class DefinitionTable {
     this.language = language;
   }
 
+  /** Returns a table without definitions that creates the same plans. */
+  DefinitionTable emptyCopy() {
+    DefinitionTable copy = new DefinitionTable(language);
+    copy.level = level;
+    return copy;
+  }
+
   /** Returns whether the table contains a definition. Any thread. */
   boolean has(String workflow, long version) {
     return uses.containsKey(new Key(workflow, version));

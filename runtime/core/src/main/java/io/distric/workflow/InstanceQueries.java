@@ -2,6 +2,7 @@ package io.distric.workflow;
 
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
+import io.distric.command.Command;
 import io.distric.command.TaskLimit;
 import java.io.IOException;
 import java.util.Collections;
@@ -42,6 +43,11 @@ public interface InstanceQueries {
    */
   default SortedMap<String, InstanceCounts> counts() {
     return Collections.emptySortedMap();
+  }
+
+  /** Returns the outcome that each move would have in a partition, and changes nothing. */
+  default List<Outcome> tryMoves(int partition, List<Command.MoveInstance> moves) {
+    throw new IndexOutOfBoundsException("there is no partition " + partition);
   }
 
   /** Returns the partition of a dead letter; empty if no dead letter has this id. */

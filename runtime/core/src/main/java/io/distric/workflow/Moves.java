@@ -7,6 +7,8 @@ import io.distric.command.TaggedFields;
 import io.distric.workflow.PlanNode.Part;
 import io.distric.workflow.TaskState.Stage;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -27,24 +29,16 @@ final class Moves {
     InstanceState open = state.instances.get(move.instance());
     InstanceState instance = open == null ? state.deadLetters.get(move.instance()) : open;
     if (instance == null) {
-      return new Outcome.Rejection(
-          Outcome.Reason.NOT_FOUND,
-          "there is no open or failed workflow instance with the id " + move.instance());
+      return notFound(move);
     }
     move.definitions().forEach(definition -> state.definitions.add(definition, state.index));
-    String workflow = instance.header.plan.workflow;
-    DefinitionTable.Use use = state.definitions.get(workflow, move.version());
-    if (use == null || use.plan == null) {
-      return refused(
-          instance,
-          move.version(),
-          use == null ? "this version is unknown" : "this version cannot be run: " + use.fault);
+    DefinitionTable.Use use = state.definitions.get(instance.header.plan.workflow, move.version());
+    Outcome outcome = check(instance, move.version(), use, open != null);
+    if (outcome != Outcome.Done.DONE) {
+      return outcome;
     }
-    String obstacle = obstacle(instance, use.plan, open != null);
-    if (obstacle != null) {
-      return refused(instance, move.version(), obstacle);
-    }
-    InstanceHeader header = header(instance, use.plan, children(move));
+    WorkflowPlan plan = Objects.requireNonNull(Objects.requireNonNull(use).plan);
+    InstanceHeader header = header(instance, plan, children(move));
     InstanceState moved = moved(instance, header, open != null);
     if (open == null) {
       state.discard(move.instance());
@@ -53,6 +47,47 @@ final class Moves {
       replace(open, moved);
     }
     return Outcome.Done.DONE;
+  }
+
+  /** Returns the outcome that each move would have, and leaves the state as it is. */
+  List<Outcome> tryAll(List<Command.MoveInstance> moves) {
+    DefinitionTable sent = state.definitions.emptyCopy();
+    return moves.stream().map(move -> tryOne(move, sent)).toList();
+  }
+
+  /** The table {@code sent} takes the definitions that the state does not have. */
+  private Outcome tryOne(Command.MoveInstance move, DefinitionTable sent) {
+    InstanceState open = state.instances.get(move.instance());
+    InstanceState instance = open == null ? state.deadLetters.get(move.instance()) : open;
+    if (instance == null) {
+      return notFound(move);
+    }
+    String workflow = instance.header.plan.workflow;
+    DefinitionTable.Use use = state.definitions.get(workflow, move.version());
+    if (use == null) {
+      move.definitions().stream().limit(1).forEach(own -> sent.add(own, 0));
+      use = sent.get(workflow, move.version());
+    }
+    return check(instance, move.version(), use, open != null);
+  }
+
+  private static Outcome notFound(Command.MoveInstance move) {
+    return new Outcome.Rejection(
+        Outcome.Reason.NOT_FOUND,
+        "there is no open or failed workflow instance with the id " + move.instance());
+  }
+
+  /** Returns {@link Outcome.Done} if an instance can be moved to a version, or the rejection. */
+  private Outcome check(
+      InstanceState instance, long version, DefinitionTable.@Nullable Use use, boolean open) {
+    if (use == null || use.plan == null) {
+      return refused(
+          instance,
+          version,
+          use == null ? "this version is unknown" : "this version cannot be run: " + use.fault);
+    }
+    String obstacle = obstacle(instance, use.plan, open);
+    return obstacle == null ? Outcome.Done.DONE : refused(instance, version, obstacle);
   }
 
   private InstanceHeader header(InstanceState instance, WorkflowPlan plan, TaggedFields children) {

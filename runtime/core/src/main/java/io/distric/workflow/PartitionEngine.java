@@ -152,6 +152,11 @@ public final class PartitionEngine {
         state.taskLimits.reasons(state.ready.clients::running, state.now));
   }
 
+  /** Returns the outcome that each move would have. Does not change the state. */
+  public List<Outcome> tryMoves(List<Command.MoveInstance> moves) {
+    return atLevel(() -> new Moves(state).tryAll(moves));
+  }
+
   /** Returns the lists of the current state. */
   public InstanceLists lists() {
     return new InstanceLists(state);

@@ -8,6 +8,7 @@ import static io.distric.workflow.TaskSketch.path;
 import static io.distric.workflow.TaskSketch.task;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
@@ -131,10 +132,17 @@ final class MovesTest {
     assertEquals(2, record.version());
   }
 
-  /** Moves an instance to a version that did not exist before. */
+  /** Moves an instance to a version that did not exist before, after a dry run. */
   private static Applied move(EngineRig rig, long version, UUID instance, FlowSketch next) {
     rig.workflows.put("f", next.build());
     Entry.Definition definition = new Entry.Definition("f", version, EngineRig.bytes("{}"));
-    return rig.apply(new Command.MoveInstance(instance, version, List.of(definition)));
+    Command.MoveInstance move = new Command.MoveInstance(instance, version, List.of(definition));
+    byte[] before = EngineRig.snapshot(rig.engine);
+    List<Outcome> predicted = rig.engine.tryMoves(List.of(move));
+    assertFalse(rig.engine.hasDefinition("f", version));
+    assertArrayEquals(before, EngineRig.snapshot(rig.engine));
+    Applied applied = rig.apply(move);
+    assertEquals(applied.outcomes(), predicted);
+    return applied;
   }
 }
