@@ -17,15 +17,11 @@ import io.distric.workflow.DeadLetterFilter;
 import io.distric.workflow.DeadLetterGroup;
 import io.distric.workflow.InstanceQueries;
 import io.vertx.core.http.HttpServerRequest;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,9 +31,6 @@ import org.jspecify.annotations.Nullable;
 public final class DeadLetterRoutes implements Routes {
 
   private static final int BODY_BYTES_MAX = 64 << 10;
-
-  /** Maximum number of instances in one record of the audit log. */
-  private static final int RECORD_IDS_MAX = 50;
 
   private final InstanceQueries queries;
   private final DeadLetters deadLetters;
@@ -144,34 +137,11 @@ public final class DeadLetterRoutes implements Routes {
         body -> {
           Changed<Map<UUID, Optional<Problem>>> changed = command.apply(body.instances());
           Map<UUID, Optional<Problem>> outcomes = changed.value();
-          AuditedActions.describe(call, records(action, outcomes));
+          AuditedActions.describe(call, action + " dead letters", outcomes);
           JsonText out = new JsonText(1024).object().name("results").list();
           outcomes.forEach((id, problem) -> write(out, id, problem.orElse(null)));
           return out.endList().name("position").text(changed.position()).endObject();
         });
-  }
-
-  /**
-   * Returns the records for the audit log, in which instances with the same outcome are together.
-   */
-  private static List<String> records(String action, Map<UUID, Optional<Problem>> outcomes) {
-    Map<String, List<String>> ids = new LinkedHashMap<>();
-    outcomes.forEach(
-        (id, problem) ->
-            ids.computeIfAbsent(
-                    problem.map(AuditedActions::outcome).orElse("done"), _ -> new ArrayList<>())
-                .add(id.toString()));
-    List<String> records = new ArrayList<>();
-    ids.forEach(
-        (outcome, all) ->
-            all.stream()
-                .gather(Gatherers.windowFixed(RECORD_IDS_MAX))
-                .forEach(
-                    some ->
-                        records.add(
-                            "%s: %s dead letters %s"
-                                .formatted(outcome, action, String.join(", ", some)))));
-    return records;
   }
 
   private static void write(JsonText out, UUID id, @Nullable Problem problem) {

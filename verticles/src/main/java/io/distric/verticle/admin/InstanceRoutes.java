@@ -15,16 +15,20 @@ import io.distric.verticle.http.PathIds;
 import io.distric.verticle.http.Routes;
 import io.distric.verticle.service.Changed;
 import io.distric.verticle.service.Instances;
+import io.distric.workflow.InstanceCounts;
 import io.distric.workflow.InstanceIds;
 import io.distric.workflow.InstanceQueries;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Routes to read workflow instances and tasks. */
+/** Routes that list and count workflow instances, and read tasks. */
 public final class InstanceRoutes implements Routes {
 
   private final InstanceQueries queries;
@@ -54,14 +58,32 @@ public final class InstanceRoutes implements Routes {
   @Override
   public void bind(Handlers handlers) {
     handlers.on("listInstances", this::listInstances);
-    handlers.on("getInstance", this::instance);
+    handlers.on("countInstances", this::count);
     handlers.on("listTasks", this::listTasks);
     handlers.on("getTask", this::task);
   }
 
-  private void instance(Call call) {
-    UUID id = PathIds.parse(call.pathParam("id"));
-    reads.json(call, () -> json(instances.find(id)));
+  private void count(Call call) {
+    String workflow = call.request().getParam("workflow");
+    reads.json(call, () -> counts(workflow));
+  }
+
+  private JsonText counts(@Nullable String workflow) {
+    SortedMap<String, InstanceCounts> counts = new TreeMap<>(queries.counts());
+    counts.keySet().removeIf(id -> workflow != null && !workflow.equals(id));
+    JsonText out = new JsonText(1024).object().name("total").object();
+    write(out, counts.values().stream().reduce(InstanceCounts.NONE, InstanceCounts::plus));
+    out.name("workflows").list();
+    counts.forEach((id, some) -> write(out.object().name("workflow_id").text(id), some));
+    return out.endList().endObject();
+  }
+
+  /** Adds counts to an open object, and closes it. */
+  private static void write(JsonText out, InstanceCounts counts) {
+    out.name("pending").number(counts.pending());
+    out.name("running").number(counts.running());
+    out.name("compensating").number(counts.compensating());
+    out.name("dead_letters").number(counts.deadLetters()).endObject();
   }
 
   /** Returns the answer to a command for an instance. */

@@ -7,11 +7,17 @@ import io.distric.verticle.RefusedException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +33,9 @@ public final class AuditedActions {
   private static final int INFLIGHT_MAX = 64;
   private static final int WAIT_SECONDS_MAX = 5;
   private static final int ERRORS = 400;
+
+  /** Maximum number of instances in one record. */
+  private static final int RECORD_IDS_MAX = 50;
 
   private final AuditLog audit;
   private final BlockingReads threads = new BlockingReads(INFLIGHT_MAX);
@@ -64,6 +73,29 @@ public final class AuditedActions {
    */
   public static void describe(Call call, List<String> records) {
     call.context().put(OUTCOMES, List.copyOf(records));
+  }
+
+  /**
+   * Sets the outcomes of an action for many instances. Instances with the same outcome share a
+   * record. Any thread.
+   *
+   * @param outcomes for each instance, the reason why it was refused, or an empty value
+   */
+  public static void describe(Call call, String action, Map<UUID, Optional<Problem>> outcomes) {
+    Map<String, List<String>> ids = new LinkedHashMap<>();
+    outcomes.forEach(
+        (id, problem) ->
+            ids.computeIfAbsent(
+                    problem.map(AuditedActions::outcome).orElse("done"), _ -> new ArrayList<>())
+                .add(id.toString()));
+    List<String> records = new ArrayList<>();
+    ids.forEach(
+        (outcome, all) ->
+            all.stream()
+                .gather(Gatherers.windowFixed(RECORD_IDS_MAX))
+                .map(some -> "%s: %s %s".formatted(outcome, action, String.join(", ", some)))
+                .forEach(records::add));
+    describe(call, records);
   }
 
   /** Continues with a request when the outcomes of all answered actions are in the log. */

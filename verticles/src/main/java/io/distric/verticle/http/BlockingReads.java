@@ -11,7 +11,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Runs blocking reads on threads of their own, and limits how many run at once. Thread-safe. */
@@ -26,6 +29,15 @@ public final class BlockingReads {
   private final ExecutorService threads =
       Executors.newCachedThreadPool(
           Thread.ofPlatform().name("distric-read-", 0).daemon().factory());
+
+  private final ExecutorService queued =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          1,
+          TimeUnit.MINUTES,
+          new LinkedBlockingQueue<>(),
+          Thread.ofPlatform().name("distric-read-queued").daemon().factory());
 
   public BlockingReads(int inflightMax) {
     this.inflightMax = inflightMax;
@@ -61,6 +73,15 @@ public final class BlockingReads {
             permit.release();
           }
         });
+  }
+
+  /**
+   * Like {@link #run}, but the reads wait for each other and are never refused. For requests that
+   * were admitted earlier; the caller limits their number.
+   */
+  public <T> void queue(Call call, Callable<T> read, Consumer<T> answer) {
+    Context loop = Objects.requireNonNull(Vertx.currentContext(), "not on an event loop");
+    queued.execute(() -> read(call, loop, read, answer));
   }
 
   /** Like {@link #run}, and sends the result as JSON with status 200. */

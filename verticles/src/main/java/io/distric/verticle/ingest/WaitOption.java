@@ -3,12 +3,11 @@ package io.distric.verticle.ingest;
 import io.distric.api.ProblemCode;
 import io.distric.config.IngestConfig;
 import io.distric.dsl.source.Suggestion;
-import io.distric.dsl.value.Times;
 import io.distric.verticle.http.QueryNames;
 import io.distric.verticle.http.Refused;
+import io.distric.verticle.http.WaitTimeout;
 import io.distric.verticle.http.Warnings;
 import io.vertx.core.http.HttpServerRequest;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
@@ -48,18 +47,7 @@ record WaitOption(long timeoutMillis, boolean explain) {
     if (!wait.equals("result")) {
       throw bad("wait must be 'accepted' or 'result', not '" + wait + "'");
     }
-    String timeout = request.getParam("timeout");
-    if (timeout == null) {
-      return new WaitOption(config.waitTimeout().toMillis(), false);
-    }
-    // A number without a unit is in seconds.
-    Optional<Duration> wanted = Times.duration(timeout).or(() -> Times.duration(timeout + "s"));
-    if (wanted.isEmpty()) {
-      throw bad("timeout must be a duration such as 500ms, 30s or 2m, not '" + timeout + "'");
-    }
-    Duration max = config.waitTimeoutMax();
-    Duration allowed = wanted.get().compareTo(max) > 0 ? max : wanted.get();
-    return new WaitOption(Math.max(1, allowed.toMillis()), false);
+    return new WaitOption(WaitTimeout.millis(request, config), false);
   }
 
   boolean forResult() {

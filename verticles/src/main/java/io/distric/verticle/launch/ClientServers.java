@@ -21,10 +21,12 @@ import io.distric.verticle.admin.BackupRoutes;
 import io.distric.verticle.admin.CatalogRoutes;
 import io.distric.verticle.admin.ConnectedWorkers;
 import io.distric.verticle.admin.DeadLetterRoutes;
+import io.distric.verticle.admin.InstanceRoute;
 import io.distric.verticle.admin.InstanceRoutes;
 import io.distric.verticle.admin.MemberRoutes;
 import io.distric.verticle.admin.MessageRoutes;
 import io.distric.verticle.admin.MonitoringRoutes;
+import io.distric.verticle.admin.MoveAllRoute;
 import io.distric.verticle.admin.NodeRoutes;
 import io.distric.verticle.admin.OperatorRoutes;
 import io.distric.verticle.admin.ReleaseRoute;
@@ -57,6 +59,7 @@ import io.distric.verticle.service.Limits;
 import io.distric.verticle.service.PartitionGateway;
 import io.distric.verticle.service.Signals;
 import io.distric.verticle.service.Webhooks;
+import io.distric.verticle.service.WorkflowMoves;
 import io.distric.verticle.stream.EventStreams;
 import io.distric.verticle.stream.StreamParts;
 import io.distric.verticle.stream.TicketRoute;
@@ -207,6 +210,10 @@ record ClientServers(
         new MonitoringRoutes(health, registry, config.tracing(), reads).forClients(gate::identify),
         new NodeRoutes(status, reads, workers),
         reading,
+        new InstanceRoute(instances, reading, reads, config.ingest()),
+        new MoveAllRoute(
+            new WorkflowMoves(gateway, queries, id -> catalog.reference().get().definitions(id)),
+            reads),
         new OperatorRoutes(instances, reading, reads),
         new SignalRoutes(
             new Signals(gateway, queries, instances),

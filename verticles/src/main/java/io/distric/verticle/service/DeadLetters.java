@@ -66,7 +66,7 @@ public final class DeadLetters {
         ProblemCode.INSTANCE_NOT_FOUND.problem("there is no dead letter with the id " + id));
   }
 
-  private static Optional<Problem> problem(CommandResult result) {
+  static Optional<Problem> problem(CommandResult result) {
     return result instanceof CommandResult.Refused(Problem problem)
         ? Optional.of(problem)
         : Optional.empty();

@@ -1,5 +1,7 @@
 package io.distric.verticle.service;
 
+import io.distric.access.Client;
+import io.distric.access.Role;
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Problem;
@@ -61,15 +63,28 @@ public final class Instances {
     return gateway.confirmed(() -> local(id));
   }
 
+  /**
+   * Returns an instance that a client may read: any instance for a client with a reading role, else
+   * only one that this client started. Other instances get the same answer as missing ones.
+   */
+  public InstanceRecord findFor(Client client, UUID id) throws IOException {
+    return gateway.confirmed(
+        () -> queries.find(id).filter(it -> mayRead(client, it)).orElseThrow(() -> notFound(id)));
+  }
+
+  private static boolean mayRead(Client client, InstanceRecord instance) {
+    return client.has(Role.READERS) || client.name().equals(instance.fields().text(Field.CLIENT));
+  }
+
   /** Returns an instance without asking a leader if it is missing. */
   InstanceRecord local(UUID id) throws IOException {
-    return queries
-        .find(id)
-        .orElseThrow(
-            () ->
-                new RefusedException(
-                    ProblemCode.INSTANCE_NOT_FOUND.problem(
-                        "there is no instance with the id " + id + missing())));
+    return queries.find(id).orElseThrow(() -> notFound(id));
+  }
+
+  private RefusedException notFound(UUID id) {
+    return new RefusedException(
+        ProblemCode.INSTANCE_NOT_FOUND.problem(
+            "there is no instance with the id " + id + missing()));
   }
 
   /** Returns a task of an open or finished instance. */

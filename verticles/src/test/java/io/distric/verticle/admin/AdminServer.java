@@ -27,6 +27,7 @@ import io.distric.verticle.service.Limits;
 import io.distric.verticle.service.PartitionGateway;
 import io.distric.verticle.service.PartitionLog;
 import io.distric.verticle.service.Signals;
+import io.distric.verticle.service.WorkflowMoves;
 import io.distric.verticle.stream.EventStreams;
 import io.distric.verticle.stream.StreamParts;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -294,6 +295,8 @@ final class AdminServer implements AutoCloseable {
         new MonitoringRoutes(health, registry, config.tracing(), reads).forClients(clients),
         new NodeRoutes(status, reads, workers),
         reading,
+        new InstanceRoute(instances, reading, reads, config.ingest()),
+        new MoveAllRoute(new WorkflowMoves(gateway, queries, id -> List.of()), reads),
         new OperatorRoutes(instances, reading, reads),
         new SignalRoutes(new Signals(gateway, queries, instances), reading, id -> Set.of(), reads),
         new DeadLetterRoutes(queries, new DeadLetters(gateway, queries), reads),

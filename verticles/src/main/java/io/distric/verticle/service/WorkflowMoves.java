@@ -1,0 +1,212 @@
+package io.distric.verticle.service;
+
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.command.ChildWorkflows;
+import io.distric.command.Command.MoveInstance;
+import io.distric.command.Entry;
+import io.distric.protocol.CommandResult;
+import io.distric.verticle.RefusedException;
+import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.Outcome;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Moves the open instances of a workflow to another version, one page at a time. Thread-safe. */
+public final class WorkflowMoves {
+
+  /** Each command contains the definitions. A page gets shorter if they would need more bytes. */
+  private static final long PAGE_BYTES_MAX = 4 << 20;
+
+  private final PartitionGateway gateway;
+  private final InstanceQueries queries;
+  private final Function<String, List<Entry.Definition>> workflows;
+
+  /**
+   * Creates the service.
+   *
+   * @param workflows returns the current definitions of a workflow and its child workflows; an
+   *     empty list if there is no such workflow
+   */
+  public WorkflowMoves(
+      PartitionGateway gateway,
+      InstanceQueries queries,
+      Function<String, List<Entry.Definition>> workflows) {
+    this.gateway = gateway;
+    this.queries = queries;
+    this.workflows = workflows;
+  }
+
+  /**
+   * Selects a page of instances and their new version.
+   *
+   * @param to the version; empty: the latest one
+   * @param dryRun true: only finds out what would happen
+   * @param cursor empty for the first page, else {@link Page#next} of the previous one
+   * @param limit maximum number of instances
+   */
+  public record Request(
+      String workflow, OptionalLong to, boolean dryRun, String cursor, int limit) {}
+
+  /** What has happened to an instance. */
+  public enum Effect {
+    /** It was moved. */
+    DONE,
+    /** A request without a dry run would move it. */
+    POSSIBLE,
+    /** It has the version already. */
+    UNCHANGED,
+    /** It was not moved, or the outcome is unknown. */
+    REFUSED
+  }
+
+  /**
+   * The result for an instance.
+   *
+   * @param problem the reason for {@link Effect#REFUSED}; otherwise null
+   */
+  public record Result(UUID instance, long fromVersion, Effect effect, @Nullable Problem problem) {}
+
+  /**
+   * The results of a request, the newest instance first.
+   *
+   * @param version the version to which the instances are moved
+   * @param next cursor of the next page; empty if this is the last one
+   */
+  public record Page(long version, List<Result> results, String next) {
+
+    /** Copies the results. */
+    public Page {
+      results = List.copyOf(results);
+    }
+  }
+
+  /**
+   * A version of a workflow.
+   *
+   * @param definitions those of the workflow and its child workflows, if the catalog has them
+   */
+  private record Target(long version, List<Entry.Definition> definitions) {
+
+    /** A move to the same version still changes the versions of the child workflows. */
+    boolean isReachedBy(InstanceRecord instance) {
+      Map<String, Long> children = ChildWorkflows.of(instance.fields()).versions();
+      return instance.version() == version
+          && (instance.parent() != null
+              || definitions.stream()
+                  .skip(1)
+                  .allMatch(it -> children.getOrDefault(it.workflow(), -1L) == it.version()));
+    }
+
+    int pageSize(int limit) {
+      long bytes = definitions.stream().mapToLong(it -> it.source().length).sum();
+      return Math.clamp(PAGE_BYTES_MAX / Math.max(1, bytes), 1, limit);
+    }
+  }
+
+  /** Moves a page of instances. A refusal for one instance does not affect the others. */
+  public Changed<Page> move(Request request) throws IOException {
+    // Without this, a follower would leave out instances that were just acknowledged.
+    RefusedException.ifPresent(gateway.catchUp().join().orElse(null));
+    Target target = target(request);
+    InstanceQueries.Page page = open(request, target.pageSize(request.limit()));
+    Map<Integer, List<MoveInstance>> moves = new TreeMap<>();
+    for (InstanceRecord instance : page.instances()) {
+      OptionalInt partition = queries.partition(instance.id());
+      if (partition.isPresent() && !target.isReachedBy(instance)) {
+        moves
+            .computeIfAbsent(partition.getAsInt(), _ -> new ArrayList<>())
+            .add(new MoveInstance(instance.id(), target.version(), target.definitions()));
+      }
+    }
+    Map<UUID, Optional<Problem>> outcomes = request.dryRun() ? tryAll(moves) : sendAll(moves);
+    Effect success = request.dryRun() ? Effect.POSSIBLE : Effect.DONE;
+    List<Result> results = new ArrayList<>();
+    for (InstanceRecord instance : page.instances()) {
+      results.add(
+          target.isReachedBy(instance)
+              ? result(instance, Effect.UNCHANGED, Optional.empty())
+              : result(instance, success, outcomes.getOrDefault(instance.id(), ended(instance))));
+    }
+    return new Changed<>(new Page(target.version(), results, page.next()), gateway.latest());
+  }
+
+  private Target target(Request request) {
+    List<Entry.Definition> latest = workflows.apply(request.workflow());
+    if (latest.isEmpty()) {
+      throw new RefusedException(
+          ProblemCode.ITEM_NOT_FOUND.problem(
+              "the catalog has no workflow '%s'".formatted(request.workflow())));
+    }
+    long newest = latest.getFirst().version();
+    long version = request.to().orElse(newest);
+    // The catalog has only the newest definitions, so the partition must already have others.
+    return new Target(version, version == newest ? latest : List.of());
+  }
+
+  private InstanceQueries.Page open(Request request, int limit) throws IOException {
+    try {
+      return queries.list(InstanceFilter.open(request.workflow()), request.cursor(), limit);
+    } catch (IllegalArgumentException invalid) {
+      throw RefusedException.badCursor(request.cursor());
+    }
+  }
+
+  private Map<UUID, Optional<Problem>> tryAll(Map<Integer, List<MoveInstance>> moves) {
+    Map<UUID, Optional<Problem>> problems = new HashMap<>();
+    moves.forEach(
+        (partition, some) -> {
+          List<Outcome> outcomes = queries.tryMoves(partition, some);
+          for (int i = 0; i < some.size(); i++) {
+            problems.put(some.get(i).instance(), problem(outcomes.get(i)));
+          }
+        });
+    return problems;
+  }
+
+  private static Optional<Problem> problem(Outcome outcome) {
+    if (!(outcome instanceof Outcome.Rejection(Outcome.Reason reason, String message))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        reason == Outcome.Reason.NOT_FOUND
+            ? ProblemCode.INSTANCE_NOT_FOUND.problem(message)
+            : ProblemCode.NOT_POSSIBLE.problem(message));
+  }
+
+  /** Sends each command alone, because the reply to several commands has only one result. */
+  private Map<UUID, Optional<Problem>> sendAll(Map<Integer, List<MoveInstance>> moves) {
+    Map<UUID, CompletableFuture<CommandResult>> sent = new HashMap<>();
+    moves.forEach(
+        (partition, some) ->
+            some.forEach(
+                move -> sent.put(move.instance(), gateway.send(partition, List.of(move)))));
+    Map<UUID, Optional<Problem>> problems = new HashMap<>();
+    sent.forEach((instance, result) -> problems.put(instance, DeadLetters.problem(result.join())));
+    return problems;
+  }
+
+  private static Optional<Problem> ended(InstanceRecord instance) {
+    return Optional.of(
+        ProblemCode.INSTANCE_NOT_FOUND.problem(
+            "instance " + instance.id() + " has ended before it could be moved"));
+  }
+
+  private static Result result(InstanceRecord instance, Effect success, Optional<Problem> problem) {
+    Effect effect = problem.isPresent() ? Effect.REFUSED : success;
+    return new Result(instance.id(), instance.version(), effect, problem.orElse(null));
+  }
+}
