@@ -58,8 +58,8 @@ public final class Client {
   }
 
   /**
-   * Returns a client whose reads show a change, at any coordinator. This holds for instances,
-   * tasks, dead letters, task limits, webhooks and explanations.
+   * Returns a client that waits for a position in its reads, so that any coordinator shows a
+   * change. This holds for instances, tasks, dead letters, task limits, webhooks and explanations.
    *
    * @param position from the receipt or the answer of the change
    */

@@ -25,7 +25,7 @@ final class ScriptedStream implements AutoCloseable {
 
   private static final Pattern KEY = Pattern.compile("(?i)sec-websocket-key: *(\\S+)");
 
-  /** What the server does with one connection. */
+  /** The behaviour of the server for one connection. */
   interface Script {
     void run(Peer peer) throws Exception;
   }

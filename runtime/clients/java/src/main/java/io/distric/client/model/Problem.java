@@ -22,7 +22,7 @@ public record Problem(JsonMap json) implements View {
     return json.text("title");
   }
 
-  /** What is wrong, and how to correct it. */
+  /** A description of the error, with advice. */
   public String detail() {
     return json.text("detail");
   }

@@ -50,7 +50,7 @@ public record Task(JsonMap json) implements View {
     return json.number("attempt");
   }
 
-  /** What the task waits for, such as a signal or a worker. */
+  /** The reason for which the task waits, such as a signal or a worker. */
   public Optional<String> waitingFor() {
     return json.findText("waiting_for");
   }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a message would do.
+ * The effects that a message would have.
  *
  * @param json the object as the node sent it
  */
