@@ -10,6 +10,7 @@ import io.distric.client.Client;
 import io.distric.client.Definition;
 import io.distric.client.EventStream;
 import io.distric.client.InstanceFilter;
+import io.distric.client.InstanceHandle;
 import io.distric.client.Listing;
 import io.distric.client.Message;
 import io.distric.client.Subscription;
@@ -141,6 +142,42 @@ final class JavaClientTest {
       assertTrue(console.out().contains("admin"), console.out());
       assertEquals(2, console.run("catalog rollback 1 --item a" + url));
       assertEquals(2, console.run("get workflows --tag t" + url));
+    }
+  }
+
+  @Test
+  void shouldCountAndMoveAllInstancesOfAWorkflow() throws Exception {
+    try (LocalNode node = LocalNode.start(dir, CATALOG)) {
+      // given
+      String url = " --url " + node.node().url();
+      Client client = Client.builder().url(node.node().url()).build();
+      String workflow = "workflow w { wait %s: signal(\"go\") output { version: %d } }";
+      client.catalog().apply(Definition.language(workflow.formatted("other", 1)));
+      InstanceHandle misfit = client.run("w", Map.of());
+      client.catalog().apply(Definition.language(workflow.formatted("go", 2)));
+      InstanceHandle fitting = client.run("w", Map.of());
+      client.catalog().apply(Definition.language(workflow.formatted("go", 3)));
+      Console console = new Console();
+
+      // when, then
+      assertEquals(0, console.run("instance count --workflow w -o json" + url), console::err);
+      assertEquals(2, Json.parseObject(console.out()).number("running"));
+      assertEquals(1, console.run("instance move --workflow w --all --dry-run" + url));
+      assertTrue(
+          console.out().contains(fitting.id() + " possible\n"), console.out() + console.err());
+      assertEquals(2, fitting.get().workflowVersion());
+      assertEquals(1, console.run("instance move --workflow w --all" + url));
+      assertTrue(console.out().contains(misfit.id() + " refused: "), console.out());
+      assertEquals("moved to version 3: 1, unchanged: 0, refused: 1\n", console.err());
+      fitting.signal("go", true);
+      assertEquals(Map.of("version", 3L), fitting.result(LONG));
+      for (String wrong :
+          List.of(
+              "cancel " + misfit.id() + " --dry-run",
+              "move --all",
+              "move --all --workflow w --rule r")) {
+        assertEquals(2, console.run("instance " + wrong + url), wrong);
+      }
     }
   }
 

@@ -1,8 +1,14 @@
 package io.distric.client;
 
+import io.distric.client.json.JsonMap;
 import io.distric.client.model.Instance;
+import io.distric.client.model.InstanceCounts;
+import io.distric.client.model.MoveResult;
 import io.distric.client.model.Receipt;
 import io.distric.client.model.Task;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Starts and finds workflow instances. {@link Client#instance} has the operations on one. */
 public final class Instances {
@@ -30,6 +36,37 @@ public final class Instances {
   public Listing<Instance> list(InstanceFilter filter) {
     return Listing.of(transport, () -> Request.state("/instances"), "instances", Instance::new)
         .where(filter.conditions());
+  }
+
+  /** Counts the open instances and the dead letters of a workflow; null: of all workflows. */
+  public InstanceCounts count(@Nullable String workflow) {
+    return transport.call(
+        Request.state("/instance-counts").query("workflow", workflow), InstanceCounts::new);
+  }
+
+  /**
+   * Moves the open instances of a workflow to another version, except child instances. After a
+   * failure, the call can be repeated.
+   *
+   * @param version a number, or {@code latest}: the latest version when the call begins
+   * @param dryRun whether to check only which instances can be moved
+   * @param results gets the result for each instance, as soon as it is known
+   * @return the number of the version
+   */
+  public long moveAll(
+      String workflow, String version, boolean dryRun, Consumer<MoveResult> results) {
+    Parameters page = Parameters.NONE.with("to", version).with("dry_run", dryRun ? true : null);
+    while (true) {
+      Request request = Request.post("/workflows/{}/move", workflow).query(page).repeatable();
+      JsonMap answer = transport.call(dryRun ? request.withoutEffect() : request, json -> json);
+      answer.objects("results", MoveResult::new).forEach(results);
+      long number = answer.number("workflow_version");
+      Optional<String> next = answer.findText("next");
+      if (next.isEmpty()) {
+        return number;
+      }
+      page = page.with("to", number).with("cursor", next.get());
+    }
   }
 
   /** Lists tasks, newest first. */

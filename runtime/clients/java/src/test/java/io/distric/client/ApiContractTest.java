@@ -3,12 +3,14 @@ package io.distric.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.client.model.MoveResult;
 import io.distric.client.model.Status;
 import io.distric.client.model.View;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,9 +72,14 @@ final class ApiContractTest {
             .createdFrom(TIME)
             .createdBefore(TIME)
             .parent("p");
+    List<MoveResult> moved = new ArrayList<>();
+    client.instances().moveAll("w", "latest", true, moved::add);
     DeadLetters.Filter letters = new DeadLetters.Filter("w", "s", "e");
     return List.of(
         instance.get(),
+        instance.await(WAIT),
+        client.instances().count("w"),
+        moved,
         instance.signal(new Signal("s", 1, "k")),
         instance.cancel("r"),
         instance.cancelNow("r"),

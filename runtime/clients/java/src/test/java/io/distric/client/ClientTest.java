@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -178,6 +179,22 @@ final class ClientTest {
     // then
     assertEquals("position=p1", node.seen.get(1).uri().getQuery());
     assertNull(node.seen.get(2).uri().getQuery());
+  }
+
+  @Test
+  void shouldMoveAllPagesToTheVersionOfTheFirstOne() {
+    // given
+    node.answers(200, "{'workflow_version':7,'results':[{'status':'done'}],'next':'c'}");
+    node.answers(200, "{'workflow_version':7,'results':[{'status':'refused'}],'next':null}");
+    List<String> results = new ArrayList<>();
+
+    // when
+    long version = client.instances().moveAll("w", "latest", false, it -> results.add(it.status()));
+
+    // then
+    assertEquals(7, version);
+    assertEquals(List.of("done", "refused"), results);
+    assertEquals("to=7&cursor=c", node.seen.getLast().uri().getQuery());
   }
 
   @Test

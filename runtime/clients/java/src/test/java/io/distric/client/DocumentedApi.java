@@ -48,7 +48,12 @@ final class DocumentedApi implements ScriptedNode.Answer {
       boolean waits = request.header("If-None-Match") != null;
       JsonMap content = resolve(responses.object(waits ? "202" : "200")).object("content");
       JsonMap schema = content.object("application/json").object("schema");
-      ScriptedNode.send(exchange, 200, Json.write(sample(schema, request.body().startsWith("["))));
+      Object answer = sample(schema, request.body().startsWith("["));
+      if (answer instanceof Map<?, ?> page && request.uri().toString().contains("cursor=")) {
+        // Each list has two pages.
+        page.remove("next");
+      }
+      ScriptedNode.send(exchange, 200, Json.write(answer));
     } catch (AssertionError wrong) {
       String detail = request.method() + " " + request.uri() + ": " + wrong.getMessage();
       ScriptedNode.send(exchange, 400, Json.write(Map.of("code", "DC-0", "detail", detail)));

@@ -2,6 +2,8 @@ package io.distric.verticle.cli.client;
 
 import io.distric.client.InstanceFilter;
 import io.distric.verticle.cli.session.CliException;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -60,6 +62,15 @@ final class FilterOptions {
         .where("created_from", createdFrom)
         .where("created_before", createdBefore)
         .parent(parent);
+  }
+
+  /** Returns the workflow for a command that cannot apply the other options. */
+  @Nullable String onlyWorkflow(String command) throws CliException {
+    if (Stream.of(status, rule, message, businessKey, errorCode, createdFrom, createdBefore, parent)
+        .anyMatch(Objects::nonNull)) {
+      throw CliException.usage("'%s' can select instances only with --workflow".formatted(command));
+    }
+    return workflow;
   }
 
   @Nullable String businessKey() {

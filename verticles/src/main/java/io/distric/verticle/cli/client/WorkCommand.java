@@ -36,6 +36,8 @@ import picocli.CommandLine.Parameters;
       "instance cancel: stops an instance and undoes its tasks.",
       "instance retry: continues a failed instance.",
       "instance move: moves an instance to a corrected version of its workflow.",
+      "instance move --workflow ID --all: moves all open instances of a workflow.",
+      "instance count: counts the open instances and dead letters of each workflow.",
       "instance signal ID NAME: sends a signal to an instance.",
       "instance signal NAME --workflow ID --business-key KEY: finds the instance by its key."
     })
@@ -48,7 +50,8 @@ public final class WorkCommand implements CliCommand {
     cancel,
     retry,
     signal,
-    move
+    move,
+    count
   }
 
   @Mixin private final NodeOption node = new NodeOption();
@@ -100,6 +103,16 @@ public final class WorkCommand implements CliCommand {
   @Option(names = "--now", description = "For cancel: end the instance without undoing its tasks.")
   private boolean now;
 
+  @Option(
+      names = "--all",
+      description = "For move: all open instances of the workflow in --workflow.")
+  private boolean all;
+
+  @Option(
+      names = "--dry-run",
+      description = "For move --all: only print which instances can be moved.")
+  private boolean dryRun;
+
   /** {@code instance} or {@code task}. */
   private final String kind;
 
@@ -125,7 +138,11 @@ public final class WorkCommand implements CliCommand {
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
+    if (all || dryRun) {
+      return moveAll(terminal);
+    }
     switch (verb) {
+      case count -> count(terminal);
       case list -> list(terminal, node.client());
       case show ->
           show(
@@ -140,16 +157,37 @@ public final class WorkCommand implements CliCommand {
     return ExitCode.OK;
   }
 
+  private int moveAll(Terminal terminal) throws CliException {
+    String workflow = filter.onlyWorkflow("instance move --all");
+    if (isTask() || verb != Verb.move || !all || id != null || workflow == null) {
+      throw CliException.usage(
+          "--all and --dry-run are only for this command: distric instance move --workflow ID --all"
+              + " [--to VERSION] [--dry-run]");
+    }
+    WorkflowInstances instances =
+        new WorkflowInstances(terminal, output, node.client().instances());
+    return instances.move(workflow, to, dryRun) ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  private void count(Terminal terminal) throws CliException {
+    requireInstances();
+    if (id != null) {
+      throw CliException.usage("'instance count' takes no id; use --workflow " + id);
+    }
+    new WorkflowInstances(terminal, output, node.client().instances())
+        .count(filter.onlyWorkflow("instance count"));
+  }
+
   private boolean isTask() {
     return kind.equals("task");
   }
 
   private void list(Terminal terminal, Client client) {
-    Listing<? extends View> all =
+    Listing<? extends View> found =
         isTask()
             ? client.instances().tasks(filter.filter())
             : client.instances().list(filter.filter());
-    Page<? extends View> page = all.pageSize(limit).from(cursor).page();
+    Page<? extends View> page = found.pageSize(limit).from(cursor).page();
     columns.print(terminal, output, page.items());
     if (!output.json() && !output.names()) {
       page.next().ifPresent(next -> terminal.err().println("for more, add --cursor " + next));
