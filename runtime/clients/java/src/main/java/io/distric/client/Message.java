@@ -1,6 +1,7 @@
 package io.distric.client;
 
 import io.distric.client.json.Json;
+import io.distric.client.model.Receipt;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

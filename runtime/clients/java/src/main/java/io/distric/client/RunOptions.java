@@ -1,5 +1,6 @@
 package io.distric.client;
 
+import io.distric.client.model.Receipt;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
