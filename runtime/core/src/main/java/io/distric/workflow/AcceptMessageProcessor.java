@@ -56,7 +56,9 @@ final class AcceptMessageProcessor {
     DedupRecord known = hasId ? state.dedup.find(message.client(), message.messageId()) : null;
     if (known != null) {
       decision.outcome = repeated(message, known);
-      decision.source = decision.outcome instanceof Outcome.Accepted ? source : null;
+      if (decision.outcome instanceof Outcome.Accepted) {
+        state.sources.accept(decision, source);
+      }
       return;
     }
     PlannedTime planned =
@@ -87,10 +89,13 @@ final class AcceptMessageProcessor {
         new Outcome.Accepted(
             message.catalogVersion(), message.matched(), ids, context.index(), events, false);
     decision.outcome = receipt;
-    decision.planned = planned;
-    decision.source = source;
+    if (planned != null) {
+      decision.change(state.planned, planned);
+    }
+    state.sources.accept(decision, source);
     if (hasId) {
-      decision.accepted.add(
+      decision.change(
+          state.dedup,
           new DedupRecord(
               message.client(), message.messageId(), message.bodyHash(), context.now(), receipt));
     }

@@ -1,6 +1,7 @@
 package io.distric.workflow;
 
 import io.distric.codec.WireReader;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,7 +22,7 @@ import java.util.TreeSet;
  * for as long as it is ahead of the others. Otherwise, a client that always sends its next task
  * when the last one ends would count as new each time.
  */
-final class ClientUses {
+final class ClientUses implements StatePart<ClientUses.AttemptEnded> {
 
   private static final long REMEMBER_MILLIS_MAX = 600_000;
 
@@ -36,6 +37,9 @@ final class ClientUses {
 
   /** Clients that may have no tasks left, because one has started or ended in this entry. */
   private final List<ClientUse> stopped = new ArrayList<>();
+
+  /** An attempt of a client's task has ended after some milliseconds. */
+  record AttemptEnded(String type, String client, long millis) {}
 
   private static final class OfType {
     /** Its order must not matter, because it can differ between replicas. */
@@ -132,11 +136,17 @@ final class ClientUses {
     count(type, 1).running++;
   }
 
-  /** An attempt has ended. It counts at least 1 ms, so that clients with short tasks take turns. */
-  void ended(String type, String client, long millis) {
-    ClientUse use = get(type, client);
-    use.add(-1, Math.max(1, millis));
-    count(type, -1).running--;
+  @Override
+  public SnapshotSection section() {
+    return SnapshotSection.CLIENTS;
+  }
+
+  /** An attempt counts at least 1 ms, so that clients with short tasks take turns. */
+  @Override
+  public void apply(AttemptEnded ended) {
+    ClientUse use = get(ended.type, ended.client);
+    use.add(-1, Math.max(1, ended.millis));
+    count(ended.type, -1).running--;
     stopped.add(use);
   }
 
@@ -166,9 +176,9 @@ final class ClientUses {
     return left;
   }
 
-  /** Returns a record for each task type, for snapshots. */
-  List<byte[]> records() {
-    return SnapshotSection.records(
+  @Override
+  public Copy copy() {
+    return Copy.encoded(
         types,
         (out, type) -> {
           out.varint(type.servedMillis);
@@ -182,8 +192,9 @@ final class ClientUses {
   }
 
   /** Restores the used times for a task type. The tasks of the type must have been added before. */
-  void restore(byte[] record) {
-    WireReader in = new WireReader(record);
+  @Override
+  public void restore(SnapshotReader snapshot) throws IOException {
+    WireReader in = new WireReader(snapshot.record());
     String type = in.text();
     long servedMillis = in.varint();
     int clients = in.varintIn(0, Integer.MAX_VALUE);

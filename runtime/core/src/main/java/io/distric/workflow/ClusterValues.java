@@ -4,19 +4,18 @@ import io.distric.api.Event;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.Command;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Small values that all coordinators need and that do not belong to a workflow, such as webhooks.
  * The engine does not interpret them. Only the apply thread changes them; any thread may read them.
  */
-final class ClusterValues {
+final class ClusterValues implements StatePart<Command.SetValue> {
 
   /** Not configurable, because all replicas must decide alike. */
   private static final int VALUES_MAX = 20_000;
@@ -53,7 +52,7 @@ final class ClusterValues {
               + " are possible");
       return;
     }
-    decision.value = set;
+    decision.change(this, set);
     Command.Notice notice = set.notice();
     if (notice != null) {
       decision.events.add(
@@ -62,11 +61,18 @@ final class ClusterValues {
     }
   }
 
-  void set(String key, byte @Nullable [] value) {
+  @Override
+  public SnapshotSection section() {
+    return SnapshotSection.VALUES;
+  }
+
+  @Override
+  public void apply(Command.SetValue set) {
+    byte[] value = set.value();
     if (value == null) {
-      values.remove(key);
+      values.remove(set.key());
     } else {
-      values.put(key, value);
+      values.put(set.key(), value);
     }
   }
 
@@ -75,18 +81,14 @@ final class ClusterValues {
     return Collections.unmodifiableSortedMap(values);
   }
 
-  SortedMap<String, byte[]> copy() {
-    return new TreeMap<>(all());
+  @Override
+  public Copy copy() {
+    return Copy.sharing(new TreeMap<>(all()), WireWriter::bytes);
   }
 
-  /** Returns the records of {@link #copy} for a snapshot. */
-  static List<byte[]> records(SortedMap<String, byte[]> values) {
-    return SnapshotSection.records(values, WireWriter::bytes);
-  }
-
-  /** Adds a record of a snapshot. */
-  void restore(byte[] record) {
-    WireReader in = new WireReader(record);
+  @Override
+  public void restore(SnapshotReader snapshot) throws IOException {
+    WireReader in = new WireReader(snapshot.record());
     values.put(in.text(), in.bytes());
   }
 }

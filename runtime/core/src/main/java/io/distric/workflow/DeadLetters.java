@@ -1,6 +1,8 @@
 package io.distric.workflow;
 
 import io.distric.api.Status;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -19,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * The dead letters: instances that ended as {@code failed}, and were neither retried nor discarded.
  * Confined to the apply thread.
  */
-final class DeadLetters {
+final class DeadLetters implements StatePart<DeadLetters.Change> {
 
+  private final DefinitionTable definitions;
   private final InstanceTable instances = new InstanceTable();
   private final TreeMap<Age, UUID> byAge =
       new TreeMap<>(Comparator.comparingLong(Age::endedAt).thenComparingLong(Age::sequence));
@@ -41,6 +44,74 @@ final class DeadLetters {
     }
   }
 
+  /** A change of dead letters that a command asks for. */
+  sealed interface Change {}
+
+  /** A dead letter has got another version of its workflow. */
+  record Moved(InstanceState after) implements Change {}
+
+  private record Discarded(List<UUID> instances) implements Change {}
+
+  DeadLetters(DefinitionTable definitions) {
+    this.definitions = definitions;
+  }
+
+  /** Decides to remove a dead letter. */
+  void discard(Decision decision, UUID instance) {
+    if (instances.get(instance) == null) {
+      decision.rejected(
+          Outcome.Reason.NOT_FOUND, "there is no dead letter with the id " + instance);
+      return;
+    }
+    decision.change(this, new Discarded(List.of(instance)));
+  }
+
+  /** Decides to remove the oldest dead letters until the others need at most this much memory. */
+  void limit(Decision decision, long bytesMax) {
+    List<UUID> oldest = new ArrayList<>();
+    Iterator<UUID> all = byAge.values().iterator();
+    long left = bytes();
+    while (left > bytesMax) {
+      oldest.add(all.next());
+      left -= Objects.requireNonNull(instances.get(oldest.getLast())).bytes;
+    }
+    decision.change(this, new Discarded(oldest));
+  }
+
+  @Override
+  public SnapshotSection section() {
+    return SnapshotSection.DEAD_LETTERS;
+  }
+
+  @Override
+  public void apply(Change change) {
+    switch (change) {
+      case Discarded discarded -> discarded.instances.forEach(this::release);
+      case Moved(InstanceState after) -> {
+        release(after.header.id());
+        add(after);
+      }
+    }
+  }
+
+  /** Removes a dead letter, which then does not keep its definitions. */
+  private void release(UUID instance) {
+    InstanceState removed = remove(instance);
+    if (removed != null) {
+      definitions.closed(removed.header);
+    }
+  }
+
+  @Override
+  public Copy copy() {
+    return Copy.of(instances);
+  }
+
+  @Override
+  public void restore(SnapshotReader snapshot) throws IOException {
+    add(snapshot.instance());
+  }
+
   /** Returns when an instance ended, in milliseconds since the epoch. */
   static long endedAt(InstanceState failed) {
     long last = failed.header.createdAt;
@@ -50,7 +121,9 @@ final class DeadLetters {
     return last;
   }
 
+  /** Keeps a failed instance and its definitions, so that an operator can retry it. */
   void add(InstanceState failed) {
+    definitions.opened(failed.header, 0);
     DeadLetter letter = DeadLetter.of(failed);
     instances.put(failed);
     byAge.put(Age.of(failed), letter.instance());
@@ -111,10 +184,6 @@ final class DeadLetters {
     return DeadLetter.of(Objects.requireNonNull(instances.get(position.instance())));
   }
 
-  UUID oldest() {
-    return byAge.firstEntry().getValue();
-  }
-
   int size() {
     return instances.size();
   }
@@ -125,7 +194,7 @@ final class DeadLetters {
   }
 
   /** Returns a copy of the table, see {@link InstanceTable#copy}. */
-  InstanceTable.Copy copy() {
+  InstanceTable.Copy table() {
     return instances.copy();
   }
 }

@@ -1,9 +1,6 @@
 package io.distric.workflow;
 
 import io.distric.api.Event;
-import io.distric.command.Command;
-import io.distric.command.PlannedTime;
-import io.distric.command.SourceOffset;
 import io.distric.protocol.Assignment;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,20 +26,11 @@ final class Decision {
   /** The current state of all instances. */
   final InstanceTable instances;
 
-  /** The messages and signals to remember, so that repetitions are recognized. */
-  final List<DedupRecord> accepted = new ArrayList<>(0);
+  /** The changes other than {@link #drafts}, in order. They are applied before the drafts. */
+  final List<Change<?>> changes = new ArrayList<>(1);
 
   /** The task attempt that a worker has to start, or null. */
   @Nullable Assignment assignment;
-
-  /** The planned time for which a schedule has started a workflow, or null. */
-  @Nullable PlannedTime planned;
-
-  /** The change of the {@link ClusterValues}, or null. */
-  Command.@Nullable SetValue value;
-
-  /** The record of a message broker that was accepted, or null. */
-  @Nullable SourceOffset source;
 
   Outcome outcome = Outcome.Done.DONE;
 
@@ -63,6 +51,13 @@ final class Decision {
 
   private long nextPosition;
 
+  /** A change and the part of the state that it belongs to. */
+  record Change<C>(StatePart<C> part, C change) {
+    void apply() {
+      part.apply(change);
+    }
+  }
+
   /**
    * Creates a decision without changes.
    *
@@ -74,6 +69,11 @@ final class Decision {
     this.context = context;
     this.instances = instances;
     this.nextPosition = nextPosition;
+  }
+
+  /** Records a change of a part of the state. It takes effect when the decision is applied. */
+  <C> void change(StatePart<C> part, C change) {
+    changes.add(new Change<>(part, change));
   }
 
   /** Reserves a position at the end of the ready queue. */

@@ -2,6 +2,7 @@ package io.distric.workflow;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * all replicas remove the same ones. Only the apply thread changes it. {@link #contains} can be
  * called on event loops, because it waits for a single operation at most.
  */
-final class DedupWindow {
+final class DedupWindow implements StatePart<DedupRecord> {
 
   /** Estimated bytes for each record's length and index entry. */
   static final int OVERHEAD = 24;
@@ -71,8 +72,14 @@ final class DedupWindow {
     return index.find(hash, scratch.buffer(), scratch.size());
   }
 
+  @Override
+  public SnapshotSection section() {
+    return SnapshotSection.DEDUP;
+  }
+
   /** Adds a record with a new key. */
-  synchronized void add(DedupRecord added) {
+  @Override
+  public synchronized void apply(DedupRecord added) {
     long hash = key(added.client(), added.messageId());
     scratch.clear();
     added.writeTo(scratch, hash);
@@ -100,8 +107,18 @@ final class DedupWindow {
     return log.records();
   }
 
-  /** Adds a serialized record from a snapshot. */
-  void restore(byte[] packed) {
+  @Override
+  public Copy copy() {
+    DedupLog.Records records = records();
+    return new Copy(keys, snapshot -> records.forEach(snapshot::record));
+  }
+
+  @Override
+  public void restore(SnapshotReader snapshot) throws IOException {
+    if (keys == KEYS_MAX) {
+      throw new IllegalStateException("there are more than " + KEYS_MAX + " message ids");
+    }
+    byte[] packed = snapshot.record();
     // Throws an exception if the record is damaged.
     WireReader in = new WireReader(packed);
     DedupRecord.readFrom(in);

@@ -1,13 +1,17 @@
 package io.distric.workflow;
 
+import io.distric.codec.WireReader;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * is needed again, the leader adds it to a log entry. Confined to the apply thread, except for
  * {@link #has}.
  */
-final class DefinitionTable {
+final class DefinitionTable implements StatePart<DefinitionTable.Use> {
 
   private static final SortedMap<String, Long> NO_CHILDREN = Collections.emptySortedMap();
 
@@ -90,26 +94,63 @@ final class DefinitionTable {
 
   /** Adds a definition, unless it exists. Invalid definitions are added without a plan. */
   void add(Entry.Definition definition, long index) {
-    Key key = new Key(definition.workflow(), definition.version());
-    if (uses.containsKey(key)) {
-      return;
+    if (!has(definition.workflow(), definition.version())) {
+      apply(withPlan(definition, index, level));
     }
-    uses.put(key, withPlan(definition, index));
+  }
+
+  /** Creates the plans of those definitions that the table does not contain. Changes nothing. */
+  SortedMap<Key, Use> planUnknown(List<Entry.Definition> definitions, long index) {
+    SortedMap<Key, Use> unknown = new TreeMap<>();
+    for (Entry.Definition definition : definitions) {
+      Key key = new Key(definition.workflow(), definition.version());
+      if (!uses.containsKey(key)) {
+        unknown.computeIfAbsent(key, _ -> withPlan(definition, index, level));
+      }
+    }
+    return unknown;
+  }
+
+  @Override
+  public SnapshotSection section() {
+    return SnapshotSection.DEFINITIONS;
+  }
+
+  /** Adds a definition that the table does not contain. */
+  @Override
+  public void apply(Use added) {
+    uses.put(added.key(), added);
     idle++;
   }
 
   /**
-   * Sets the engine level. Replaces the plans that depend on it: workflows that could not run
-   * before may run now, and tasks may have an affinity.
+   * Creates the plans that change with a higher engine level: workflows that could not run before
+   * may run then, and tasks may have an affinity. Changes nothing.
    */
-  void level(int newLevel) {
+  SortedMap<Key, Use> plansAt(int newLevel) {
     boolean getsAffinity = !EngineFeature.TASK_AFFINITY.isIn(level);
-    level = newLevel;
-    for (Use old : List.copyOf(uses.values())) {
+    SortedMap<Key, Use> changed = new TreeMap<>();
+    for (Use old : uses.values()) {
       if (old.plan == null || (getsAffinity && old.plan.namesAffinity())) {
-        Use use = withPlan(old.definition, old.lastUsed);
+        Use use = withPlan(old.definition, old.lastUsed, newLevel);
         use.open = old.open;
-        uses.put(use.key(), use);
+        changed.put(use.key(), use);
+      }
+    }
+    return changed;
+  }
+
+  /** Sets the engine level, and the plans that {@link #plansAt} has created for it. */
+  void level(int newLevel, List<Use> changed) {
+    level = newLevel;
+    changed.forEach(use -> uses.put(use.key(), use));
+  }
+
+  /** Throws an exception if {@link #opened} would throw one after some definitions were added. */
+  void requireAll(InstanceHeader instance, Set<Key> added) {
+    for (Key key : needed(instance)) {
+      if (!added.contains(key)) {
+        var _ = use(key);
       }
     }
   }
@@ -175,9 +216,17 @@ final class DefinitionTable {
     idle = idleMax;
   }
 
-  /** Returns all definitions for a snapshot, sorted by workflow and version. */
-  List<Kept> kept() {
-    return uses.values().stream().map(use -> new Kept(use.definition, use.lastUsed)).toList();
+  @Override
+  public Copy copy() {
+    List<Kept> all =
+        uses.values().stream().map(use -> new Kept(use.definition, use.lastUsed)).toList();
+    return new Copy(all.size(), snapshot -> snapshot.definitions(all));
+  }
+
+  @Override
+  public void restore(SnapshotReader snapshot) throws IOException {
+    WireReader in = snapshot.next();
+    add(new Entry.Definition(in.text(), in.varint(), in.bytes()), in.varint());
   }
 
   /**
@@ -188,9 +237,9 @@ final class DefinitionTable {
   record Kept(Entry.Definition definition, long lastUsed) {}
 
   /** Creates the plan of a definition. */
-  private Use withPlan(Entry.Definition definition, long index) {
+  private Use withPlan(Entry.Definition definition, long index, int atLevel) {
     try {
-      WorkflowPlan plan = DeepStack.get(() -> PlanBuilder.build(definition, language, level));
+      WorkflowPlan plan = DeepStack.get(() -> PlanBuilder.build(definition, language, atLevel));
       return new Use(definition, plan, "", index);
     } catch (RuntimeException | StackOverflowError e) {
       return new Use(definition, null, String.valueOf(e.getMessage()), index);

@@ -3,20 +3,22 @@ package io.distric.workflow;
 import io.distric.api.TaskDemand;
 import io.distric.command.EngineFeature;
 import io.distric.command.EngineLimits;
-import io.distric.command.TaggedFields;
 import java.util.List;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The state of a partition. Confined to the apply thread. */
+/**
+ * The state of a partition. Confined to the apply thread. Each field is a {@link StatePart}, is
+ * stored by {@link StateHeader}, or is computed from the open instances.
+ */
 final class EngineState {
 
   /** Number of slots. The key of a message selects its slot, and so its partition. */
   static final int SLOTS = 256;
 
+  final StateHeader header = new StateHeader(this);
+  final OpenInstances open = new OpenInstances(this);
   final InstanceTable instances = new InstanceTable();
   final InstanceIndex openIndex = new InstanceIndex();
-  final DeadLetters deadLetters = new DeadLetters();
   final TimerHeap timers = new TimerHeap(instances);
   final BusinessKeys keys = new BusinessKeys();
   final TaskLimits taskLimits = new TaskLimits();
@@ -24,12 +26,13 @@ final class EngineState {
   Sessions sessions = new Sessions();
   final DedupWindow dedup = new DedupWindow();
   final DefinitionTable definitions;
+  final DeadLetters deadLetters;
 
   /** The partition of each slot of message keys. Only stored, because slots cannot move yet. */
   byte[] slots = new byte[SLOTS];
 
   /** Parts of a snapshot that only newer releases know. The next snapshot contains them again. */
-  List<SnapshotSection> unknownSections = List.of();
+  List<SnapshotSection.Unknown> unknownSections = List.of();
 
   /** The last times of schedules. */
   final PlannedTimes planned = new PlannedTimes();
@@ -37,8 +40,10 @@ final class EngineState {
   /** Webhooks and other values of the whole cluster. Only the first partition has them. */
   final ClusterValues values = new ClusterValues();
 
+  final RefusedRecords refused = new RefusedRecords();
+
   /** The accepted records of sources. */
-  final SourcePositions sources = new SourcePositions();
+  final SourcePositions sources = new SourcePositions(refused);
 
   /** The engine level, see {@link EngineFeature}. */
   int level = EngineFeature.LEVEL_MIN;
@@ -63,6 +68,29 @@ final class EngineState {
 
   EngineState(WorkflowLanguage language) {
     this.definitions = new DefinitionTable(language);
+    this.deadLetters = new DeadLetters(definitions);
+  }
+
+  /** Returns the part that a section of a snapshot contains. */
+  StatePart<?> part(SnapshotSection section) {
+    StatePart<?> part =
+        switch (section) {
+          case HEADER -> header;
+          case DEFINITIONS -> definitions;
+          case INSTANCES -> open;
+          case DEDUP -> dedup;
+          case CLIENTS -> ready.clients;
+          case SCHEDULES -> planned;
+          case TASK_LIMITS -> taskLimits;
+          case VALUES -> values;
+          case SOURCES -> sources;
+          case REFUSED_RECORDS -> refused;
+          case DEAD_LETTERS -> deadLetters;
+        };
+    if (part.section() != section) {
+      throw new AssertionError("the section " + section + " has the part of " + part.section());
+    }
+    return part;
   }
 
   /** Returns whether the engine level has a feature. */
@@ -70,39 +98,8 @@ final class EngineState {
     return feature.isIn(level);
   }
 
-  void raiseLevel(int newLevel) {
-    if (newLevel > level) {
-      // Client shares are the last feature that changes the ready queue.
-      boolean keepsQueue = has(EngineFeature.CLIENT_SHARES);
-      level = newLevel;
-      definitions.level(level);
-      replacePlans();
-      if (!keepsQueue && has(EngineFeature.OLDEST_INSTANCE_FIRST)) {
-        refillReadyQueue();
-      }
-    }
-  }
-
-  /** Gives open instances the plans of the current level, as a replica has them after a restart. */
-  @SuppressWarnings("ReferenceEquality") // a plan that does not depend on the level stays the same
-  private void replacePlans() {
-    for (InstanceState open : instances.all()) {
-      // A valid plan is the same at all levels that have nested instances.
-      if (open.header.nesting != null) {
-        continue;
-      }
-      WorkflowPlan old = open.header.plan;
-      DefinitionTable.Use use = definitions.get(old.workflow, old.version);
-      if (use != null && use.plan != null && use.plan != old) {
-        // The timer belongs to the old header.
-        timers.remove(open.header);
-        put(open.with(open.header.movedTo(use.plan, TaggedFields.NONE, false)));
-      }
-    }
-  }
-
   /** Adds the tasks again, because the level determines their order in the ready queue. */
-  private void refillReadyQueue() {
+  void refillReadyQueue() {
     ready = new ReadyQueue(instances, taskLimits);
     sessions = new Sessions();
     for (InstanceState instance : instances.all()) {
@@ -133,28 +130,6 @@ final class EngineState {
     definitions.closed(instance);
   }
 
-  /** Keeps a failed instance, so that an operator can retry it. */
-  void keepFailed(InstanceState failed) {
-    definitions.opened(failed.header, 0);
-    deadLetters.add(failed);
-  }
-
-  /** Removes the oldest dead letters until the others need at most this much memory. */
-  void limitDeadLetters(long bytesMax) {
-    while (deadLetters.bytes() > bytesMax) {
-      discard(deadLetters.oldest());
-    }
-  }
-
-  /** Removes a dead letter. Returns false if there is none with this id. */
-  boolean discard(UUID instance) {
-    InstanceState removed = deadLetters.remove(instance);
-    if (removed != null) {
-      definitions.closed(removed.header);
-    }
-    return removed != null;
-  }
-
   /** Removes a task's old state from the counts of ready and running tasks. */
   void removeTask(InstanceHeader instance, int ordinal, @Nullable TaskState old) {
     if (old != null) {
@@ -162,7 +137,9 @@ final class EngineState {
         case READY -> ready.withdraw(demand(instance, ordinal, old), client(instance));
         case RUNNING -> {
           sessions.ended(worker(old));
-          ready.clients.ended(type(instance, ordinal), client(instance), now - old.startedAt());
+          ready.clients.apply(
+              new ClientUses.AttemptEnded(
+                  type(instance, ordinal), client(instance), now - old.startedAt()));
         }
         case WAITING, COMPLETED, FAILED, CANCELLED, SKIPPED, PAUSED, NESTED, RESET -> {}
       }

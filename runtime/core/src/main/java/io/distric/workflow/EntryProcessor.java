@@ -91,34 +91,23 @@ final class EntryProcessor {
       case Command.SendSignal signal -> decide(d -> new SignalProcessor(state).decide(d, signal));
       case Command.RetryInstance retry -> decide(d -> new Retries(state).decide(d, retry));
       case Command.MoveInstance move -> move(move);
-      case Command.DiscardDeadLetter(UUID instance) -> new Retries(state).discard(instance);
-      case Command.LimitDeadLetters(long bytesMax) -> {
-        state.limitDeadLetters(bytesMax);
-        yield Outcome.Done.DONE;
-      }
-      case Command.LimitTasks limit -> state.taskLimits.set(limit, partition);
+      case Command.DiscardDeadLetter(UUID id) -> decide(d -> state.deadLetters.discard(d, id));
+      case Command.LimitDeadLetters(long max) -> decide(d -> state.deadLetters.limit(d, max));
+      case Command.LimitTasks limit -> decide(d -> state.taskLimits.decide(d, limit));
       case Command.SetValue set -> decide(d -> state.values.decide(d, set));
       case Command.LoseWorkers lose -> loseWorkers(lose.sessions(), lose.leaseMillis());
       case Command.Advance() -> advance();
-      case Command.AdvanceSource advance -> {
-        state.sources.advance(advance, state.now);
-        yield Outcome.Done.DONE;
-      }
-      case Command.Configure configure -> {
-        state.limits = configure.limits();
-        yield Outcome.Done.DONE;
-      }
-      case Command.RaiseLevel(int level) -> {
-        state.raiseLevel(level);
-        yield Outcome.Done.DONE;
-      }
+      case Command.AdvanceSource advance -> decide(d -> state.sources.decide(d, advance));
+      case Command.Configure(var limits) -> decide(d -> state.header.configure(d, limits));
+      case Command.RaiseLevel(int level) -> decide(d -> state.header.raiseLevel(d, level));
     };
   }
 
+  /** Applies the decision of a processor. If it throws an exception, rejects the command. */
   private Outcome decide(Consumer<Decision> processor) {
     Decision decision = decision(processor);
     if (decision.fault != null) {
-      return internalError();
+      return internalError(decision.fault);
     }
     apply(decision);
     return decision.outcome;
@@ -146,7 +135,12 @@ final class EntryProcessor {
     processesFollowUps = false;
   }
 
-  private static Outcome internalError() {
+  private Outcome internalError(Throwable fault) {
+    LOG.error(
+        "Partition {} rejects a command of log entry {} because of a bug",
+        partition,
+        state.index,
+        fault);
     return new Outcome.Rejection(
         Outcome.Reason.INTERNAL,
         "an internal error prevented this command; nothing was changed. The node's log has"
@@ -166,7 +160,7 @@ final class EntryProcessor {
     }
     InstanceState instance = state.instances.get(InstanceIds.instanceOf(task));
     if (instance == null || !decision.context.has(EngineFeature.FAILURE_AFTER_INTERNAL_ERROR)) {
-      return internalError();
+      return internalError(fault);
     }
     failAt(instance, InstanceIds.ordinalOf(task), result, decision, fault);
     return Outcome.Done.DONE;
@@ -189,7 +183,7 @@ final class EntryProcessor {
   }
 
   private Outcome move(Command.MoveInstance move) {
-    Outcome outcome = new Moves(state).move(move);
+    Outcome outcome = decide(d -> new Moves(state).decide(d, move));
     InstanceState moved = state.instances.get(move.instance());
     if (outcome == Outcome.Done.DONE && moved != null) {
       decideOrFail(moved, d -> Flow.startRunnable(d.draft(moved)));

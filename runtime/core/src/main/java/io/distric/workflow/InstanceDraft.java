@@ -13,7 +13,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A mutable copy of an instance. {@link DecisionApplier} writes it back to the state. */
-final class InstanceDraft {
+final class InstanceDraft implements OpenInstances.Change {
 
   /** An empty JSON object. */
   static final byte[] NOTHING = {'{', '}'};

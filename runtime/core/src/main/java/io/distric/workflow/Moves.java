@@ -25,28 +25,33 @@ final class Moves {
     this.state = state;
   }
 
-  Outcome move(Command.MoveInstance move) {
+  void decide(Decision decision, Command.MoveInstance move) {
     InstanceState open = state.instances.get(move.instance());
     InstanceState instance = open == null ? state.deadLetters.get(move.instance()) : open;
     if (instance == null) {
-      return notFound(move);
+      decision.outcome = notFound(move);
+      return;
     }
-    move.definitions().forEach(definition -> state.definitions.add(definition, state.index));
-    DefinitionTable.Use use = state.definitions.get(instance.header.plan.workflow, move.version());
-    Outcome outcome = check(instance, move.version(), use, open != null);
-    if (outcome != Outcome.Done.DONE) {
-      return outcome;
+    // The definitions are added even if the move is refused.
+    var added = state.definitions.planUnknown(move.definitions(), decision.context.index());
+    added.values().forEach(use -> decision.change(state.definitions, use));
+    String workflow = instance.header.plan.workflow;
+    DefinitionTable.Use known = state.definitions.get(workflow, move.version());
+    DefinitionTable.Use use =
+        known == null ? added.get(new DefinitionTable.Key(workflow, move.version())) : known;
+    decision.outcome = check(instance, move.version(), use, open != null);
+    if (decision.outcome != Outcome.Done.DONE) {
+      return;
     }
     WorkflowPlan plan = Objects.requireNonNull(Objects.requireNonNull(use).plan);
     InstanceHeader header = header(instance, plan, children(move));
-    InstanceState moved = moved(instance, header, open != null);
+    state.definitions.requireAll(header, added.keySet());
+    InstanceState moved = moved(decision, instance, header, open != null);
     if (open == null) {
-      state.discard(move.instance());
-      state.keepFailed(moved);
+      decision.change(state.deadLetters, new DeadLetters.Moved(moved));
     } else {
-      replace(open, moved);
+      decision.change(state.open, new OpenInstances.Moved(open, moved));
     }
-    return Outcome.Done.DONE;
   }
 
   /** Returns the outcome that each move would have, and leaves the state as it is. */
@@ -227,7 +232,8 @@ final class Moves {
     };
   }
 
-  private InstanceState moved(InstanceState instance, InstanceHeader header, boolean open) {
+  private static InstanceState moved(
+      Decision decision, InstanceState instance, InstanceHeader header, boolean open) {
     WorkflowPlan plan = header.plan;
     @Nullable TaskState[] tasks = new TaskState[plan.nodes.length];
     int failedTask = -1;
@@ -237,7 +243,7 @@ final class Moves {
         TaskState task = instance.tasks[old.ordinal()];
         // A new position makes the old entry in the ready queue invalid.
         boolean ready = open && task != null && task.stage() == Stage.READY;
-        tasks[node.ordinal()] = ready ? TaskState.ready(task, state.nextPosition++) : task;
+        tasks[node.ordinal()] = ready ? TaskState.ready(task, decision.takePosition()) : task;
         failedTask = old.ordinal() == instance.failedTask ? node.ordinal() : failedTask;
       }
     }
@@ -254,15 +260,5 @@ final class Moves {
         tasks,
         instance.signals,
         instance.pastAttempts);
-  }
-
-  private void replace(InstanceState old, InstanceState moved) {
-    for (int i = 0; i < old.tasks.length; i++) {
-      state.removeTask(old.header, i, old.tasks[i]);
-    }
-    state.definitions.opened(moved.header, state.index);
-    state.remove(old.header);
-    state.put(moved);
-    state.addTasks(moved);
   }
 }

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If a bug prevents a command from being processed, every replica rejects the command with
  * {@link Outcome.Reason#INTERNAL} and keeps its state. If the affected workflow instance could not
- * continue without this command, the instance fails.
+ * continue without this command, the instance fails. Commands that concern many instances (timers
+ * and lost workers) are decided for each instance, and a bug fails only that instance.
  */
 public final class PartitionEngine {
 
@@ -231,7 +232,7 @@ public final class PartitionEngine {
 
   /** Returns the last refused records of sources, the oldest first. Any thread. */
   public List<RefusedRecord> refusedRecords() {
-    return state.sources.refused();
+    return state.refused.all();
   }
 
   /**

@@ -3,8 +3,8 @@ package io.distric.workflow;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.PlannedTime;
+import java.io.IOException;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * For each schedule, the last planned time at which it started a workflow. A time is accepted only
  * once, whichever leader proposes it. Only the apply thread changes it; any thread may read it.
  */
-final class PlannedTimes {
+final class PlannedTimes implements StatePart<PlannedTime> {
 
   /** If there are more schedules, the one with the earliest time is forgotten. */
   private static final int SCHEDULES_MAX = 100_000;
@@ -27,7 +27,13 @@ final class PlannedTimes {
     return before == null || before < time.at();
   }
 
-  void add(PlannedTime time) {
+  @Override
+  public SnapshotSection section() {
+    return SnapshotSection.SCHEDULES;
+  }
+
+  @Override
+  public void apply(PlannedTime time) {
     last.put(time.schedule(), time.at());
     if (last.size() > SCHEDULES_MAX) {
       last.remove(Collections.min(last.entrySet(), Map.Entry.comparingByValue()).getKey());
@@ -39,18 +45,14 @@ final class PlannedTimes {
     return Collections.unmodifiableSortedMap(last);
   }
 
-  SortedMap<String, Long> copy() {
-    return new TreeMap<>(all());
+  @Override
+  public Copy copy() {
+    return Copy.sharing(new TreeMap<>(all()), WireWriter::signed);
   }
 
-  /** Returns the records of {@link #copy} for a snapshot. */
-  static List<byte[]> records(SortedMap<String, Long> times) {
-    return SnapshotSection.records(times, WireWriter::signed);
-  }
-
-  /** Adds a record of a snapshot. */
-  void restore(byte[] record) {
-    WireReader in = new WireReader(record);
+  @Override
+  public void restore(SnapshotReader snapshot) throws IOException {
+    WireReader in = new WireReader(snapshot.record());
     last.put(in.text(), in.signed());
   }
 }

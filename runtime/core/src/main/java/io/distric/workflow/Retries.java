@@ -55,14 +55,6 @@ final class Retries {
     Flow.retry(decision.draft(undoes ? resets.undos() : resets.unfinishedAnd(anew)));
   }
 
-  /** Removes a dead letter. */
-  Outcome discard(UUID instance) {
-    return state.discard(instance)
-        ? Outcome.Done.DONE
-        : new Outcome.Rejection(
-            Outcome.Reason.NOT_FOUND, "there is no dead letter with the id " + instance);
-  }
-
   private void refuseUnknown(Decision decision, UUID id) {
     if (state.instances.get(id) == null) {
       decision.rejected(

@@ -38,7 +38,7 @@ final class SignalProcessor {
     }
     deliver(decision, receiver, new Signal(command.name(), command.payload(), command.sender()));
     if (decision.outcome == Outcome.Done.DONE) {
-      ids.forEach(id -> decision.accepted.add(record(decision.context, command, id)));
+      ids.forEach(id -> decision.change(state.dedup, record(decision.context, command, id)));
     }
   }
 

@@ -13,13 +13,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one snapshot. It consists of blocks, each with its length. The first block contains
- * numbers and limits. The next ones contain workflow definitions, then instances in the order of
- * creation, then the dedup window. The ready queue and the timers are computed from the instances.
+ * Writes one snapshot. It consists of blocks, each with its length, which contain the {@link
+ * SnapshotSection}s in their order. The ready queue and the timers are computed from the instances.
  *
  * <p>From engine level 4 on, instances have {@link TaggedFields}, and after the dedup window follow
- * any number of {@link SnapshotSection}s and a zero. From level 5 on, instances also have the data
- * of {@link NestedCodec}, and from level 6 on their {@link KeyHistory} and {@link StoppedRuns}.
+ * the sections that have a key, and a zero. From level 5 on, instances also have the data of {@link
+ * NestedCodec}, and from level 6 on their {@link KeyHistory} and {@link StoppedRuns}.
  */
 @SuppressWarnings("EnumOrdinal") // constants are only appended, because the format has ordinals
 final class SnapshotWriter {
@@ -55,87 +54,74 @@ final class SnapshotWriter {
     hasFields = EngineFeature.TAGGED_FIELDS.isIn(view.gauges.level());
     hasNested = EngineFeature.ALL_STEPS.isIn(view.gauges.level());
     hasRetries = EngineFeature.NESTED_RETRIES.isIn(view.gauges.level());
-    writeHeader(view);
+    block.i64(MAGIC);
+    block.u8(FORMAT);
+    view.part(SnapshotSection.HEADER).content().write(this);
+    SnapshotSection.COUNTED.forEach(section -> block.varint(view.part(section).size()));
     flush();
-    for (DefinitionTable.Kept kept : view.definitions) {
+    for (SnapshotSection section : SnapshotSection.COUNTED) {
+      view.part(section).content().write(this);
+      flush();
+    }
+    if (hasFields) {
+      writeKeyedSections(view);
+    }
+  }
+
+  private void writeKeyedSections(StateView view) throws IOException {
+    for (SnapshotSection section : SnapshotSection.KEYED) {
+      StatePart.Copy part = view.part(section);
+      if (part.size() > 0) {
+        writeSection(section.key, part);
+        flush();
+      }
+    }
+    for (SnapshotSection.Unknown section : view.unknownSections) {
+      writeSection(section.key(), StatePart.Copy.of(section.records()));
+    }
+    block.varint(0);
+    flush();
+  }
+
+  private void writeSection(long key, StatePart.Copy part) throws IOException {
+    block.varint(key);
+    block.varint(part.size());
+    part.content().write(this);
+  }
+
+  /** Writes bytes without their length. */
+  void raw(byte[] bytes) {
+    block.raw(bytes, 0, bytes.length);
+  }
+
+  /** Writes an element for {@link SnapshotReader#record}. */
+  void record(byte[] record) throws IOException {
+    block.bytes(record);
+    flushIfFull();
+  }
+
+  void records(List<byte[]> records) throws IOException {
+    for (byte[] record : records) {
+      record(record);
+    }
+  }
+
+  void definitions(List<DefinitionTable.Kept> definitions) throws IOException {
+    for (DefinitionTable.Kept kept : definitions) {
       block.text(kept.definition().workflow());
       block.varint(kept.definition().version());
       block.bytes(kept.definition().source());
       block.varint(kept.lastUsed());
       flushIfFull();
     }
-    flush();
-    for (InstanceState state : view.inOrder()) {
-      writeInstance(state);
+  }
+
+  /** Writes elements for {@link SnapshotReader#instance}. */
+  void instances(List<InstanceState> instances) throws IOException {
+    for (InstanceState instance : instances) {
+      writeInstance(instance);
       flushIfFull();
     }
-    flush();
-    view.dedup.forEach(
-        record -> {
-          block.bytes(record);
-          flushIfFull();
-        });
-    flush();
-    if (hasFields) {
-      writeRecords(SnapshotSection.CLIENTS, view.clients);
-      writeRecords(SnapshotSection.SCHEDULES, PlannedTimes.records(view.planned));
-      writeRecords(SnapshotSection.TASK_LIMITS, view.taskLimits);
-      writeRecords(SnapshotSection.VALUES, ClusterValues.records(view.values));
-      writeRecords(SnapshotSection.SOURCES, view.sources);
-      writeRecords(SnapshotSection.REFUSED_RECORDS, SourcePositions.records(view.refusedRecords));
-      List<InstanceState> failed = view.deadLetters();
-      if (!failed.isEmpty()) {
-        block.varint(SnapshotSection.DEAD_LETTERS);
-        block.varint(failed.size());
-        for (InstanceState state : failed) {
-          writeInstance(state);
-          flushIfFull();
-        }
-        flush();
-      }
-      for (SnapshotSection section : view.unknownSections) {
-        writeSection(section);
-      }
-      block.varint(0);
-      flush();
-    }
-  }
-
-  /** Writes a section with a block of its own, unless it would be empty. */
-  private void writeRecords(long key, List<byte[]> records) throws IOException {
-    if (!records.isEmpty()) {
-      writeSection(new SnapshotSection(key, records));
-      flush();
-    }
-  }
-
-  private void writeSection(SnapshotSection section) throws IOException {
-    block.varint(section.key());
-    block.varint(section.records().size());
-    for (byte[] record : section.records()) {
-      block.bytes(record);
-      flushIfFull();
-    }
-  }
-
-  private void writeHeader(StateView view) {
-    EngineGauges gauges = view.gauges;
-    block.i64(MAGIC);
-    block.u8(FORMAT);
-    block.varint(gauges.level());
-    block.raw(view.slots, 0, EngineState.SLOTS);
-    gauges.limits().writeTo(block);
-    block.varint(gauges.index());
-    block.signed(gauges.now());
-    block.varint(view.nextSequence);
-    block.varint(view.nextPosition);
-    block.varint(gauges.entries());
-    block.i64(gauges.hash());
-    block.flag(view.salted);
-    block.i64(view.salt);
-    block.varint(gauges.definitions());
-    block.varint(gauges.openInstances());
-    block.varint(gauges.dedupKeys());
   }
 
   private void writeInstance(InstanceState state) {

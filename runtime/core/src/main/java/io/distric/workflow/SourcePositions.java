@@ -1,36 +1,41 @@
 package io.distric.workflow;
 
 import io.distric.codec.WireReader;
-import io.distric.codec.WireWriter;
 import io.distric.command.Command;
 import io.distric.command.RefusedRecord;
 import io.distric.command.SourceOffset;
-import java.util.ArrayList;
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers which records of message brokers this partition has accepted, so that a record that is
- * read again has no effect. Only the apply thread changes it; any thread may read the positions and
- * refusals.
+ * read again has no effect. Only the apply thread changes it; any thread may read the positions.
  *
  * <p>A part of a source, such as a partition of a Kafka topic, is read in batches. Each message
  * says up to which record everything was processed when its batch began. So the state only needs
  * the accepted records of one batch.
  */
-final class SourcePositions {
+final class SourcePositions implements StatePart<SourcePositions.Progress> {
 
   /** If there are more parts, the one that was used least recently is forgotten. */
   private static final int PARTS_MAX = 100_000;
 
-  /** If there are more refused records, the oldest are forgotten. */
-  private static final int REFUSED_MAX = 1000;
-
   private final ConcurrentSkipListMap<String, Part> parts = new ConcurrentSkipListMap<>();
-  private volatile List<RefusedRecord> refused = List.of();
+  private final RefusedRecords refused;
+
+  /**
+   * The progress of a part of a source.
+   *
+   * @param done all records before this offset were processed
+   * @param accepted a record that was accepted, or null
+   * @param at engine time
+   */
+  record Progress(String part, long done, @Nullable SourceOffset accepted, long at) {}
 
   /** Accepted records of a part. */
   private static final class Part {
@@ -57,32 +62,52 @@ final class SourcePositions {
     }
   }
 
+  SourcePositions(RefusedRecords refused) {
+    this.refused = refused;
+  }
+
   /** Returns whether a record was processed before. */
   boolean contains(SourceOffset record) {
     Part part = parts.get(record.part());
     return part != null && (record.offset() < part.done || part.accepted.contains(record.offset()));
   }
 
-  /** Adds an accepted record. */
-  void add(SourceOffset record, long now) {
-    Part part = part(record.part(), now);
-    part.moveTo(record.done());
-    part.accept(record.offset());
+  /** Decides to remember an accepted record; null for a message that has no record. */
+  void accept(Decision decision, @Nullable SourceOffset record) {
+    if (record == null) {
+      return;
+    }
+    decision.change(
+        this, new Progress(record.part(), record.done(), record, decision.context.now()));
   }
 
-  /** Moves the position of a part, and adds the records that were refused before it. */
-  void advance(Command.AdvanceSource advance, long now) {
-    Part part = part(advance.part(), now);
-    List<RefusedRecord> all = new ArrayList<>(refused);
-    for (RefusedRecord record : advance.refused()) {
-      if (record.offset() >= part.done) {
-        all.add(record.stored(now));
-      }
+  /** Decides to move the position of a part, and to add the records that were refused before it. */
+  void decide(Decision decision, Command.AdvanceSource advance) {
+    long now = decision.context.now();
+    long done = Math.max(0, position(advance.part()));
+    List<RefusedRecord> added =
+        advance.refused().stream()
+            .filter(record -> record.offset() >= done)
+            .map(record -> record.stored(now))
+            .toList();
+    if (!added.isEmpty()) {
+      decision.change(refused, added);
     }
-    if (all.size() > refused.size()) {
-      refused = List.copyOf(all.subList(Math.max(0, all.size() - REFUSED_MAX), all.size()));
+    decision.change(this, new Progress(advance.part(), advance.next(), null, now));
+  }
+
+  @Override
+  public SnapshotSection section() {
+    return SnapshotSection.SOURCES;
+  }
+
+  @Override
+  public void apply(Progress progress) {
+    Part part = part(progress.part, progress.at);
+    part.moveTo(progress.done);
+    if (progress.accepted != null) {
+      part.accept(progress.accepted.offset());
     }
-    part.moveTo(advance.next());
   }
 
   private Part part(String name, long now) {
@@ -114,14 +139,9 @@ final class SourcePositions {
     return known == null ? -1 : Math.max(known.done, known.acceptedEnd);
   }
 
-  /** Returns the last refused records, the oldest first. */
-  List<RefusedRecord> refused() {
-    return refused;
-  }
-
-  /** Returns the parts for a snapshot. */
-  List<byte[]> records() {
-    return SnapshotSection.records(
+  @Override
+  public Copy copy() {
+    return Copy.encoded(
         parts,
         (out, part) -> {
           out.varint(part.done);
@@ -131,30 +151,13 @@ final class SourcePositions {
         });
   }
 
-  /** Adds a record of {@link #records}. */
-  void restore(byte[] record) {
-    WireReader in = new WireReader(record);
+  @Override
+  public void restore(SnapshotReader snapshot) throws IOException {
+    WireReader in = new WireReader(snapshot.record());
     Part part = new Part();
     parts.put(in.text(), part);
     part.done = in.varint();
     part.usedAt = in.signed();
     in.list(1, () -> part.done + in.varint()).forEach(part::accept);
-  }
-
-  /** Returns refused records for a snapshot. */
-  static List<byte[]> records(List<RefusedRecord> refused) {
-    List<byte[]> records = new ArrayList<>();
-    for (RefusedRecord record : refused) {
-      WireWriter out = new WireWriter(128);
-      record.writeTo(out);
-      records.add(out.toByteArray());
-    }
-    return records;
-  }
-
-  /** Adds refused records of a snapshot. */
-  void restoreRefused(List<byte[]> records) {
-    refused =
-        records.stream().map(record -> RefusedRecord.readFrom(new WireReader(record))).toList();
   }
 }

@@ -1,8 +1,6 @@
 package io.distric.workflow;
 
 import io.distric.api.InstanceRecord;
-import io.distric.command.EngineFeature;
-import io.distric.command.RefusedRecord;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
@@ -10,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
@@ -21,57 +20,31 @@ import java.util.stream.IntStream;
 public final class StateView {
 
   final EngineGauges gauges;
-  final byte[] slots;
-  final long nextSequence;
-  final long nextPosition;
-  final boolean salted;
-  final long salt;
-  final List<DefinitionTable.Kept> definitions;
-  final DedupLog.Records dedup;
-
-  /** Records of {@link SnapshotSection#CLIENTS}. */
-  final List<byte[]> clients;
-
-  /** The last times of schedules, see {@link PlannedTimes}. */
-  final SortedMap<String, Long> planned;
-
-  /** Records of {@link SnapshotSection#TASK_LIMITS}. */
-  final List<byte[]> taskLimits;
+  final List<SnapshotSection.Unknown> unknownSections;
+  private final SortedMap<SnapshotSection, StatePart.Copy> parts = new TreeMap<>();
 
   /** For each task type that has reached a limit: the event for which its tasks wait. */
   private final Map<String, String> heldTypes;
 
-  /** Webhooks and other values of the cluster. */
-  final SortedMap<String, byte[]> values;
-
-  /** Records of {@link SnapshotSection#SOURCES}. */
-  final List<byte[]> sources;
-
-  final List<RefusedRecord> refusedRecords;
-  final List<SnapshotSection> unknownSections;
   private final InstanceTable.Copy open;
   private final InstanceTable.Copy failed;
 
   StateView(EngineState state, EngineGauges gauges) {
     this.gauges = gauges;
-    this.slots = state.slots;
-    this.nextSequence = state.nextSequence;
-    this.nextPosition = state.nextPosition;
-    this.salted = state.dedup.salted();
-    this.salt = state.dedup.salt();
-    this.definitions = state.definitions.kept();
-    this.dedup = state.dedup.records();
-    this.clients =
-        state.has(EngineFeature.CLIENT_SHARES) ? state.ready.clients.records() : List.of();
-    this.planned = state.planned.copy();
-    this.taskLimits = state.taskLimits.records();
-    this.heldTypes = state.taskLimits.reasons(state.ready.clients::running, state.now);
-    this.values = state.values.copy();
-    this.sources = state.sources.records();
-    this.refusedRecords = state.sources.refused();
+    for (SnapshotSection section : SnapshotSection.values()) {
+      if (state.level >= section.levelMin) {
+        parts.put(section, state.part(section).copy());
+      }
+    }
     this.unknownSections = state.unknownSections;
+    this.heldTypes = state.taskLimits.reasons(state.ready.clients::running, state.now);
     this.open = state.instances.copy();
-    this.failed = state.deadLetters.copy();
+    this.failed = state.deadLetters.table();
+  }
+
+  /** Returns the content of a section. It is empty if the engine level has no such section. */
+  StatePart.Copy part(SnapshotSection section) {
+    return parts.getOrDefault(section, StatePart.Copy.of(List.of()));
   }
 
   /** Writes a snapshot of the state, without a checksum. */
@@ -94,7 +67,7 @@ public final class StateView {
     return inOrder(open);
   }
 
-  private static List<InstanceState> inOrder(InstanceTable.Copy instances) {
+  static List<InstanceState> inOrder(InstanceTable.Copy instances) {
     InstanceState[] all = instances.stream().toArray(InstanceState[]::new);
     long first = Arrays.stream(all).mapToLong(state -> state.header.sequence).min().orElse(0);
     // Sorting numbers is much faster than comparing a million objects, which the processor has to

@@ -3,10 +3,10 @@ package io.distric.workflow;
 import io.distric.codec.WireReader;
 import io.distric.command.Command;
 import io.distric.command.TaskLimit;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,7 +19,7 @@ import java.util.function.ToIntFunction;
  * <p>Times of starts are rounded up to a hundredth of the period. So the memory and the number of
  * timers do not grow with the limit, and no period ever has more starts than the limit allows.
  */
-final class TaskLimits {
+final class TaskLimits implements StatePart<TaskLimits.LimitSet> {
 
   /** Maximum number of task types with a limit. */
   private static final int TYPES_MAX = 1000;
@@ -28,6 +28,9 @@ final class TaskLimits {
 
   private final TreeMap<String, Limited> types = new TreeMap<>();
   private SortedMap<String, TaskLimit> all = Collections.emptySortedMap();
+
+  /** A new limit for the whole cluster, and the share of this partition. */
+  record LimitSet(String type, TaskLimit total, TaskLimit share) {}
 
   /**
    * A task type with a limit.
@@ -59,23 +62,33 @@ final class TaskLimits {
     return all;
   }
 
-  /** Replaces the limit of a type. Earlier starts count for the new limit too. */
-  Outcome set(Command.LimitTasks command, int partition) {
-    String type = command.type();
+  void decide(Decision decision, Command.LimitTasks command) {
     TaskLimit total = command.limit();
-    Limited old = types.get(type);
-    if (total.isNone()) {
-      types.remove(type);
-    } else if (old == null && types.size() >= TYPES_MAX) {
-      return new Outcome.Rejection(
+    boolean isNew = !types.containsKey(command.type());
+    if (isNew && !total.isNone() && types.size() >= TYPES_MAX) {
+      decision.rejected(
           Outcome.Reason.NOT_POSSIBLE,
           "there are already " + TYPES_MAX + " task types with a limit; remove one");
-    } else {
-      TaskLimit share = total.share(partition, command.partitions());
-      types.put(type, new Limited(total, share, old == null ? new ArrayDeque<>() : old.recent));
+      return;
+    }
+    TaskLimit share = total.share(decision.context.partition(), command.partitions());
+    decision.change(this, new LimitSet(command.type(), total, share));
+  }
+
+  @Override
+  public SnapshotSection section() {
+    return SnapshotSection.TASK_LIMITS;
+  }
+
+  /** Replaces the limit of a type. Earlier starts count for the new limit too. */
+  @Override
+  public void apply(LimitSet set) {
+    Limited old = types.remove(set.type);
+    if (!set.total.isNone()) {
+      Deque<StartCount> recent = old == null ? new ArrayDeque<>() : old.recent;
+      types.put(set.type, new Limited(set.total, set.share, recent));
     }
     publish();
-    return Outcome.Done.DONE;
   }
 
   private void publish() {
@@ -170,9 +183,9 @@ final class TaskLimits {
         + WaitingFor.time(opensAt);
   }
 
-  /** Returns a record for each limit, for snapshots. */
-  List<byte[]> records() {
-    return SnapshotSection.records(
+  @Override
+  public Copy copy() {
+    return Copy.encoded(
         types,
         (out, limited) -> {
           limited.total.writeTo(out);
@@ -185,9 +198,9 @@ final class TaskLimits {
         });
   }
 
-  /** Restores a record of {@link #records}. */
-  void restore(byte[] record) {
-    WireReader in = new WireReader(record);
+  @Override
+  public void restore(SnapshotReader snapshot) throws IOException {
+    WireReader in = new WireReader(snapshot.record());
     String type = in.text();
     TaskLimit total = TaskLimit.readFrom(in);
     TaskLimit share = TaskLimit.readFrom(in);

@@ -3,7 +3,11 @@
  *
  * <p>{@code PartitionEngine} applies log entries, and {@code EntryProcessor} runs the commands of
  * an entry. For each command, a {@code Decision} is computed from the state without changing it.
- * Then {@code DecisionApplier} changes the state.
+ * Then {@code DecisionApplier} changes the state. If an exception occurs while deciding, the
+ * decision is dropped. Timers and lost workers cause one decision for each instance.
+ *
+ * <p>{@code EngineState} consists of {@code StatePart}s. Each part applies its changes, and copies,
+ * writes and restores its {@code SnapshotSection}.
  *
  * <p>An <i>instance</i> is one run of a workflow. {@code PlanBuilder} turns the definition of the
  * workflow into a {@code WorkflowPlan}, a graph of steps. {@code Flow} starts the steps in order,

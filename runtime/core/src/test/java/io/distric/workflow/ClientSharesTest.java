@@ -153,7 +153,7 @@ final class ClientSharesTest {
 
     // then
     assertEquals(0, rig.engine.gauges().openInstances());
-    assertEquals(List.of(), rig.engine.view().clients);
+    assertEquals(0, rig.engine.view().part(SnapshotSection.CLIENTS).size());
   }
 
   private void send(String client, int count) {

@@ -87,7 +87,7 @@ final class DedupTest {
 
     // when
     for (int i = 0; i < 20_000; i++) {
-      window.add(dedupRecord("client", "message-" + i, i));
+      window.apply(dedupRecord("client", "message-" + i, i));
       window.trim(i, Long.MAX_VALUE / 2, 1 << 20);
     }
 
@@ -120,7 +120,7 @@ final class DedupTest {
       DedupRecord found = window.find("c" + key % 3, "id-ü-" + key);
       assertEquals(model.get(key), found == null ? null : Long.valueOf(found.bodyHash()));
       if (found == null) {
-        window.add(dedupRecord("c" + key % 3, "id-ü-" + key, i));
+        window.apply(dedupRecord("c" + key % 3, "id-ü-" + key, i));
         model.put(key, (long) i);
         order.add(key);
       }
@@ -151,8 +151,8 @@ final class DedupTest {
 
     // when
     for (int i = 0; i < 4; i++) {
-      window.add(new DedupRecord("c", "long-" + i, i, i, receipt));
-      window.add(dedupRecord("c", "short-" + i, i));
+      window.apply(new DedupRecord("c", "long-" + i, i, i, receipt));
+      window.apply(dedupRecord("c", "short-" + i, i));
     }
 
     // then
