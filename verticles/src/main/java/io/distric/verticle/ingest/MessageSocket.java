@@ -5,6 +5,7 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemJson;
 import io.distric.codec.JsonText;
 import io.distric.verticle.http.Refused;
+import io.distric.verticle.http.ServerShutdown;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
 import io.vertx.core.Future;
@@ -87,8 +88,8 @@ final class MessageSocket {
     memory.install(pipeline, bytesMax);
     socket.frameHandler(this::onFrame);
     socket.drainHandler(drained -> readOrPause());
-    socket.exceptionHandler(broken -> socket.shutdownHandler(null).close());
-    socket.shutdownHandler(ignored -> shutDown());
+    socket.exceptionHandler(broken -> socket.close());
+    ServerShutdown.watch(pipeline, this::shutDown);
     socket.closeHandler(ignored -> onClosed());
     pingTimer = vertx.setPeriodic(pingMillis, timer -> ping());
   }
@@ -215,8 +216,7 @@ final class MessageSocket {
 
   private void close(int code, String reason) {
     closed = true;
-    // Vert.x calls the shutdown handler for each close, which would send another code first.
-    socket.shutdownHandler(null).close((short) code, reason);
+    socket.close((short) code, reason);
   }
 
   /** Also closes the quiet connection of a client whose key has expired or was revoked. */
@@ -240,7 +240,7 @@ final class MessageSocket {
     if (cause instanceof CorruptedWebSocketFrameException frame) {
       close(frame.closeStatus().code(), frame.closeStatus().reasonText());
     } else {
-      socket.shutdownHandler(null).close();
+      socket.close();
     }
   }
 

@@ -3,11 +3,13 @@ package io.distric.verticle.stream;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.verticle.RefusedException;
+import io.distric.verticle.http.ServerShutdown;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.ServerWebSocket;
+import io.vertx.core.net.impl.ConnectionBase;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +67,9 @@ final class StreamSocket implements EventFeed.Connection {
                 null,
                 ProblemCode.BAD_FRAME.problem("frames of the stream must be text, not binary")));
     socket.exceptionHandler(this::onBroken);
-    socket.shutdownHandler(ignored -> close(GOING_AWAY, "the node shuts down"));
+    ServerShutdown.watch(
+        ((ConnectionBase) connection).channelHandlerContext().pipeline(),
+        () -> socket.close(GOING_AWAY, "the node shuts down"));
     socket.endHandler(
         ignored -> {
           onClosed();
@@ -99,10 +103,10 @@ final class StreamSocket implements EventFeed.Connection {
   private void onBroken(Throwable cause) {
     switch (cause) {
       case CorruptedWebSocketFrameException frame ->
-          close((short) frame.closeStatus().code(), frame.closeStatus().reasonText());
+          socket.close((short) frame.closeStatus().code(), frame.closeStatus().reasonText());
       // Vert.x uses this exception for too long messages of several frames.
-      case IllegalStateException _ -> close(TOO_BIG, "the message is too long");
-      default -> socket.shutdownHandler(null).close();
+      case IllegalStateException _ -> socket.close(TOO_BIG, "the message is too long");
+      default -> socket.close();
     }
   }
 
@@ -138,18 +142,13 @@ final class StreamSocket implements EventFeed.Connection {
     socket.resume();
     if (problem == null) {
       // The client does not read in time.
-      close(TRY_AGAIN_LATER, lastCursor.length() > REASON_BYTES_MAX ? "" : lastCursor);
+      socket.close(TRY_AGAIN_LATER, lastCursor.length() > REASON_BYTES_MAX ? "" : lastCursor);
     } else if (problem.code().equals(ProblemCode.INTERNAL.code())) {
-      close(INTERNAL_ERROR, "an unexpected error; the log of the node has the cause");
+      socket.close(INTERNAL_ERROR, "an unexpected error; the log of the node has the cause");
     } else {
-      close(POLICY_VIOLATION, problem.detail());
+      socket.close(POLICY_VIOLATION, problem.detail());
     }
     hub.disconnect(connection);
-  }
-
-  private void close(short code, String reason) {
-    // Vert.x calls the shutdown handler for each close, which would send another code first.
-    socket.shutdownHandler(null).close(code, reason);
   }
 
   private void onClosed() {
