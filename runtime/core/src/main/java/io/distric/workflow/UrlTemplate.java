@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The {@code url} of an HTTP task, with values inserted by <code>${…}</code>. Encodes the values,
  * so that they cannot begin another part of the URL. Two values are inserted as they are: one at
  * the beginning, which can be a whole address, and one that is the rest of the path or the query.
- * No value can add a segment {@code .} or {@code ..} to the path.
+ * No value can add an empty segment, {@code .} or {@code ..} to the path.
  *
  * @param parts literal texts and inserted values, in order
  * @param kinds one for each part
@@ -46,11 +46,31 @@ record UrlTemplate(List<CompiledExpression> parts, List<Kind> kinds) {
    * A complete URL.
    *
    * @param values positions of the characters that come from values, or that follow a value
+   * @param empty positions of empty values
    */
-  private record Url(String text, BitSet values) {
+  private record Url(String text, BitSet values, BitSet empty) {
+
+    /** Returns how a value changes the path in a way that is not allowed, or null. */
+    @Nullable String fault() {
+      String dots = dotSegment();
+      if (dots != null) {
+        return "adds the segment '" + dots + "' to the path";
+      }
+      return empty.stream().anyMatch(this::isEmptySegment)
+          ? "is empty, and leaves an empty segment in the path"
+          : null;
+    }
+
+    private boolean isEmptySegment(int at) {
+      int end = pathEnd(text);
+      return at <= end
+          && text.startsWith("/", at - 1)
+          && (at == end || text.charAt(at) == '/')
+          && hasPath(text.substring(0, at));
+    }
 
     /** Returns a segment {@code .} or {@code ..} to which a value has contributed, or null. */
-    @Nullable String dotSegment() {
+    private @Nullable String dotSegment() {
       Matcher dots = DOT_SEGMENT.matcher(text).region(0, pathEnd(text));
       while (dots.find()) {
         if (!values.get(dots.start(), dots.end() + 1).isEmpty()) {
@@ -111,19 +131,19 @@ record UrlTemplate(List<CompiledExpression> parts, List<Kind> kinds) {
     return task.input().with(PARAMETER, scope -> template.evaluate(scope, protects));
   }
 
-  /** Fails a task that has become ready if a value adds a dot segment to its URL. */
+  /** Fails a task that has become ready if a value adds a dot segment or an empty one. */
   static void check(InstanceDraft instance, int ordinal) {
     UrlTemplate template = instance.plan.node(ordinal).task().url();
     if (template == null || !instance.context.has(EngineFeature.URL_PATH_PROTECTION)) {
       return;
     }
     Url url = template.join(instance.scope(), true);
-    String dots = url == null ? null : url.dotSegment();
-    if (dots != null) {
+    String fault = url == null ? null : url.fault();
+    if (fault != null) {
       String message =
-          "a value in 'url' adds the segment '"
-              + dots
-              + "' to the path, which would lead to another"
+          "a value in 'url' "
+              + fault
+              + ", which would lead to another"
               + " address; the request was not sent. Correct the value";
       Event.Failure cause = new Event.Failure(TaskError.BAD_INPUT.code(), message);
       instance.decision.followUps.add(new FollowUp.Fail(instance.id(), ordinal, cause));
@@ -133,7 +153,7 @@ record UrlTemplate(List<CompiledExpression> parts, List<Kind> kinds) {
   private Value evaluate(Scope scope, boolean protects) {
     Url url = join(scope, protects);
     // Tasks that were ready before the engine level was raised have not passed check().
-    return url == null || (protects && url.dotSegment() != null)
+    return url == null || (protects && url.fault() != null)
         ? Value.Missing.MISSING
         : new Value.Text(url.text());
   }
@@ -149,17 +169,40 @@ record UrlTemplate(List<CompiledExpression> parts, List<Kind> kinds) {
     }
     StringBuilder url = new StringBuilder();
     BitSet values = new BitSet();
+    BitSet empty = new BitSet();
     for (int i = 0; i < texts.length; i++) {
       int start = url.length();
       String after = i + 1 < texts.length ? texts[i + 1] : "";
-      boolean oneSegment =
-          protects && kinds.get(i) == Kind.ENCODED && isInsidePath(url.toString(), after);
-      url.append(oneSegment ? texts[i].replace("/", "%2F").replace("\\", "%5C") : texts[i]);
+      if (protects && kinds.get(i) == Kind.ENCODED && isInsidePath(url.toString(), after)) {
+        url.append(encodeSlashes(texts[i]));
+      } else if (protects && isLastAfterPart(i) && continuesSegment(url.toString(), texts[i])) {
+        url.append(encodeSlashes(encode(texts[i])));
+      } else {
+        url.append(texts[i]);
+      }
       if (kinds.get(i) != Kind.LITERAL) {
         values.set(start, url.length() + 1);
+        empty.set(start, texts[i].isEmpty());
       }
     }
-    return new Url(url.toString(), values);
+    return new Url(url.toString(), values, empty);
+  }
+
+  /** Returns whether a part is the value at the end, and does not follow a whole address. */
+  private boolean isLastAfterPart(int part) {
+    return part > 0 && kinds.get(part) == Kind.UNCHANGED && kinds.get(part - 1) != Kind.UNCHANGED;
+  }
+
+  /**
+   * Returns whether a value belongs to the last segment before it, as in <code>"/id-${id}"</code>.
+   * After a whole word, as in <code>"/api${path}"</code>, it can begin a segment or the query.
+   */
+  private static boolean continuesSegment(String before, String value) {
+    if (!hasPath(before) || pathEnd(before) < before.length() || before.endsWith("/")) {
+      return false;
+    }
+    boolean afterWord = Character.isLetterOrDigit(before.charAt(before.length() - 1));
+    return !(afterWord && (value.startsWith("/") || value.startsWith("?")));
   }
 
   /**
@@ -170,9 +213,16 @@ record UrlTemplate(List<CompiledExpression> parts, List<Kind> kinds) {
     if (pathEnd(before) < before.length()) {
       return false;
     }
-    int host = before.indexOf("//");
-    boolean inPath = before.indexOf('/', host < 0 ? 0 : host + 2) >= 0;
-    return inPath || !(after.startsWith("/") || after.startsWith("?"));
+    return hasPath(before) || !(after.startsWith("/") || after.startsWith("?"));
+  }
+
+  private static boolean hasPath(String url) {
+    int host = url.indexOf("//");
+    return url.indexOf('/', host < 0 ? 0 : host + 2) >= 0;
+  }
+
+  private static String encodeSlashes(String value) {
+    return value.replace("/", "%2F").replace("\\", "%5C");
   }
 
   private static int pathEnd(String url) {

@@ -29,6 +29,7 @@ final class UrlTemplateTest {
     "http://h/u?id=*&x=1, http://h/u?id=a%26b%3Fc%23d%25e%2Bf/g&x=1",
     "http://*/x, http://a%26b%3Fc%23d%25e%2Bf/g/x",
     "http://h/*, http://h/a&b?c#d%e+f/g",
+    "http://h/u/id-*, http://h/u/id-a%26b%3Fc%23d%25e%2Bf%2Fg",
     "http://h/u?*, http://h/u?a&b?c#d%e+f/g",
     "*/x, a&b?c#d%e+f/g/x",
     "http://h/u/*?, http://h/u/a%26b%3Fc%23d%25e%2Bf%2Fg?",
@@ -43,6 +44,7 @@ final class UrlTemplateTest {
   void shouldNotEncodeValuesInOtherTasksAndAtEarlierLevels() {
     // then
     assertEquals("http://h/a&b?c#d%e+f/g/x", request("http.get", 2, "http://h/*/x"));
+    assertEquals("http://h/id-a&b?c#d%e+f/g", request("http.get", 5, "http://h/id-*"));
     assertEquals("http://h/a&b?c#d%e+f/g/x", request("custom", 3, "http://h/*/x"));
     assertEquals("http://h/a&b?c#d%e+f/g/x", request("http.request", 4, "http://h/*/x"));
     assertEquals("http://h/a%26b%3Fc%23d%25e%2Bf/g/x", request("http.request", 5, "http://h/*/x"));
@@ -57,10 +59,12 @@ final class UrlTemplateTest {
     "http://h/u/*, ../admin",
     "http://h/u/*, a/%2E%2e/admin",
     "http://h/u/*, ..;x/admin",
-    "http://h/u/..*, /admin",
+    "http://h/u/*/orders, ''",
+    "http://h/u/*?, ''",
+    "http://h/u/*, ''",
     "*/orders, http://h/u/..",
   })
-  void shouldFailATaskWhoseValueAddsADotSegment(String url, String value) {
+  void shouldFailATaskWhoseValueAddsADotSegmentOrAnEmptyOne(String url, String value) {
     // when
     Applied started = start("http.get", EngineFeature.LEVEL_MAX, url, value);
 
@@ -76,6 +80,13 @@ final class UrlTemplateTest {
     "http://h/u/*, a/b?next=/../c, http://h/u/a/b?next=/../c",
     "http://h/../*, a, http://h/../a",
     "*/../x, http://h/a, http://h/a/../x",
+    "http://h/u/..*, /admin, http://h/u/..%2Fadmin",
+    "http://h/id-*, /a, http://h/id-%2Fa",
+    "http://h/api*, /a/b?c=1, http://h/api/a/b?c=1",
+    "http://h/api*, ?c=1, http://h/api?c=1",
+    "http://h*, /a/b?c=1, http://h/a/b?c=1",
+    "http://h/id-*/x, '', http://h/id-/x",
+    "http://h/u?next=/*, '', http://h/u?next=/",
     "http://h*?page=1, /a/b, http://h/a/b?page=1",
   })
   void shouldKeepDotsAndSlashesThatDoNotChangeThePath(String url, String value, String expected) {
