@@ -19,10 +19,11 @@ import org.jspecify.annotations.Nullable;
  * The events of a {@link Subscription}, in the order of the cluster. One thread reads the stream,
  * and any thread can close it.
  *
- * <p>After a lost connection, the stream continues after its {@link #cursor}, also at another
+ * <p>After a lost connection, the stream continues after its {@link #cursor()}, also at another
  * coordinator. No stored event is lost or repeated. If the node does not have some events, the
  * reader gets a {@link Gap} in their place. If no coordinator answers in the {@linkplain
- * ClientBuilder#retryFor time for retries}, the reader gets an exception, and the stream is closed.
+ * ClientBuilder#retryFor(Duration) time for retries}, the reader gets an exception, and the stream
+ * is closed.
  */
 public final class EventStream implements Iterable<StreamItem>, AutoCloseable {
 
@@ -63,7 +64,7 @@ public final class EventStream implements Iterable<StreamItem>, AutoCloseable {
 
   /**
    * Returns the position after the last item that the reader has got. An application that stores it
-   * can continue there after a restart, with {@link Subscription#from}.
+   * can continue there after a restart, with {@link Subscription#from(String)}.
    */
   public String cursor() {
     return cursor;

@@ -35,7 +35,7 @@ public final class Subscription {
     this.onRetry = onRetry;
   }
 
-  /** Begins after a position: {@link #NOW}, {@link #START}, or an {@link EventStream#cursor}. */
+  /** Begins after a position: {@link #NOW}, {@link #START}, or an {@link EventStream#cursor()}. */
   public Subscription from(String cursor) {
     return new Subscription(name, filter, cursor, onRetry);
   }

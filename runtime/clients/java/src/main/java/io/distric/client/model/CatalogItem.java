@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A rule, workflow, schedule or descriptor set. {@link #json} has its definition.
+ * A rule, workflow, schedule or descriptor set. {@link #json()} has its definition.
  *
  * @param json the object as the node sent it
  */
