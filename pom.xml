@@ -851,6 +851,8 @@
                 <distric.gossip.members>50</distric.gossip.members>
                 <distric.gossip.rounds>100</distric.gossip.rounds>
                 <distric.gossip.seconds>600</distric.gossip.seconds>
+                <distric.handover.clients>32</distric.handover.clients>
+                <distric.handover.rounds>20</distric.handover.rounds>
                 <distric.kills>20</distric.kills>
                 <distric.layers>2000</distric.layers>
                 <distric.moments>200</distric.moments>

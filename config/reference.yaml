@@ -142,7 +142,7 @@ coordinate:
   # results and running tasks; further messages get status 429. Partitions share a percentage.
   openBytesMax: 25%
   # Maximum time to wait until a log entry is applied; if it passes, clients get a response with
-  # `"outcome": "unknown"`.
+  # `"outcome": "unknown"`. Requests wait as long for a new leader.
   proposalTimeout: 10s
   # Maximum time for which the ids of accepted messages are remembered, to recognize repeated
   # messages.

@@ -20,6 +20,8 @@ import java.util.concurrent.TimeoutException;
 final class CatalogProposer {
 
   private static final int RESENDS_MAX = 3;
+  private static final long ELECTION_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+  private static final long RETRY_MILLIS = 20;
 
   private final ReplicaGroup group;
   private final CatalogConfig config;
@@ -30,18 +32,34 @@ final class CatalogProposer {
   }
 
   /**
-   * Writes a version or proposal. Blocks until this node has applied or rejected it.
+   * Writes a version or proposal. Blocks until this node has applied or rejected it. During a
+   * change of the leader, waits for the new one.
    *
    * @param last entry that uses the blobs
    * @throws ReplicaGroup.NotLeadingException if nothing was written
    * @throws ReplicaGroup.OutcomeUnknownException if the change may have been written
    */
   CatalogApplied propose(Collection<Blob> blobs, CatalogEntry last) throws InterruptedException {
+    long deadline = System.nanoTime() + ELECTION_NANOS_MAX;
+    while (true) {
+      try {
+        return write(blobs, last);
+      } catch (ReplicaGroup.NotLeadingException notWritten) {
+        if (!group.expectsLeader() || System.nanoTime() - deadline > 0) {
+          throw notWritten;
+        }
+        TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+      }
+    }
+  }
+
+  private CatalogApplied write(Collection<Blob> blobs, CatalogEntry last)
+      throws InterruptedException {
     Collection<Blob> unsent = blobs;
     for (int i = 0; i < RESENDS_MAX; i++) {
       CompletableFuture<Object> sent = send(unsent);
       // The log keeps the order of entries, so the last blobs and this entry can share one fsync.
-      CatalogApplied applied = propose(last);
+      CatalogApplied applied = await(submit(last));
       if (!(applied instanceof BlobsMissing missing)) {
         return applied;
       }
@@ -49,7 +67,7 @@ final class CatalogProposer {
       await(sent);
       unsent = blobs.stream().filter(blob -> missing.hashes().contains(blob.hash())).toList();
     }
-    return propose(last);
+    return await(submit(last));
   }
 
   /**
@@ -57,7 +75,7 @@ final class CatalogProposer {
    * CatalogEntry)}.
    */
   CatalogApplied propose(CatalogEntry entry) throws InterruptedException {
-    return await(submit(entry));
+    return propose(List.of(), entry);
   }
 
   /**

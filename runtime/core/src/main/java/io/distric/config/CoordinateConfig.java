@@ -20,7 +20,7 @@ import java.time.Duration;
  *     their messages, results and running tasks; further messages get status 429. Partitions share
  *     a percentage
  * @param proposalTimeout maximum time to wait until a log entry is applied; if it passes, clients
- *     get a response with {@code "outcome": "unknown"}
+ *     get a response with {@code "outcome": "unknown"}. Requests wait as long for a new leader
  * @param dedupWindow maximum time for which the ids of accepted messages are remembered, to
  *     recognize repeated messages
  * @param dedupBytesMax maximum memory for the ids of accepted messages in a partition; the oldest

@@ -47,6 +47,9 @@ public final class Addresses {
   /** Header of messages from another node, which must not be forwarded again. */
   public static final String RELAYED = "relayed";
 
+  /** Header of messages for {@link #leader} that names the node to which they have to go. */
+  public static final String TARGET = "target";
+
   private Addresses() {}
 
   /**

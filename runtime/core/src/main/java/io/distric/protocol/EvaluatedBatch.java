@@ -61,6 +61,12 @@ public record EvaluatedBatch(
         address, partition, catalogVersion, correlations, messages, receivedAt, inbound, relayed);
   }
 
+  /** Returns a copy whose replies go to another address, with other correlations. */
+  public EvaluatedBatch withReplyTo(String address, long[] others) {
+    return new EvaluatedBatch(
+        address, partition, catalogVersion, others, messages, receivedAt, inbound, relayed);
+  }
+
   /**
    * Returns a batch with some of the messages.
    *

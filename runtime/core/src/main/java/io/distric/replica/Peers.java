@@ -11,6 +11,11 @@ public interface Peers extends Relay {
     return Map.of();
   }
 
+  /** Whether a node is another coordinator of this cluster, and answers. */
+  default boolean isConnected(String node) {
+    return false;
+  }
+
   /**
    * Whether this node may vote for a candidate. Raft's own conditions apply in addition.
    *

@@ -55,6 +55,7 @@ final class RatisGroup {
   private final SnapshotPolicy policy;
   private final ReplicatedMachine machine;
   private final RatisMembers members;
+  private final LeaderTransfer transfer;
   private final LaggingMembers lagging;
   private volatile boolean purgeWanted;
   private volatile CompletableFuture<Void> membersChange = CompletableFuture.completedFuture(null);
@@ -90,6 +91,7 @@ final class RatisGroup {
         new ReplicatedMachine(
             spec, proposals, client.toByteString(), policy, config.skippedEntries(name));
     this.members = new RatisMembers(server, id, client, proposals, proposalTimeout);
+    this.transfer = new LeaderTransfer(name, members, this::status, submitter);
     // The delay of deletions ends before the disk is so full that the node refuses messages.
     this.lagging =
         new LaggingMembers(
@@ -192,7 +194,9 @@ final class RatisGroup {
         .exceptionallyCompose(
             error ->
                 CompletableFuture.failedFuture(
-                    new OutcomeUnknownException(String.valueOf(cause(error)), error)));
+                    cause(error) instanceof NotLeadingException refused
+                        ? refused
+                        : new OutcomeUnknownException(String.valueOf(cause(error)), error)));
   }
 
   private EntryTooLargeException tooLarge(byte[] entry) {
@@ -213,7 +217,7 @@ final class RatisGroup {
             .build();
     CompletableFuture<Void> written = new CompletableFuture<>();
     try {
-      submitter.execute(() -> write(request, written));
+      submitter.execute(() -> transfer.write(() -> write(request, written), written));
     } catch (RejectedExecutionException closed) {
       written.completeExceptionally(new IOException("this node is shutting down", closed));
     }
@@ -238,6 +242,10 @@ final class RatisGroup {
 
   RatisMembers members() {
     return members;
+  }
+
+  CompletableFuture<Void> transferLeadership(String nodeId) {
+    return transfer.start(nodeId);
   }
 
   /** Replaces the members, see {@link SupervisedGroup#setMembers}. */

@@ -94,7 +94,7 @@ record RatisMembers(
                     members.stream().map(Member::peer).toList())));
   }
 
-  CompletableFuture<Void> transferLeadership(String nodeId) {
+  CompletableFuture<Void> transferLeadership(String nodeId, Duration timeMax) {
     return request(
         () ->
             server.transferLeadershipAsync(
@@ -104,7 +104,7 @@ record RatisMembers(
                     id,
                     proposals.nextCallId(),
                     RaftPeerId.valueOf(nodeId),
-                    timeout.toMillis())));
+                    timeMax.toMillis())));
   }
 
   long lastEntry() {

@@ -32,6 +32,14 @@ public interface ReplicaGroup {
   /** The status of the log on this node. */
   Status status();
 
+  /**
+   * Whether a refused entry is likely to find a leader soon: the log runs, and this node is
+   * connected to other members, with which it forms a majority.
+   */
+  default boolean expectsLeader() {
+    return false;
+  }
+
   /** Writes a snapshot. Completes with its log index. */
   CompletableFuture<Long> takeSnapshot();
 

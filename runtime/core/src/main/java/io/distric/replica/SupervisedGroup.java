@@ -105,9 +105,12 @@ public final class SupervisedGroup implements ReplicaGroup {
     return ask(group -> group.setMembers(wanted));
   }
 
-  /** Lets another member lead. Only the leader can do this. */
+  /**
+   * Lets another member lead, when the entries in flight are applied. Only the leader can do this.
+   * While a transfer runs, a further call returns the result of that transfer.
+   */
   public CompletableFuture<Void> transferLeadership(String nodeId) {
-    return ask(group -> group.members().transferLeadership(nodeId));
+    return ask(group -> group.transferLeadership(nodeId));
   }
 
   /** Index of the last entry in the log of this node; -1 if the log does not run. */
@@ -171,6 +174,16 @@ public final class SupervisedGroup implements ReplicaGroup {
   public Status status() {
     RatisGroup group = group();
     return group == null ? Status.stopped(members, supervisor.stopped()) : group.status();
+  }
+
+  @Override
+  public boolean expectsLeader() {
+    Status status = status();
+    long others = status.members().stream().filter(peers::isConnected).count();
+    return status.running()
+        && others > 0
+        && 2 * (others + 1) > status.members().size()
+        && refusal.get().isEmpty();
   }
 
   @Override

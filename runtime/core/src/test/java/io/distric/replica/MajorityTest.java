@@ -14,12 +14,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -107,6 +110,44 @@ class MajorityTest implements Peers {
     assertInstanceOf(ReplicaGroup.EntryTooLargeException.class, refusal);
     assertTrue(refusal.getMessage().contains("coordinator 'm2'"), refusal::getMessage);
     TestReplicas.apply(replicas[0], "x".repeat(SMALL));
+  }
+
+  @Test
+  void shouldStoreOrCertainlyRefuseEachEntryDuringATransfer() {
+    // given
+    List<String> stored = new ArrayList<>(List.of("first"));
+
+    // when: the transfer fails
+    assertEquals(0, submitDuringTransfer("stranger", stored));
+
+    // when: it succeeds
+    assertTrue(submitDuringTransfer("m1", stored) > 0);
+
+    // then
+    assertEquals("m1", log(0).status().leader());
+    awaitEverywhere(stored.toArray(String[]::new));
+  }
+
+  /** Keeps entries in flight at m0. Returns the number of those that it has refused. */
+  private int submitDuringTransfer(String successor, List<String> stored) {
+    Map<String, CompletableFuture<Object>> entries = new LinkedHashMap<>();
+    CompletableFuture<Void> transfer = log(0).transferLeadership(successor);
+    do {
+      String text = successor + entries.size();
+      entries.put(text, TestReplicas.submit(replicas[0], text));
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1) * (1 + entries.size() / 20));
+    } while (!transfer.isDone());
+    int refused = 0;
+    for (Map.Entry<String, CompletableFuture<Object>> entry : entries.entrySet()) {
+      try {
+        entry.getValue().join();
+        stored.add(entry.getKey());
+      } catch (CompletionException failed) {
+        assertInstanceOf(ReplicaGroup.NotLeadingException.class, failed.getCause());
+        refused++;
+      }
+    }
+    return refused;
   }
 
   @Test

@@ -57,6 +57,7 @@ public final class ClusterMember implements LocalCoordinator {
 
   private final List<Supplier<Map<String, String>>> pausing = new CopyOnWriteArrayList<>();
   private volatile boolean draining;
+  private volatile boolean stopping;
   private volatile Supplier<List<PeerStatus>> others = List::of;
   private volatile String address = "";
   private volatile @Nullable Partitions partitions;
@@ -88,6 +89,11 @@ public final class ClusterMember implements LocalCoordinator {
   /** Sets a function that returns the status of the other coordinators. */
   public void follow(Supplier<List<PeerStatus>> coordinators) {
     others = coordinators;
+  }
+
+  /** Tells the other coordinators that this node stops, so that it gets no leaderships. */
+  void announceStop() {
+    stopping = true;
   }
 
   /** The logs with which the node has started are not used. */
@@ -214,11 +220,11 @@ public final class ClusterMember implements LocalCoordinator {
   }
 
   /**
-   * Whether other members should lead, because this node drains, its disk is full or hangs, or its
-   * clock is wrong.
+   * Whether other members should lead, because this node drains or stops, its disk is full or
+   * hangs, or its clock is wrong.
    */
   boolean avoidsLeading() {
-    return avoidsWriting() || clocks.differTooMuch();
+    return stopping || avoidsWriting() || clocks.differTooMuch();
   }
 
   /** How long the leaders must stay the same before this node transfers a log to balance them. */

@@ -107,7 +107,7 @@ final class Leaderships {
   }
 
   /** A member that starts has no address until its logs are open. */
-  private static boolean canLead(PeerStatus peer) {
+  static boolean canLead(PeerStatus peer) {
     return !peer.draining() && !peer.raftAddress().isEmpty() && peer.joining().isEmpty();
   }
 
@@ -127,7 +127,7 @@ final class Leaderships {
     return false;
   }
 
-  private static boolean isPartition(SupervisedGroup group) {
+  static boolean isPartition(SupervisedGroup group) {
     return !group.name().equals("catalog");
   }
 

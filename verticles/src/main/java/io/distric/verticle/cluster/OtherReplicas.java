@@ -102,6 +102,11 @@ public final class OtherReplicas implements Peers {
     return entryLimits;
   }
 
+  @Override
+  public boolean isConnected(String node) {
+    return members().stream().anyMatch(peer -> peer.node().equals(node));
+  }
+
   /** A candidate without a committed entry only wins if a voter has lost this entry. */
   @Override
   public boolean allowVote(String log, long term, long index) {

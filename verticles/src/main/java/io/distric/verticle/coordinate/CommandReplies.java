@@ -23,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /** Replies to the senders of commands. Confined to the partition's context. */
 final class CommandReplies {
@@ -31,8 +32,20 @@ final class CommandReplies {
   private final int partition;
   private final EntryBuilder builder;
   private final ClusterCursors cursors;
+  private final BiPredicate<CommandQueue.Slice, Problem> holder;
 
-  CommandReplies(EventBus bus, int partition, EntryBuilder builder, ClusterCursors cursors) {
+  /**
+   * Creates the replies of a partition.
+   *
+   * @param holder is offered refused commands; returns true if it keeps them for another leader
+   */
+  CommandReplies(
+      EventBus bus,
+      int partition,
+      EntryBuilder builder,
+      ClusterCursors cursors,
+      BiPredicate<CommandQueue.Slice, Problem> holder) {
+    this.holder = holder;
     this.bus = bus;
     this.partition = partition;
     this.builder = builder;
@@ -89,6 +102,9 @@ final class CommandReplies {
 
   /** Replies that commands were not accepted, or that their outcome is unknown. */
   void refuse(CommandQueue.Slice slice, Problem problem) {
+    if (holder.test(slice, problem)) {
+      return;
+    }
     switch (slice.work()) {
       case Work.Messages messages -> {
         long[] correlations =
@@ -100,11 +116,21 @@ final class CommandReplies {
       }
       case Work.Reports reports -> reports.request().fail(problem.status(), problem.detail());
       case Work.Operations operations ->
-          operations.request().reply(new CommandResult.Refused(problem), Delivery.LOCAL);
+          operations
+              .request()
+              .reply(new CommandResult.Refused(ofWhole(slice, problem)), Delivery.LOCAL);
       case Work.LeaderCommands _ -> {
         // The leader creates the commands again if they are still needed.
       }
     }
+  }
+
+  /** A request must not be repeated if another entry may have stored some of its commands. */
+  private static Problem ofWhole(CommandQueue.Slice slice, Problem problem) {
+    return slice.size() < slice.work().size() && LogProblems.lacksLeader(problem)
+        ? ProblemCode.OUTCOME_UNKNOWN.unknown(
+            "the leader changed, and may have stored a part of the commands", 1)
+        : problem;
   }
 
   /** Adds what a client has to do if its message may have been accepted. */
@@ -122,11 +148,7 @@ final class CommandReplies {
     if (slice.work() instanceof Work.Messages(var batch, _)) {
       // A batch from another node does not contain the original messages.
       if (batch.relayed() != null) {
-        refuse(
-            slice,
-            ProblemCode.NOT_READY.retry(
-                "the node that received the message does not have the newest rules yet; try again",
-                1));
+        refuse(slice, LogProblems.OLD_RULES);
         return;
       }
       List<InboundMessage> inbound = batch.inbound().subList(slice.from(), slice.to());

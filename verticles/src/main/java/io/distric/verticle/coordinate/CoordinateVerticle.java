@@ -4,10 +4,8 @@ import io.distric.api.ClusterCursors;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogReference;
-import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
-import io.distric.command.Entry;
 import io.distric.command.Hold;
 import io.distric.config.NodeConfig;
 import io.distric.membership.MemberEvent;
@@ -35,8 +33,6 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -50,7 +46,6 @@ import java.util.function.IntSupplier;
 public final class CoordinateVerticle extends VerticleBase {
 
   private static final long TIMEOUT_CHECK_MILLIS = 250;
-  private static final int RETRY_SECONDS = 1;
   private static final int HOLD_RETRY_SECONDS = 5;
   private static final int RELAY_FAILED = 503;
   private static final Problem NOT_UPGRADED =
@@ -75,6 +70,8 @@ public final class CoordinateVerticle extends VerticleBase {
   private final Workers workers;
   private final ScheduledRuns schedules;
   private PartitionLeader leader;
+  private PartitionLeaders leaders;
+  private LeaderRoute route;
   private boolean draining;
 
   /**
@@ -94,7 +91,7 @@ public final class CoordinateVerticle extends VerticleBase {
    * @param registry for metrics
    * @param tracing for the spans of log entries and workflow instances
    */
-  @SuppressWarnings("NullAway.Init") // start() sets the leader
+  @SuppressWarnings("NullAway.Init") // start() sets the last fields
   public CoordinateVerticle(
       NodeConfig config,
       int partition,
@@ -151,6 +148,9 @@ public final class CoordinateVerticle extends VerticleBase {
             workers,
             clock,
             new SplittableRandom(new SecureRandom().nextLong()));
+    CommandReplies replies =
+        new CommandReplies(
+            bus, partition, builder, cursors, (slice, problem) -> route.takeBack(slice, problem));
     leader =
         new PartitionLeader(
             vertx,
@@ -162,12 +162,27 @@ public final class CoordinateVerticle extends VerticleBase {
             builder,
             workers,
             clock,
-            new CommandReplies(bus, partition, builder, cursors),
+            replies,
             new Outbox(bus, partition, workers, clock),
             meters,
             engineLevel);
+    ForwardedMessages forwarded = new ForwardedMessages(bus, partition, catalogs, machine, replies);
+    leaders = new PartitionLeaders(bus, log, leader, forwarded, this::onMessages);
+    HeldRequests held = new HeldRequests(config.coordinate(), meters);
+    route =
+        new LeaderRoute(
+            tick -> vertx.setTimer(LeaderRoute.TICK_MILLIS, timer -> tick.run()),
+            log,
+            held,
+            leaders,
+            config.coordinate().proposalTimeout());
     meters.registerGauges(leader);
     meters.registerGauges(machine, InstantSource.system());
+    listen(bus, clock);
+    return Future.succeededFuture();
+  }
+
+  private void listen(EventBus bus, EngineClock clock) {
     bus.localConsumer(Addresses.coordinate(partition), this::onWork).completion();
     bus.<WorkerHello>localConsumer(Addresses.WORKERS, message -> onHeartbeat(message.body()));
     bus.<String>localConsumer(
@@ -190,14 +205,13 @@ public final class CoordinateVerticle extends VerticleBase {
           startScheduled(clock);
         });
     machine.listen(new ContextListener());
-    return Future.succeededFuture();
   }
 
   /** Refuses new messages, and completes when all accepted commands have a result. */
   @Override
   public Future<?> stop() {
     draining = true;
-    return Drain.await(vertx, config.http().drainTimeout(), leader::isIdle)
+    return Drain.await(vertx, config.http().drainTimeout(), () -> leader.isIdle() && route.isIdle())
         .onComplete(drained -> machine.listen(null));
   }
 
@@ -222,18 +236,19 @@ public final class CoordinateVerticle extends VerticleBase {
     EvaluatedBatch due =
         schedules.due(catalogs.get(), machine.engine().plannedTimes(), clock.scheduleTime());
     if (due != null) {
-      onMessages(due);
+      onMessages(new Work.Messages(due, System.nanoTime()));
     }
   }
 
   private void onWork(Message<Object> message) {
     switch (message.body()) {
-      case EvaluatedBatch batch when batch.relayed() == null && anotherNodeLeads() ->
-          vertx.eventBus().send(Addresses.leader(partition), relayed(batch), Delivery.LOCAL);
-      case EvaluatedBatch batch -> onMessages(batch);
+      case EvaluatedBatch batch when batch.relayed() == null -> route.submit(batch);
+      case EvaluatedBatch batch -> onMessages(new Work.Messages(batch, System.nanoTime()));
       case OperatorCommands batch when batch.engineLevel() > machine.gauges().level() ->
           message.reply(new CommandResult.Refused(NOT_UPGRADED), Delivery.LOCAL);
-      case Object batch when !message.headers().contains(Addresses.RELAYED) && anotherNodeLeads() ->
+      case OperatorCommands batch when !isRelayed(message) -> route.submit(batch, message);
+      // Workers keep their reports, and repeat them until they are stored.
+      case ReportBatch batch when !isRelayed(message) && leaders.current().isOtherNode() ->
           vertx
               .eventBus()
               .request(Addresses.leader(partition), batch, Delivery.LOCAL)
@@ -248,6 +263,10 @@ public final class CoordinateVerticle extends VerticleBase {
     }
   }
 
+  private static boolean isRelayed(Message<?> message) {
+    return message.headers().contains(Addresses.RELAYED);
+  }
+
   /** Returns the HTTP status with which another node has refused a request. */
   private static int status(Throwable failure) {
     return failure instanceof ReplyException refused && refused.failureCode() > 0
@@ -255,41 +274,10 @@ public final class CoordinateVerticle extends VerticleBase {
         : RELAY_FAILED;
   }
 
-  private boolean anotherNodeLeads() {
-    if (leader.leads()) {
-      return false;
-    }
-    ReplicaGroup.Status status = log.status();
-    return !status.elected() && !status.leader().isEmpty();
-  }
-
-  /** Adds the workflow definitions that the leader may not have yet. */
-  private EvaluatedBatch relayed(EvaluatedBatch batch) {
-    Map<String, Entry.Definition> definitions = new LinkedHashMap<>();
-    for (Command.AcceptMessage message : batch.messages()) {
-      for (Command.Run run : message.runs()) {
-        addMissing(run.workflow(), run.version(), definitions);
-        ChildWorkflows.of(run.fields())
-            .versions()
-            .forEach((workflow, version) -> addMissing(workflow, version, definitions));
-      }
-    }
-    return batch.relay(List.copyOf(definitions.values()));
-  }
-
-  private void addMissing(
-      String workflow, long version, Map<String, Entry.Definition> definitions) {
-    Entry.Definition definition = catalogs.get().definition(workflow, version);
-    if (definition != null && !machine.engine().hasDefinition(workflow, version)) {
-      definitions.put(workflow, definition);
-    }
-  }
-
-  private void onMessages(EvaluatedBatch batch) {
-    Work.Messages work = new Work.Messages(batch, System.nanoTime());
+  private void onMessages(Work.Messages work) {
     Problem refusal = null;
     if (draining) {
-      refusal = ProblemCode.NOT_READY.retry("the node is shutting down", RETRY_SECONDS);
+      refusal = LogProblems.STOPPING;
     } else if (isHeld()) {
       refusal = ProblemCode.NOT_READY.retry(Hold.REASON, HOLD_RETRY_SECONDS);
     } else if (leader.leads()) {

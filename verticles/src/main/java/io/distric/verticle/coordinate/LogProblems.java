@@ -3,6 +3,7 @@ package io.distric.verticle.coordinate;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.replica.ReplicaGroup;
+import java.time.Duration;
 
 /**
  * Replies to clients whose commands the replicated log did not accept or confirm.
@@ -13,10 +14,39 @@ record LogProblems(ReplicaGroup log) {
 
   private static final int RETRY_SECONDS = 1;
 
+  /** Other nodes recognize a refusal by this text, also those of other releases. */
+  private static final String NOTHING_ACCEPTED = "nothing was accepted: ";
+
+  /** The reply of a node that stops. */
+  static final Problem STOPPING =
+      ProblemCode.NOT_READY.retry("the node is shutting down", RETRY_SECONDS);
+
+  /** The reply to messages from another node, if their rules were replaced too long ago. */
+  static final Problem OLD_RULES =
+      ProblemCode.NOT_READY.retry(
+          "the node that received the message does not have the newest rules yet; try again",
+          RETRY_SECONDS);
+
+  /** Whether a request was certainly not accepted, and another leader may accept it. */
+  static boolean lacksLeader(Problem problem) {
+    return problem.code().equals(ProblemCode.NOT_READY.code())
+        && (problem.detail().startsWith(NOTHING_ACCEPTED) || problem.equals(STOPPING));
+  }
+
   /** Nothing was accepted, because this replica does not lead. */
   Problem notLeading() {
     return ProblemCode.NOT_READY.retry(
-        "nothing was accepted: " + whyNotLeading() + "; try again", RETRY_SECONDS);
+        NOTHING_ACCEPTED + whyNotLeading() + "; try again", RETRY_SECONDS);
+  }
+
+  /** Nothing was accepted, because no leader took the request in time. */
+  Problem noLeaderWithin(Duration timeout) {
+    return ProblemCode.NOT_READY.retry(
+        NOTHING_ACCEPTED
+            + "no leader of replicated log '%s' took the request within %d ms"
+                .formatted(log.name(), timeout.toMillis())
+            + " (coordinate.proposalTimeout); try again",
+        RETRY_SECONDS);
   }
 
   /** The commands may be in the log. */

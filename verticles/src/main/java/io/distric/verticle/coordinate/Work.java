@@ -7,6 +7,7 @@ import io.distric.protocol.ReportBatch;
 import io.vertx.core.eventbus.Message;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Commands that arrived together. They may be split over several log entries, in order. */
 sealed interface Work {
@@ -36,6 +37,22 @@ sealed interface Work {
     /** Returns a part of the messages, see {@link EvaluatedBatch#part}. */
     Messages part(SortedMap<Integer, Command.AcceptMessage> selected) {
       return new Messages(batch.part(selected), arrivedNanos);
+    }
+
+    /**
+     * Returns consecutive messages. Their time of arrival sorts them behind the earlier ones.
+     *
+     * @param to position after the last message
+     */
+    Messages range(int from, int to) {
+      if (from == 0 && to == size()) {
+        return this;
+      }
+      SortedMap<Integer, Command.AcceptMessage> selected = new TreeMap<>();
+      for (int i = from; i < to; i++) {
+        selected.put(i, batch.messages().get(i));
+      }
+      return new Messages(batch.part(selected), arrivedNanos + from);
     }
   }
 

@@ -18,6 +18,7 @@ import io.distric.verticle.cluster.ClusterStart;
 import io.distric.verticle.cluster.ClusterUpgrade;
 import io.distric.verticle.cluster.ClusterView;
 import io.distric.verticle.cluster.ClusterWatch;
+import io.distric.verticle.cluster.HandOver;
 import io.distric.verticle.cluster.MemberCommands;
 import io.distric.verticle.cluster.MissingEvents;
 import io.distric.verticle.cluster.OtherCluster;
@@ -185,6 +186,11 @@ final class Cluster {
   /** Carries out commands that change the members. */
   MemberCommands commands(Replicas replicas) {
     return new ClusterCommands(view(replicas), member);
+  }
+
+  /** Lets other coordinators lead, before this node stops. Takes at most half of the drain time. */
+  void handOver(Replicas replicas) throws InterruptedException {
+    new HandOver(view(replicas), member).run(config.http().drainTimeout().dividedBy(2));
   }
 
   private ClusterView view(Replicas replicas) {

@@ -90,6 +90,7 @@ public final class Node implements RunningNode {
   private Optional<String> key = Optional.empty();
   private ClientPorts ports;
   private ClusterTable table;
+  private volatile boolean handsOver = true;
 
   @SuppressWarnings("NullAway.Init") // run() sets the fields before start() returns
   private Node(NodeConfig config, int engineLevelMax) {
@@ -158,8 +159,9 @@ public final class Node implements RunningNode {
   }
 
   /**
-   * Stops the node. Refuses new messages, waits up to {@code http.drainTimeout} for accepted ones,
-   * and returns when everything is closed. May be called more than once.
+   * Stops the node. Transfers its leaderships, refuses new messages, waits up to {@code
+   * http.drainTimeout} for accepted ones, and returns when everything is closed. May be called more
+   * than once.
    */
   @Override
   public void stop() {
@@ -169,6 +171,12 @@ public final class Node implements RunningNode {
     starting.join().vertx().close();
     Logging.flush();
     ended.complete(Optional.empty());
+  }
+
+  /** Stops the node while it leads, so that tests can see how the others replace it. */
+  void stopWithoutHandOver() {
+    handsOver = false;
+    stop();
   }
 
   @Override
@@ -234,12 +242,24 @@ public final class Node implements RunningNode {
     ports = servers.start(key.orElse(null), evaluators, upgrade, status);
     status.setHttpPort(ports.http());
     String gossip = startGossip(catalog, replicas, status);
+    addHandOver(cluster, replicas);
     servers.startLeaderWork(table, nodeNews, status);
     Readiness readiness = new Readiness(health, disk, replicas.groups(), folder);
     readiness.awaitReachable(FAULT_TIMEOUT, folderRead);
     servers.startSources(this::giveUp);
     writeNodeFile(startedAt, replicas, cluster.port(), gossip);
     awaitReady(readiness);
+  }
+
+  /** Webhooks and sources have to close before it, because only a leader stores their progress. */
+  private void addHandOver(Cluster cluster, Replicas replicas) {
+    resources.add(
+        "leaderships",
+        () -> {
+          if (handsOver) {
+            cluster.handOver(replicas);
+          }
+        });
   }
 
   /** Locks and checks the data folder, and waits until its disk has enough space. */

@@ -241,8 +241,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
   private void onWork(Message<Object> message) {
     switch (message.body()) {
       case EvaluatedBatch batch -> {
-        String leader = local == null ? "" : local.leader(batch.partition());
-        PeerClient peer = peerStreams.client(leader);
+        PeerClient peer = leader(batch.partition(), message);
         if (peer == null) {
           PeerClient.refuse(vertx.eventBus(), batch);
         } else {
@@ -251,8 +250,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
       }
       case ReportBatch batch -> workerClients.report(batch, message);
       case OperatorCommands commands -> {
-        String leader = local == null ? "" : local.leader(commands.partition());
-        PeerClient peer = peerStreams.client(leader);
+        PeerClient peer = leader(commands.partition(), message);
         if (peer == null) {
           PeerClient.refuse(message);
         } else {
@@ -261,6 +259,15 @@ public final class LinkVerticle extends VerticleBase implements Relay {
       }
       default -> throw new IllegalArgumentException(message.body().getClass().getName());
     }
+  }
+
+  /** A sender that names the leader prevents that its request overtakes earlier ones. */
+  private @Nullable PeerClient leader(int partition, Message<?> message) {
+    String target = message.headers().get(Addresses.TARGET);
+    if (target != null) {
+      return peerStreams.client(target);
+    }
+    return local == null ? null : peerStreams.client(local.leader(partition));
   }
 
   @Override

@@ -22,6 +22,7 @@ import io.distric.replica.ReplicaGroup;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -207,6 +208,9 @@ final class PeerMessages {
   }
 
   static Submitted encode(@Nullable Throwable failure) {
+    if (failure instanceof CompletionException && failure.getCause() != null) {
+      return encode(failure.getCause());
+    }
     Submitted.Result result =
         switch (failure) {
           case null -> Submitted.Result.STORED;

@@ -96,6 +96,7 @@ final class StoppedLeadersTest {
   /** Stops the leader. Returns the time until there was another one. */
   private static Duration replace(LocalNode leader, LocalCluster cluster) {
     long begin = System.nanoTime();
+    leader.node().stopWithoutHandOver();
     cluster.stop(leader);
     cluster.leader();
     return Duration.ofNanos(System.nanoTime() - begin);

@@ -8,7 +8,9 @@ import io.distric.command.EntryCodec;
 import io.distric.grpc.v1.Submitted;
 import io.distric.protocol.CommandResult;
 import io.distric.protocol.OperatorCommands;
+import io.distric.replica.ReplicaGroup;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
 final class PeerMessagesTest {
@@ -42,6 +44,17 @@ final class PeerMessagesTest {
     assertEquals(results, sent.stream().map(PeerMessages::result).toList());
     assertEquals(
         List.of(0, 409, 503, 503), sent.stream().map(Submitted::getRefusedStatus).toList());
+  }
+
+  @Test
+  void shouldReportARefusalThatAFutureHasWrapped() {
+    // when
+    Submitted sent =
+        PeerMessages.encode(new CompletionException(new ReplicaGroup.NotLeadingException("why")));
+
+    // then
+    assertEquals(Submitted.Result.NOT_LEADING, sent.getResult());
+    assertEquals("why", sent.getReason());
   }
 
   @Test
