@@ -65,7 +65,7 @@ final class ScheduleChecker {
     if (unknown.matches("[A-Za-z]{2,5}")
         && ZoneId.getAvailableZoneIds().stream().noneMatch(unknown::equalsIgnoreCase)) {
       return "write a region and a city instead of an abbreviation, such as America/New_York or"
-                 + " Europe/Berlin, or write UTC";
+          + " Europe/Berlin, or write UTC";
     }
     return Suggestion.nearest(unknown, ZoneId.getAvailableZoneIds())
         .map(zone -> "did you mean " + zone + "?")

@@ -164,9 +164,9 @@ final class OrderLint {
                   .formatted(one.rule().id(), other.rule().id(), one.rule().priority(), field),
               FieldUpdates.reads(other.rule(), field)
                   ? "give them different priorities; otherwise their ids decide which change comes"
-                        + " first"
+                      + " first"
                   : "give them different priorities; otherwise the rule whose id comes last sets"
-                        + " the final value");
+                      + " the final value");
           return;
         }
       }
