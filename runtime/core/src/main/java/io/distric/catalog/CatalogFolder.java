@@ -95,14 +95,18 @@ public final class CatalogFolder implements AutoCloseable {
       Path folder, CatalogService service, CatalogConfig config, InstantSource clock)
       throws IOException {
     this.folder = folder.toAbsolutePath().normalize();
-    Path last = this.folder.getFileName();
-    this.name = last == null ? "root" : last.toString();
+    this.name = nameOf(folder);
     this.service = service;
     this.config = config;
     this.clock = clock;
     this.events = new FolderEvents(this.folder);
     this.status = new FolderStatus(this.folder);
     this.thread = Thread.ofPlatform().name("catalog-folder").daemon().unstarted(this::run);
+  }
+
+  static String nameOf(Path folder) {
+    Path last = folder.toAbsolutePath().normalize().getFileName();
+    return last == null ? "root" : last.toString();
   }
 
   /**
@@ -118,15 +122,16 @@ public final class CatalogFolder implements AutoCloseable {
 
   /**
    * Registers the health check of the folder. The node is not ready before the first check. After
-   * that, a folder that cannot be applied makes the node unready only if there is no catalog.
+   * that, a folder that cannot be applied makes the node unready only if it never was applied.
    */
   public void register(Health health) {
     health.register(CHECK, this::health);
   }
 
   private Health.Result health() {
-    boolean hasCatalog = first.isDone() && service.reference().get().version() > 0;
-    return new Health.Result(status.isApplied() || hasCatalog, status.detail());
+    CatalogReference catalogs = service.reference();
+    boolean wasApplied = first.isDone() && catalogs.get().version() > 0 && !catalogs.awaitsRules();
+    return new Health.Result(status.isApplied() || wasApplied, status.detail());
   }
 
   /** Registers the metrics of the folder. */

@@ -85,6 +85,13 @@ final class CatalogItems {
     manifest.chunks().forEach(chunk -> items(chunk).forEach(taker));
   }
 
+  /** Whether any item belongs to an owner. Does not read the content of large items. */
+  boolean hasOrigin(String origin) {
+    return manifest.chunks().stream()
+        .flatMap(chunk -> ChunkCodec.decode(view.blob(chunk.hash())).stream())
+        .anyMatch(item -> item.origin().equals(origin));
+  }
+
   List<CatalogItem> items(Chunk chunk) {
     if (!chunk.hash().equals(cachedHash)) {
       List<CatalogItem> stored = ChunkCodec.decode(view.blob(chunk.hash()));

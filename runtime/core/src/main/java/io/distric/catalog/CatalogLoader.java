@@ -84,10 +84,7 @@ final class CatalogLoader {
     lock.lock();
     try {
       CatalogView view = machine.view();
-      view.versions().stream()
-          .filter(version -> version.rules() > 0)
-          .findFirst()
-          .ifPresent(version -> reference.setUsableFrom(version.version()));
+      reference.findUsable(view);
       if (!isActive(view)) {
         activate(view);
       }

@@ -11,8 +11,16 @@ public final class CatalogReference {
   /** The first version with which this node can evaluate messages. */
   private final AtomicLong firstUsable = new AtomicLong(Long.MAX_VALUE);
 
+  /** Owner of the items of this node's watched folder; empty if it has none. */
+  private final String folderOrigin;
+
   public CatalogReference(ActiveCatalog first) {
+    this(first, "");
+  }
+
+  CatalogReference(ActiveCatalog first, String folderOrigin) {
     this.active = first;
+    this.folderOrigin = folderOrigin;
   }
 
   public ActiveCatalog get() {
@@ -28,11 +36,34 @@ public final class CatalogReference {
   }
 
   /**
-   * Returns true until the first rules are active, or the watched folder of this node has turned
-   * out to have none. Until then, a message that no rule matches may only have come too early.
+   * Returns true until the watched folder of this node has been applied, or without a folder, until
+   * the first rules are active. Until then, a message that no rule matches may only have come too
+   * early.
    */
   public boolean awaitsRules() {
     return active.version() < firstUsable.get();
+  }
+
+  /** Returns whether this node has a watched folder, so that only this can end its wait. */
+  public boolean hasFolder() {
+    return !folderOrigin.isEmpty();
+  }
+
+  /** Ends the wait if the stored catalog has what this node waits for. */
+  void findUsable(CatalogView view) {
+    if (firstUsable.get() < Long.MAX_VALUE) {
+      return;
+    }
+    for (CatalogVersion version : view.versions()) {
+      if (hasFolder() ? version.who().equals(folderOrigin) : version.rules() > 0) {
+        setUsableFrom(version.version());
+        return;
+      }
+    }
+    // The versions that the folder has created may be too old to be stored.
+    if (hasFolder() && CatalogItems.current(view).hasOrigin(folderOrigin)) {
+      setUsableFrom(view.current());
+    }
   }
 
   /** Ends the wait for the first rules as soon as a version is active. */

@@ -12,6 +12,7 @@ import io.distric.telemetry.Health;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -96,8 +97,10 @@ public final class CatalogService implements AutoCloseable {
     this.machine = machine;
     this.language = language;
     this.registry = registry;
-    this.reference = new CatalogReference(empty(language));
-    if (config.catalog().dir().isEmpty() && config.cluster().coordinators().isEmpty()) {
+    String dir = config.catalog().dir();
+    String folderOrigin = dir.isEmpty() ? "" : Origins.folder(CatalogFolder.nameOf(Path.of(dir)));
+    this.reference = new CatalogReference(empty(language), folderOrigin);
+    if (dir.isEmpty() && config.cluster().coordinators().isEmpty()) {
       // No watched folder of this node or another one can still bring rules.
       reference.setUsableFrom(0);
     }

@@ -55,8 +55,13 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
   private static final Problem NO_RULES =
       ProblemCode.NOT_READY.retry(
           "the node has no rules yet, so the message was not accepted; add them with 'distric"
-              + " apply', or correct the watched folder ('distric doctor' shows its errors), and"
+              + " apply', or correct the watched folder of another coordinator, and"
               + " send the message again",
+          1);
+  private static final Problem NO_FOLDER =
+      ProblemCode.NOT_READY.retry(
+          "the node has no rules yet from its watched folder, so the message was not accepted;"
+              + " correct the errors that 'distric doctor' shows, and send the message again",
           1);
 
   private static final Problem NO_MEMORY =
@@ -334,7 +339,7 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
       queue.addFirst(waiting.with(kept));
       queued += kept.size();
     }
-    refuse(waiting.with(refused), NO_RULES);
+    refuse(waiting.with(refused), catalogs.hasFolder() ? NO_FOLDER : NO_RULES);
   }
 
   /** Refuses messages: without the rules, they would be answered as unmatched. */

@@ -19,6 +19,8 @@ import java.util.function.Consumer;
 /** Runs the commands of the jar. */
 public final class Main {
 
+  private static final ProcessLauncher LAUNCHER = new ProcessLauncher(_ -> {});
+
   private Main() {}
 
   /** Runs the given command, and ends the process with its exit code. */
@@ -29,14 +31,13 @@ public final class Main {
     HttpConnections.allowHostHeader();
     Logging.warningsOnly();
     ProcessSettings.setStartedByMain();
-    int exitCode = Cli.run(arguments, Main::launch, Main::join, Main::work);
+    int exitCode = Cli.run(arguments, LAUNCHER, Main::join, Main::work);
     Logging.flush();
     System.exit(exitCode);
   }
 
   static RunningNode launch(NodeConfig config) throws IOException, InterruptedException {
-    ProcessSettings.apply(config.telemetry());
-    return Node.start(config);
+    return LAUNCHER.launch(config);
   }
 
   /** Starts a member that only gossips, without the rest of a node. */

@@ -54,6 +54,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -114,19 +115,19 @@ public final class Node implements RunningNode {
    * @throws IOException if the node cannot start; its message is for the operator
    */
   public static Node start(NodeConfig config) throws IOException, InterruptedException {
-    return start(config, PartitionEngine.LEVEL_MAX);
+    return start(config, PartitionEngine.LEVEL_MAX, _ -> {});
   }
 
-  /** Starts a node whose workflow engine is limited to that of an older release, for tests. */
-  static Node start(NodeConfig config, int engineLevelMax)
+  /** Starts a node with a limit for its engine level, and reports a wait for its folder. */
+  static Node start(NodeConfig config, int engineLevelMax, Consumer<RunningNode> onWaiting)
       throws IOException, InterruptedException {
     Node node = new Node(config.with(DistinctPorts.of(config)), engineLevelMax);
     try {
-      node.run();
+      node.run(onWaiting);
       return node;
     } catch (Readiness.RemovedException removed) {
       node.stop();
-      return start(config, engineLevelMax);
+      return start(config, engineLevelMax, onWaiting);
     } catch (IOException | InterruptedException | RuntimeException | Error failed) {
       node.stop();
       throw failed;
@@ -190,7 +191,7 @@ public final class Node implements RunningNode {
     }
   }
 
-  private void run() throws IOException, InterruptedException {
+  private void run(Consumer<RunningNode> onWaiting) throws IOException, InterruptedException {
     long startedAt = System.currentTimeMillis();
     DiskWatch disk = openFolder();
     identify();
@@ -248,7 +249,7 @@ public final class Node implements RunningNode {
     readiness.awaitReachable(FAULT_TIMEOUT, folderRead);
     servers.startSources(this::giveUp);
     writeNodeFile(startedAt, replicas, cluster.port(), gossip);
-    awaitReady(readiness);
+    awaitReady(readiness, onWaiting);
   }
 
   /** Webhooks and sources have to close before it, because only a leader stores their progress. */
@@ -407,7 +408,9 @@ public final class Node implements RunningNode {
             .json(folder.dir()));
   }
 
-  private void awaitReady(Readiness readiness) throws IOException, InterruptedException {
+  private void awaitReady(Readiness readiness, Consumer<RunningNode> onWaiting)
+      throws IOException, InterruptedException {
+    readiness.ifFolderIsAwaited(() -> onWaiting.accept(this));
     readiness.await(FAULT_TIMEOUT);
     long millis = Duration.ofNanos(System.nanoTime() - createdNanos).toMillis();
     LOG.info("Node {} is ready on {} after {} ms", identity.nodeId(), url(), millis);

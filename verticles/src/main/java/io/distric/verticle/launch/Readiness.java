@@ -65,6 +65,14 @@ final class Readiness {
     await(faultTimeout, check -> check.equals(CatalogFolder.CHECK) && folderRead.isDone());
   }
 
+  /** Runs an action if the watched folder keeps the node from being ready. */
+  void ifFolderIsAwaited(Runnable action) {
+    if (health.report().checks().stream()
+        .anyMatch(check -> check.name().equals(CatalogFolder.CHECK) && !check.result().up())) {
+      action.run();
+    }
+  }
+
   private void await(Duration faultTimeout, Predicate<String> ignored)
       throws IOException, InterruptedException {
     long lastWithoutFault = System.nanoTime();

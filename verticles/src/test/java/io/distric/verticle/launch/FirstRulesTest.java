@@ -1,9 +1,14 @@
 package io.distric.verticle.launch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import com.google.protobuf.ByteString;
+import io.distric.command.EngineFeature;
+import io.distric.config.ConfigLoader;
+import io.distric.config.NodeConfig;
 import io.distric.grpc.v1.MessageReceipt;
 import io.distric.grpc.v1.SendRequest;
 import io.distric.verticle.cli.Console;
@@ -19,6 +24,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 final class FirstRulesTest {
 
+  private static final String READY = "/health/ready";
   private static final String MESSAGE = "{\"amount\":5}";
   private static final String RULE = "rule small { when amount < 10 emit \"small\" }";
   private static final String BROKEN = "rule small { when amount < }";
@@ -82,6 +92,70 @@ final class FirstRulesTest {
     try (LocalNode node = LocalNode.start(dir, "", "catalog.dir", "")) {
       assertEquals("unmatched", LocalNode.object(node.send(MESSAGE)).getString("status"));
     }
+  }
+
+  @Test
+  void shouldWaitForAFolderThatWasNeverAppliedWhateverTheApiAdds() throws Exception {
+    // given
+    Path rules = Files.createDirectory(dir.resolve("rules"));
+    Path file = Files.writeString(rules.resolve("r.distric"), BROKEN);
+    NodeConfig config =
+        ConfigLoader.with(
+            Map.of(
+                "node.data", dir.resolve("data").toString(),
+                "catalog.dir", rules.toString(),
+                "catalog.versionsKept", "2",
+                "http.port", "0",
+                "replica.port", "0",
+                "http.insecure", "true"));
+    CompletableFuture<String> waiting = new CompletableFuture<>();
+    FutureTask<Node> start =
+        new FutureTask<>(
+            () -> Node.start(config, EngineFeature.LEVEL_MAX, it -> waiting.complete(it.url())));
+    Thread.ofPlatform().daemon().start(start);
+    try {
+      String url = waiting.get(2, TimeUnit.MINUTES);
+
+      // when
+      applyOther(url, 0);
+
+      // then
+      HttpResponse<String> refused = send(url);
+      assertWaitsForRules(refused);
+      assertFalse(refused.body().contains("distric apply"), refused::body);
+      assertEquals(503, call(HttpRequest.newBuilder(URI.create(url + READY))).statusCode());
+      String findings = doctor(url, 1);
+      assertTrue(findings.contains("r.distric:1:"), findings);
+      assertFalse(findings.contains("Recovery from faults"), findings);
+
+      // when: the folder is applied, and later versions replace the one that it created
+      Files.writeString(file, RULE);
+      start.get(2, TimeUnit.MINUTES);
+      applyOther(url, 1);
+      applyOther(url, 2);
+    } finally {
+      Files.writeString(file, RULE);
+      start.get(2, TimeUnit.MINUTES).stop();
+    }
+    Files.writeString(file, BROKEN);
+    Node again = Node.start(config, EngineFeature.LEVEL_MAX, _ -> fail("the node waits"));
+
+    // then
+    try {
+      assertEquals("accepted", LocalNode.object(send(again.url())).getString("status"));
+    } finally {
+      again.stop();
+    }
+  }
+
+  private static void applyOther(String url, int number) throws Exception {
+    HttpResponse<String> response =
+        call(
+            HttpRequest.newBuilder(URI.create(url + "/api/v1/catalog"))
+                .header("Content-Type", "text/x-distric")
+                .POST(
+                    BodyPublishers.ofString("rule other { when n == " + number + " emit \"n\" }")));
+    assertEquals(200, response.statusCode(), response::body);
   }
 
   @Test
@@ -172,12 +246,14 @@ final class FirstRulesTest {
   }
 
   private static HttpResponse<String> send(String url) throws Exception {
+    return call(
+        HttpRequest.newBuilder(URI.create(url + "/api/v1/messages"))
+            .POST(BodyPublishers.ofString(MESSAGE)));
+  }
+
+  private static HttpResponse<String> call(HttpRequest.Builder request) throws Exception {
     try (HttpClient client = HttpClient.newHttpClient()) {
-      return client.send(
-          HttpRequest.newBuilder(URI.create(url + "/api/v1/messages"))
-              .POST(BodyPublishers.ofString(MESSAGE))
-              .build(),
-          BodyHandlers.ofString());
+      return client.send(request.build(), BodyHandlers.ofString());
     }
   }
 

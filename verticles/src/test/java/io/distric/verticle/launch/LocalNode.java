@@ -61,7 +61,7 @@ final class LocalNode implements AutoCloseable {
     for (int i = 0; i < keys.length; i += 2) {
       config.put(keys[i], keys[i + 1]);
     }
-    Node node = Node.start(ConfigLoader.with(config), engineLevelMax);
+    Node node = Node.start(ConfigLoader.with(config), engineLevelMax, _ -> {});
     return new LocalNode(node, file, config.containsKey("cluster.coordinators"));
   }
 

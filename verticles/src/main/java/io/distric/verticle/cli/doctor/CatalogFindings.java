@@ -10,6 +10,10 @@ import java.util.List;
 /** Finds rules that a coordinator should have, but does not use. */
 final class CatalogFindings {
 
+  private static final String FOLDER_ADVICE =
+      "correct this, and the node applies the folder by itself; 'distric check -f DIR'"
+          + " shows the errors in rule files";
+
   private CatalogFindings() {}
 
   static List<Finding> of(Report report) {
@@ -17,13 +21,19 @@ final class CatalogFindings {
     Metrics metrics = report.metrics();
     JsonObject folder = folderCheck(report.health());
     String detail = folder.getString("detail", "");
-    if (metrics.sum("distric_catalog_folder_rejected") > 0) {
+    if (!folder.getString("status", "up").equals("up")) {
+      findings.add(
+          new Finding(
+              true,
+              "%s takes no messages, because it does not apply its watched folder: %s"
+                  .formatted(report.url(), detail),
+              FOLDER_ADVICE));
+    } else if (metrics.sum("distric_catalog_folder_rejected") > 0) {
       findings.add(
           new Finding(
               true,
               "%s does not apply its watched folder: %s".formatted(report.url(), detail),
-              "correct this, and the node applies the folder by itself; 'distric check -f DIR'"
-                  + " shows the errors in rule files"));
+              FOLDER_ADVICE));
     } else if (metrics.sum("distric_catalog_folder_skipped") > 0) {
       findings.add(
           new Finding(
@@ -40,10 +50,14 @@ final class CatalogFindings {
     return findings;
   }
 
+  static boolean isFolderCheck(JsonObject check) {
+    return CatalogFolder.CHECK.equals(check.getString("name"));
+  }
+
   private static JsonObject folderCheck(JsonObject health) {
     return health.getJsonArray("checks", new JsonArray()).stream()
         .map(JsonObject.class::cast)
-        .filter(check -> CatalogFolder.CHECK.equals(check.getString("name")))
+        .filter(CatalogFindings::isFolderCheck)
         .findFirst()
         .orElseGet(JsonObject::new);
   }

@@ -84,6 +84,7 @@ final class Diagnosis {
   private void checkHealth(Report report) {
     objects(report.health().getJsonArray("checks", new JsonArray()))
         .filter(check -> !"up".equals(check.getString("status")))
+        .filter(check -> !CatalogFindings.isFolderCheck(check))
         .forEach(
             check ->
                 addProblem(

@@ -3,6 +3,7 @@ package io.distric.verticle.cli.node;
 import io.distric.client.Messages;
 import io.distric.config.NodeConfig;
 import io.distric.verticle.cli.session.CliCommand;
+import io.distric.verticle.cli.session.NodeLauncher;
 import io.distric.verticle.cli.session.RunningNode;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
@@ -36,7 +37,9 @@ public final class DevCommand implements CliCommand {
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
     NodeConfig config = flags.load(defaults(terminal)).config();
-    return Nodes.run(session, config, node -> welcome(terminal, config, node));
+    NodeLauncher launcher = session.launcher().reporting(node -> waiting(terminal, node));
+    Session reporting = new Session(terminal, launcher, session.members(), session.workers());
+    return Nodes.run(reporting, config, node -> welcome(terminal, config, node));
   }
 
   /** Defaults that allow several dev nodes on a machine and make the log readable for people. */
@@ -61,16 +64,26 @@ public final class DevCommand implements CliCommand {
     }
   }
 
+  private static void waiting(Terminal terminal, RunningNode node) {
+    terminal.print("DistriC " + VersionCommand.version() + " waits for its rules: " + node.url());
+    printKey(terminal, node);
+    terminal.print(
+        "Messages get status 503 until the watched folder is applied. The log shows its errors.");
+  }
+
+  private static void printKey(Terminal terminal, RunningNode node) {
+    node.key().ifPresent(key -> terminal.print("  key      " + key + "  (send it as X-API-Key)"));
+  }
+
   private static void welcome(Terminal terminal, NodeConfig config, RunningNode node) {
     terminal.print("DistriC " + VersionCommand.version() + " is ready: " + node.url());
-    node.key().ifPresent(key -> terminal.print("  key      " + key + "  (send it as X-API-Key)"));
+    printKey(terminal, node);
     terminal.print("  data     " + node.data());
     if (!config.catalog().dir().isEmpty()) {
       terminal.print(
           "  catalog  " + config.catalog().dir() + " (changed files are applied at once)");
     } else {
-      terminal.print(
-          "  rules    distric apply -f DIR (messages get status 503 until there are rules)");
+      terminal.print("  rules    distric apply -f DIR (apply them before you send messages)");
     }
     String key = node.key().map(text -> "-H 'X-API-Key: " + text + "' ").orElse("");
     terminal.print(

@@ -2,6 +2,7 @@ package io.distric.verticle.cli.session;
 
 import io.distric.config.NodeConfig;
 import java.io.IOException;
+import java.util.function.Consumer;
 
 /** Starts nodes in this JVM, for commands that need one. */
 public interface NodeLauncher {
@@ -15,4 +16,12 @@ public interface NodeLauncher {
    * @throws InterruptedException if the thread was interrupted
    */
   RunningNode launch(NodeConfig config) throws IOException, InterruptedException;
+
+  /**
+   * Returns a launcher that also reports a node that is reachable, but waits for its watched
+   * folder. A launcher that cannot tell returns itself.
+   */
+  default NodeLauncher reporting(Consumer<RunningNode> onWaiting) {
+    return this;
+  }
 }
