@@ -139,8 +139,12 @@ final class CloudEvent {
         .traced(MessageHeaders.traceOf(attributes));
   }
 
-  /** An event id is unique only within its source, which is a URI and cannot contain the '|'. */
+  /** An event id is unique only within its source, so the message id consists of both. */
   private static String messageId(String id, String source) {
+    if (source.indexOf('|') >= 0) {
+      // The length shows where the id ends. No text below ends with '|', so none is equal to this.
+      return Sha256.hex(id.length() + "|" + id + source + "|");
+    }
     String both = id + "|" + source;
     return both.length() <= MessageHeaders.LENGTH_MAX ? both : Sha256.hex(both);
   }

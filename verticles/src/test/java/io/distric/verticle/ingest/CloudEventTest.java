@@ -4,10 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.distric.access.Sha256;
 import io.distric.command.MessageContext;
 import io.distric.protocol.InboundMessage.Format;
 import io.distric.verticle.http.Refused;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +43,32 @@ final class CloudEventTest {
                 new MessageContext(
                     "s", null, Map.of("id", "i", "type", "t", "count", "3", "partitionkey", "k"))),
         read.headers());
+  }
+
+  @Test
+  void shouldGiveEachPairOfIdAndSourceItsOwnMessageId() throws Exception {
+    // given
+    String tail = "x".repeat(MessageHeaders.LENGTH_MAX);
+    List<String> texts = List.of("a", "|", "a|", "|a", "a|a", "1|a", "a|a|a", tail, "a|" + tail);
+    Set<String> ids = new HashSet<>();
+
+    // when
+    for (String id : texts) {
+      for (String source : texts) {
+        ids.add(messageId(id, source));
+      }
+    }
+
+    // then
+    assertEquals(texts.size() * texts.size(), ids.size());
+    assertEquals("a|b|c", messageId("a|b", "c"));
+    assertEquals(Sha256.hex("a|" + tail), messageId("a", tail));
+  }
+
+  private static String messageId(String id, String source) throws Refused {
+    Map<String, String> event =
+        Map.of("specversion", "1.0", "type", "t", "id", id, "source", source);
+    return Objects.requireNonNull(CloudEvent.describe(event).idempotencyKey());
   }
 
   @Test
