@@ -297,6 +297,23 @@ final class MessageFormatsTest {
     assertNull(object(response).getString("error"));
   }
 
+  @Test
+  void shouldAddTheContextBesideAFieldThatItDoesNotHave() throws Exception {
+    // given
+    String event =
+        """
+        {"specversion": "1.0", "id": "own-time", "source": "/shop", "type": "payment",
+         "subject": "café 100%", "data": {"message_time": "x", "amount": 1}}
+        """;
+
+    // when
+    JsonObject receipt = object(event(event));
+
+    // then
+    assertEquals(
+        new JsonArray().add("from_shop"), receipt.getJsonArray("matched"), receipt::encode);
+  }
+
   private static HttpResponse<String> event(String json) throws Exception {
     return node.post(PATH, EVENTS, json.getBytes(UTF_8));
   }
