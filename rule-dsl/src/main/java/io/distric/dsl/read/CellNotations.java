@@ -1,7 +1,9 @@
 package io.distric.dsl.read;
 
 import io.distric.dsl.value.Times;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -50,6 +52,25 @@ final class CellNotations {
               + "-|\\("
               + DIGITS
               + "\\)|-?\\.[0-9]+");
+
+  /** A whole amount with a dash for its cents, perhaps with a currency: "5,-" or "Fr. 5.-". */
+  private static final Pattern DASH_FOR_CENTS =
+      Pattern.compile(
+          "(?:(?:\\p{Sc}|\\p{L}{2,3}\\.?)\\h?)?"
+              + SIGN
+              + DIGITS
+              + "[.,][-\\u2013\\u2014]{1,2}(?:\\h?(?:\\p{Sc}|\\p{L}{2,4}\\.?))?");
+
+  /** What spreadsheets in other languages write for true and false. */
+  private static final Set<String> BOOLEANS =
+      Set.of(
+          ("WAHR FALSCH VRAI FAUX VERDADERO VERDADEIRO VERO FALSO WAAR ONWAAR SAND SANN SANT FALSK"
+                  + " FALSKT USANN TOSI EPÄTOSI PRAWDA FAŁSZ PRAVDA NEPRAVDA IGAZ HAMIS DOĞRU"
+                  + " YANLIŞ ИСТИНА ЛОЖЬ")
+              .split(" ", -1));
+
+  /** Booleans that are ordinary words or names unless they are in capitals. */
+  private static final Set<String> ALSO_WORDS = Set.of("SAND", "SANT", "VERO", "PRAVDA");
 
   private static final Pattern DATE =
       Pattern.compile(
@@ -117,6 +138,9 @@ final class CellNotations {
     if (SYMBOL.matcher(cell).matches()) {
       return "write only the number, such as 1000 or 0.05, without a currency or percent sign";
     }
+    if (DASH_FOR_CENTS.matcher(cell).matches()) {
+      return "write only the number, such as 5 or 1500, without a dash or a currency";
+    }
     if (ODD_SIGN.matcher(cell).matches()) {
       return "write the number as in 0.5 or -12";
     }
@@ -124,6 +148,15 @@ final class CellNotations {
       return "write a date as year-month-day: 2026-01-31, or 2026-01-31T12:00:00Z with a time";
     }
     return invisible(cell);
+  }
+
+  /** Whether a text is true or false in another language than English. */
+  static boolean isTranslatedBoolean(String cell) {
+    if (cell.length() > LENGTH_MAX) {
+      return false;
+    }
+    String word = cell.toUpperCase(Locale.ROOT);
+    return BOOLEANS.contains(word) && (word.equals(cell) || !ALSO_WORDS.contains(word));
   }
 
   /** Returns the word beside a number, as in "40 pts" or "EUR 5"; otherwise an empty text. */

@@ -32,6 +32,9 @@ final class CsvColumn {
   private final Cells booleans = new Cells();
   private final Cells texts = new Cells();
 
+  /** Those of the texts that are a boolean in another language. */
+  private final Cells translated = new Cells();
+
   /** Numbers such as 1.500, whose point may separate thousands. */
   private final Cells ambiguous = new Cells();
 
@@ -81,8 +84,12 @@ final class CsvColumn {
     return name;
   }
 
-  /** Returns the value of a cell that is not empty. */
-  Value read(String cell, int line) {
+  /**
+   * Returns the value of a cell that is not empty.
+   *
+   * @param quoted whether the file has it in double quotes
+   */
+  Value read(String cell, int line, boolean quoted) {
     if (key) {
       note(cell, line, CellNotations.ofKey(cell));
       return new Value.Text(cell);
@@ -96,10 +103,12 @@ final class CsvColumn {
       return text(cell, line);
     }
     numbers.add(cell, line);
-    // Spreadsheets use other separators in countries where a point separates thousands.
-    if (separator != ',' && !decimalPoints && cell.indexOf('.') >= 0) {
+    if (!decimalPoints && cell.indexOf('.') >= 0) {
       decimalPoints = !POINT_OR_THOUSANDS.matcher(cell).matches();
-      ambiguous.add(cell, line);
+      // Where a point separates thousands, spreadsheets use other separators, or quotes.
+      if (separator != ',' || quoted) {
+        ambiguous.add(cell, line);
+      }
     }
     return number;
   }
@@ -125,6 +134,9 @@ final class CsvColumn {
         unit = texts.count == 0 || own.equals(unit) ? own : "";
       }
       texts.add(cell, line);
+      if (CellNotations.isTranslatedBoolean(cell)) {
+        translated.add(cell, line);
+      }
     }
     return new Value.Text(cell);
   }
@@ -167,6 +179,8 @@ final class CsvColumn {
               texts,
               "text, although line %d has a boolean there".formatted(booleans.line),
               "write true or false, or leave the cell empty"));
+    } else if (translated.count > texts.count / 2) {
+      doubts.add(doubt(translated, "text", "write true or false, in English"));
     } else if (!unit.isEmpty()) {
       doubts.add(doubt(texts, "text", "if it is a number, write it without '" + unit + "'"));
     }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -28,12 +29,15 @@ final class CsvRows implements AutoCloseable {
           .enable(CsvParser.Feature.SKIP_EMPTY_LINES)
           .build();
 
+  private final String csv;
   private final CsvParser parser;
   private final char separator;
   private List<String> columns = List.of();
   private int line;
+  private final BitSet quoted = new BitSet();
 
   private CsvRows(String csv, char separator) throws IOException {
+    this.csv = csv;
     this.parser = FACTORY.createParser(csv);
     this.separator = separator;
     parser.setSchema(CsvSchema.emptySchema().withColumnSeparator(separator));
@@ -118,6 +122,11 @@ final class CsvRows implements AutoCloseable {
     return line;
   }
 
+  /** Whether a cell of the last line that was read is in double quotes. */
+  boolean isQuoted(int column) {
+    return quoted.get(column);
+  }
+
   /** The cells of the next line that is not empty, without empty cells at the end. */
   List<String> next() throws IOException {
     List<String> cells = cells();
@@ -139,10 +148,16 @@ final class CsvRows implements AutoCloseable {
         if (cells.isEmpty()) {
           line = parser.currentTokenLocation().getLineNr();
         }
+        quoted.set(cells.size(), isAtQuote());
         cells.add(parser.getText());
       }
     }
     return cells;
+  }
+
+  /** Whether the current cell begins with a double quote, which the parser does not tell. */
+  private boolean isAtQuote() {
+    return csv.startsWith("\"", (int) parser.currentTokenLocation().getCharOffset());
   }
 
   @Override

@@ -133,7 +133,7 @@ public final class CsvTables {
         return table;
       }
       warned = warned || warnOfSeparator(table, file, cells);
-      rows.add(row(content, cells, file.line(), table));
+      rows.add(row(content, cells, file, table));
     }
     if (rows.size() == 0) {
       error(table, "it has a header, but no rows", "add a row below the header");
@@ -213,11 +213,11 @@ public final class CsvTables {
   }
 
   private static Expr.MapOf row(
-      List<CsvColumn> columns, List<String> cells, int line, Table table) {
+      List<CsvColumn> columns, List<String> cells, CsvRows file, Table table) {
     List<Expr.Entry> entries = new ArrayList<>();
     for (int i = 0; i < cells.size(); i++) {
       if (!cells.get(i).isEmpty()) {
-        Value value = columns.get(i).read(cells.get(i), line);
+        Value value = columns.get(i).read(cells.get(i), file.line(), file.isQuoted(i));
         entries.add(new Expr.Entry(columns.get(i).name(), new Expr.Literal(value, table.span())));
       }
     }

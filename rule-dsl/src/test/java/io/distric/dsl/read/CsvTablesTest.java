@@ -92,6 +92,17 @@ final class CsvTablesTest {
         "5 %",
         "(12)",
         "12-",
+        "5,-",
+        "5.-",
+        "1.500,--",
+        "5,\u2013 €",
+        "Fr. 5.-",
+        "WAHR",
+        "Falsch",
+        "VRAI",
+        "FALSO",
+        "ONWAAR",
+        "ЛОЖЬ",
         "\u221212",
         ".5",
         "open\u00A0"
@@ -121,6 +132,14 @@ final class CsvTablesTest {
     assertWarnsOf("4.11111E+15", read("country,open\nDE,true\n4.11111E+15,true\n"));
   }
 
+  @Test
+  void shouldNameAQuotedNumberWhosePointMaySeparateThousands() {
+    assertWarnsOf("1.500", read("country,limit\nDE,900\nFR,\"1.500\"\n"));
+    assertWarnsOf("1.500", read("\uFEFFlimit,country\r\n900,DE\r\n \"1.500\",FR"));
+    String large = "country,limit\n" + "DE,900\n".repeat(9_000) + "FR,\"1.500\"\n";
+    assertEquals(1, read(large).diagnostics().size());
+  }
+
   private static void assertWarnsOf(String cell, ReadResult read) {
     assertFalse(read.hasErrors());
     assertEquals(1, read.diagnostics().size(), read.diagnostics()::toString);
@@ -134,6 +153,11 @@ final class CsvTablesTest {
   @ValueSource(
       strings = {
         "country,v\nDE,1.500\n",
+        "country,v\n\"DE\",1.500\n",
+        "country,v\nDE,\"1.085\"\nFR,0.92\n",
+        "country,v\nDE,Sand\n",
+        "country,v\nDE,SAND\nFR,CLAY\n",
+        "country,v\nDE,yes\nFR,no\n",
         "country;v\nDE;1.085\nFR;0.92\n",
         "country;v\nDE;1.5000\n",
         "country;v\n1.500;2026-11-25\n0742;2026-11-25 12:00\n",
