@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks that a table has rows, that each row has its own key, and that all cells are constants.
+ * Checks that a table's file was read, that each row has its own key, and that all cells are
+ * constants.
  */
 final class TableChecker {
 
@@ -25,7 +26,7 @@ final class TableChecker {
   private TableChecker() {}
 
   static void check(Table table, ItemDiagnostics diagnostics) {
-    if (table.rows().isEmpty()) {
+    if (table.rows().isEmpty() && table.from().isPresent()) {
       reportNoRows(table, diagnostics);
     } else if (!(table.rows() instanceof CompactRows rows && rows.hasUniqueKeys(table.key()))) {
       checkRows(table, diagnostics);

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -88,7 +89,7 @@ public final class CsvTables {
     }
   }
 
-  /** Fills the tables whose CSV file was read. The checker reports those that stay empty. */
+  /** Fills the tables whose CSV file was read. The checker reports the others. */
   Model fill(Model model, SourceText source) {
     if (source.beside().isEmpty()) {
       return model;
@@ -122,6 +123,7 @@ public final class CsvTables {
         columns.stream()
             .map(name -> new CsvColumn(name, name.equals(table.key()), file.separator()))
             .toList();
+    int headerLine = file.line();
     boolean warned = false;
     for (List<String> cells = file.next(); !cells.isEmpty(); cells = file.next()) {
       if (cells.size() > columns.size()) {
@@ -136,12 +138,26 @@ public final class CsvTables {
       rows.add(row(content, cells, file, table));
     }
     if (rows.size() == 0) {
-      error(table, "it has a header, but no rows", "add a row below the header");
+      return empty(table, headerLine);
     }
     for (CsvColumn column : content) {
       column.doubts().forEach(doubt -> warning(table, doubt.line(), doubt.found(), doubt.hint()));
     }
     return table.withRows(rows.build(table.key()));
+  }
+
+  /** Returns an empty table. It names no file, because that would mean that the file is missing. */
+  private Table empty(Table table, int headerLine) {
+    // Sorting a file can move its header to the end.
+    if (headerLine > 1) {
+      warning(
+          table,
+          headerLine,
+          "the header, and no row follows, so the table is empty",
+          "move the header to the first line; the lines above it are ignored");
+    }
+    return new Table(
+        table.name(), Optional.empty(), table.key(), List.of(), table.comments(), table.span());
   }
 
   /** Warns of lines with another separator than the header, which are read as a single cell. */

@@ -32,8 +32,20 @@ final class CsvTablesTest {
   }
 
   @Test
+  void shouldWarnIfAllRowsAreAboveTheHeader() {
+    // when
+    ReadResult read = read("AT\nBE\ncountry\n");
+
+    // then
+    assertFalse(read.hasErrors());
+    assertEquals(
+        "line 3 of the file 't.csv' has the header, and no row follows, so the table is empty",
+        read.diagnostics().getFirst().message());
+  }
+
+  @Test
   void shouldReportWhyAFileCannotBeUsed() {
-    assertEquals("it has a header, but no rows", fault("country,limit\n"));
+    assertEquals("it is empty", fault(""));
     assertEquals("columns 1 and 3 have no name", fault(",country,,limit\n1,DE,1,2\n"));
     assertEquals("line 3 has 3 cells, but the header has 2", fault("country,limit\n\nDE,1,2\n"));
     assertEquals("it is empty", fault("\n\n"));

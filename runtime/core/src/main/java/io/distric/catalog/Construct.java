@@ -6,6 +6,7 @@ import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Workflow;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -32,6 +33,11 @@ record Construct(
               "configuration",
               Workflow.class,
               workflow -> !workflow.configuration().isEmpty()),
+          item(
+              EngineFeature.EMPTY_TABLES,
+              "an empty list of rows",
+              Table.class,
+              table -> table.rows().isEmpty()),
           step(EngineFeature.ALL_STEPS, "foreach", Step.Foreach.class::isInstance),
           step(EngineFeature.ALL_STEPS, "repeat", Step.Repeat.class::isInstance),
           step(EngineFeature.ALL_STEPS, "wait", Step.Wait.class::isInstance),

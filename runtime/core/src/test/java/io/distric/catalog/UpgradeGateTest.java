@@ -12,9 +12,11 @@ import io.distric.command.ChildWorkflows;
 import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
+import io.distric.dsl.source.SourceText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -77,6 +79,36 @@ final class UpgradeGateTest {
     assertTrue(
         problem.detail().contains("'inner' starts workflow 'child', which does not exist"),
         problem.detail());
+  }
+
+  @Test
+  void shouldRemoveTheLastRowOfATableWhenTheUpgradeIsFinished() {
+    // given
+    harness.level = 5;
+    harness.done(blockList("card,reason\n1,stolen\n"));
+
+    // when
+    Problem problem = harness.refused(blockList("card,reason\n"));
+    harness.level = 6;
+    harness.done(blockList("card,reason\n"));
+    harness.done(
+        bundle(
+            "rules: [{id: later, when: {expr: 'blocked[n] is present'}, actions: [{emit: b}]}]"));
+
+    // then
+    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code());
+    assertEquals(List.of(), harness.service.reference().get().model().tables().getFirst().rows());
+    assertEquals(3, harness.version());
+  }
+
+  private static CatalogChange blockList(String csv) {
+    String text =
+        """
+        table blocked from "b.csv" key card
+        rule stolen { when blocked[card].reason == "stolen" emit "stolen" }
+        """;
+    return new CatalogChange.Folder(
+        "rules", List.of(new SourceText("a.distric", text, Map.of("b.csv", csv))));
   }
 
   static Stream<Arguments> constructs() {
