@@ -121,14 +121,25 @@ final class FinishedInstances {
       OptionalInt last = segments.get(segment).blockOf(before.index());
       block = last.orElse(-1);
     }
-    try (FrameReader reader = segments.get(segment).framesOf(block--)) {
+    Segment file = segments.get(segment);
+    int number = block--;
+    if (file.blocksWithoutInstances.contains(number)) {
+      return true;
+    }
+    // The last block can still grow.
+    boolean skippable = number < file.blockOf(Long.MAX_VALUE).orElse(-1);
+    try (FrameReader reader = file.framesOf(number)) {
       frames = new ArrayList<>();
       while (reader.next()) {
+        skippable &= reader.payload().instances() == 0;
         if (reader.index() <= before.index() && reader.payload().instances() > 0) {
           frames.add(new Frame(reader.index(), reader.payloadCopy()));
         }
       }
-      SegmentReads.requireWhole(segments.get(segment), reader);
+      SegmentReads.requireWhole(file, reader);
+      if (skippable) {
+        file.blocksWithoutInstances.add(number);
+      }
     } catch (NoSuchFileException removed) {
       // This segment was deleted because of its age, and so were all earlier ones.
       return false;

@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,9 @@ final class Segment {
 
   static final int HEADER_BYTES = 16;
   static final int BLOCK_BYTES = 1 << 16;
+
+  /** Complete blocks in which a reader has found no finished instance. Lists skip them. */
+  final Set<Integer> blocksWithoutInstances = ConcurrentHashMap.newKeySet();
 
   private final Path file;
   private final long base;
