@@ -36,10 +36,7 @@ public final class ExpressionPrinter {
           at(is.operand(), Precedence.COALESCING)
               + (is.negated() ? " is not " : " is ")
               + is.state().name().toLowerCase(java.util.Locale.ROOT);
-      case Expr.Conditional c ->
-          "%s ? %s : %s"
-              .formatted(
-                  at(c.condition(), Precedence.DISJUNCTION), print(c.then()), print(c.otherwise()));
+      case Expr.Conditional conditional -> conditional(conditional);
       case Expr.Call call -> PrintedNames.head(call.function()) + "(" + arguments(call) + ")";
       case Expr.ListOf list -> "[" + listed(list.elements()) + "]";
       case Expr.MapOf map -> map(map);
@@ -136,6 +133,18 @@ public final class ExpressionPrinter {
           .append(above(next.right(), level));
     }
     return text.toString();
+  }
+
+  /** Prints a row of alternatives in a loop, like {@link #unary}. */
+  private static String conditional(Expr.Conditional first) {
+    StringBuilder text = new StringBuilder();
+    Expr rest = first;
+    while (rest instanceof Expr.Conditional next) {
+      text.append(at(next.condition(), Precedence.DISJUNCTION));
+      text.append(" ? ").append(print(next.then())).append(" : ");
+      rest = next.otherwise();
+    }
+    return text.append(print(rest)).toString();
   }
 
   /** Prints an operand, in parentheses if it binds less than a precedence. */
