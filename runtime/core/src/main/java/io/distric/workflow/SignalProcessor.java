@@ -2,7 +2,7 @@ package io.distric.workflow;
 
 import io.distric.command.Command.SendSignal;
 import io.distric.command.EngineFeature;
-import java.nio.charset.StandardCharsets;
+import io.distric.message.JsonHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -70,9 +70,9 @@ final class SignalProcessor {
     return workflow + "\n" + businessKey + "\n" + key;
   }
 
-  /** Returns a hash that tells two signals with the same key apart. */
+  /** Returns a hash that tells two signals with the same key apart, by their JSON values. */
   static long hash(String name, byte[] payload) {
-    return Mix.mix(Mix.mix(0, name), new String(payload, StandardCharsets.UTF_8));
+    return Mix.mix(new JsonHash().of(payload, 0, payload.length), name);
   }
 
   private static void rejectIfDifferent(Decision decision, SendSignal command, DedupRecord known) {

@@ -45,6 +45,23 @@ final class WaitInputsTest {
   }
 
   @Test
+  void shouldCompareThePayloadsOfSignalsAsJsonValues() {
+    // given
+    TestWorld world = new TestWorld(TWICE);
+    world.start("{}");
+    world.run(signal(world.instance(), "ann", "{'x':1,'y':2}", null));
+
+    // when
+    Applied repeated = world.run(signal(world.instance(), "ann", "{ 'y': 2, 'x': 1 }", null));
+    Applied changed = world.run(signal(world.instance(), "ann", "{'x':2,'y':1}", null));
+
+    // then
+    assertEquals(List.of(Outcome.Done.DONE), repeated.outcomes());
+    assertEquals(Outcome.Reason.KEY_REUSED, EngineRig.refusal(changed));
+    assertEquals(1, world.rig.engine.gauges().openInstances());
+  }
+
+  @Test
   void shouldNotGiveARepeatedSignalToTheNextInstanceWithTheBusinessKey() {
     // given
     TestWorld world = new TestWorld("workflow main { wait one: signal(\"approved\") }");
