@@ -33,7 +33,7 @@ final class Retries {
       String why =
           undoes
               ? "its tasks were undone; retry it without a step to repeat the failed undo tasks"
-              : "its workflow '" + failed.header.plan.workflow + "' has no such step";
+              : whyNoStart(failed.header.plan, retry.from());
       refuse(decision, retry.instance(), " from step '" + retry.from() + "': " + why);
       return;
     }
@@ -53,6 +53,26 @@ final class Retries {
     InstanceHeader header = failed.header.retriedAt(decision.context.now(), history);
     Resets resets = new Resets(decision.context, failed.with(header));
     Flow.retry(decision.draft(undoes ? resets.undos() : resets.unfinishedAnd(anew)));
+  }
+
+  private static String whyNoStart(WorkflowPlan plan, String step) {
+    for (PlanNode node : plan.nodes) {
+      if (node.part() == Part.MAIN && isInLoop(step, node)) {
+        return "this step is inside the loop '%1$s'; retry from '%1$s', or without a step"
+            .formatted(node.id());
+      }
+    }
+    return "its workflow '" + plan.workflow + "' has no such step";
+  }
+
+  private static boolean isInLoop(String step, PlanNode node) {
+    PlanNode[] inside =
+        switch (node.work()) {
+          case PlanNode.Foreach loop -> loop.body().nodes;
+          case PlanNode.Repeat loop -> loop.body().nodes;
+          default -> new PlanNode[0];
+        };
+    return Arrays.stream(inside).anyMatch(each -> each.id().equals(step) || isInLoop(step, each));
   }
 
   private void refuseUnknown(Decision decision, UUID id) {

@@ -1,6 +1,7 @@
 package io.distric.workflow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
@@ -72,6 +73,24 @@ final class NestedRetriesTest {
     // then
     assertEquals("completed", world.status());
     assertEquals(List.of("first", "note 1", "first", "note 2"), world.requests);
+  }
+
+  @Test
+  void shouldNameTheLoopIfARetryIsToBeginInsideIt() {
+    // given
+    TestWorld world =
+        new TestWorld(
+            "workflow main { foreach each: n in [1] { foreach inner: m in [1] { %s } } }"
+                .formatted(LETTER));
+    world.failing.put("note 1", "down");
+    world.start("{}");
+
+    // when
+    Applied refused = world.run(new Command.RetryInstance(world.instance(), "letter"));
+
+    // then
+    String outcome = refused.outcomes().toString();
+    assertTrue(outcome.contains("is inside the loop 'each'; retry from 'each'"), outcome);
   }
 
   @Test
