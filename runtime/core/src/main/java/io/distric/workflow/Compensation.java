@@ -183,6 +183,12 @@ final class Compensation {
   }
 
   private static void end(InstanceDraft instance) {
+    PlanNode earlier = instance.compensating ? EarlierEffects.remaining(instance) : null;
+    if (earlier != null && instance.error != null) {
+      String why =
+          "an effect from before a retry or a move may remain; check it, and undo it by hand";
+      failCompensation(instance, earlier.ordinal(), withEarlierFailure(why, instance.error));
+    }
     if (cancelled(instance)) {
       instance.finish(Status.CANCELLED, null);
     } else {

@@ -4,14 +4,10 @@ import io.distric.command.EngineFeature;
 import io.distric.command.KeyText;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
+import io.distric.message.JsonHash;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +40,8 @@ final class IdempotencyKeys {
         : place;
   }
 
-  private static String place(InstanceHeader header, PlanNode node) {
+  /** Returns the key that a task has in its first run. */
+  static String place(InstanceHeader header, PlanNode node) {
     if (header.idempotencyKey != null) {
       return header.idempotencyKey + ":" + node.id();
     }
@@ -59,7 +56,11 @@ final class IdempotencyKeys {
     boolean undoable = node.part() == PlanNode.Part.UNDO || node.task().undo() >= 0;
     long undos = undoable ? undos(instance) : 0;
     Value effect = effect(instance, node.task(), instance.scope());
-    boolean same = effect.equals(effect(instance, node.task(), first));
+    String beforeMove = instance.header.history.inputs().get(place(instance.header, node));
+    boolean same =
+        beforeMove == null
+            ? effect.equals(effect(instance, node.task(), first))
+            : beforeMove.equals(hash(instance, effect));
     return (undos == 0 ? "" : ":again" + undos) + (same ? "" : ":" + hash(instance, effect));
   }
 
@@ -75,7 +76,8 @@ final class IdempotencyKeys {
     return undos;
   }
 
-  private static Value effect(InstanceDraft instance, PlanNode.RunTask task, Scope scope) {
+  /** Returns the parts of the input of a task that decide about its effect. */
+  static Value effect(InstanceDraft instance, PlanNode.RunTask task, Scope scope) {
     Value input = instance.context.language().parse(task.input().bind(scope));
     if (!UrlTemplate.isHttp(task.type()) || !(input instanceof Value.Fields(var fields))) {
       return input;
@@ -85,9 +87,9 @@ final class IdempotencyKeys {
     return new Value.Fields(request);
   }
 
-  private static String hash(InstanceDraft instance, Value value) {
-    String json = new String(instance.context.language().print(value), StandardCharsets.UTF_8);
-    return Long.toHexString(Mix.mix(0, json));
+  static String hash(InstanceDraft instance, Value value) {
+    byte[] json = instance.context.language().print(value);
+    return Long.toHexString(new JsonHash().of(json, 0, json.length));
   }
 
   /** Returns whether a step has another effect than in the first run, and so another result. */
@@ -114,45 +116,6 @@ final class IdempotencyKeys {
   }
 
   /**
-   * Returns the {@link NestedRuns#labels} of a list. An element of the first run keeps the number
-   * that it had. Others get a hash. Only the parts that expressions read are compared, so that a
-   * new time stamp in an element does not make it another one.
-   */
-  static ChunkedList<String> labels(
-      InstanceDraft instance, PlanNode.Foreach loop, List<Value> elements) {
-    WorkflowPlan.Body body = loop.body().body;
-    if (body == null || !instance.header.history.hasChanges()) {
-      return ChunkedList.empty();
-    }
-    ReadParts parts = loop.reads().variable(body.item());
-    Map<Value, ArrayDeque<Integer>> numbers = new LinkedHashMap<>();
-    if (loop.in().evaluate(InstanceScope.first(instance)) instanceof Value.Items(var first)) {
-      for (int i = 0; i < first.size(); i++) {
-        numbers.computeIfAbsent(compared(parts, first.get(i)), _ -> new ArrayDeque<>(1)).add(i);
-      }
-    }
-    Map<String, Integer> copies = new LinkedHashMap<>();
-    List<@Nullable String> labels = new ArrayList<>();
-    for (Value element : elements) {
-      Value compared = compared(parts, element);
-      ArrayDeque<Integer> known = numbers.get(compared);
-      if (known == null || known.isEmpty()) {
-        String hash = hash(instance, compared);
-        labels.add(hash + "-" + copies.merge(hash, 1, Integer::sum));
-      } else {
-        int number = known.remove();
-        labels.add(number == labels.size() ? null : Integer.toString(number));
-      }
-    }
-    return ChunkedList.of(labels);
-  }
-
-  /** If no expression reads the elements, only their number matters. */
-  private static Value compared(ReadParts parts, Value element) {
-    return parts.paths().isEmpty() ? Value.Null.NULL : parts.keep(element);
-  }
-
-  /**
    * Returns the history with which a retry continues a failed instance.
    *
    * @param anew the steps that run again, also if they have finished
@@ -174,13 +137,13 @@ final class IdempotencyKeys {
         first.putIfAbsent(id, failed.context.language().print(step));
       }
     }
-    return new KeyHistory(history.moved(), undone, first);
+    return new KeyHistory(
+        history.moved(), undone, first, history.inputs(), EarlierEffects.beforeRetry(failed, anew));
   }
 
   /** Returns the history for a move after which task ids belong to other steps. */
-  static KeyHistory beforeMove(InstanceState instance) {
+  static KeyHistory beforeMove(InstanceState instance, KeyHistory history) {
     InstanceHeader header = instance.header;
-    KeyHistory history = header.history;
     // In these cases, the keys do not depend on task ids.
     if (header.idempotencyKey != null || !history.moved().isEmpty()) {
       return history;
@@ -192,6 +155,7 @@ final class IdempotencyKeys {
         moved.put(node.id(), place(header, node));
       }
     }
-    return new KeyHistory(moved, history.undone(), history.first());
+    return new KeyHistory(
+        moved, history.undone(), history.first(), history.inputs(), history.effects());
   }
 }

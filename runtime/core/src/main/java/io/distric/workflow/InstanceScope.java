@@ -61,7 +61,7 @@ final class InstanceScope implements Scope {
     }
     WorkflowPlan.Body body = draft.plan.body;
     if (body != null && name.equals(body.item())) {
-      return keep(name, parse(draft.header.input));
+      return keep(name, parse(element()));
     }
     Value configuration = draft.plan.configuration;
     if (configuration != null && name.equals(CONFIGURATION)) {
@@ -116,6 +116,17 @@ final class InstanceScope implements Scope {
     return outer == null
         ? null
         : new InstanceScope(new InstanceDraft(draft.decision, outer), first);
+  }
+
+  private byte[] element() {
+    Nesting nesting = draft.header.nesting;
+    InstanceScope outer = first ? outer() : null;
+    byte[] earlier =
+        nesting == null || outer == null
+            ? null
+            : ElementLabels.firstElement(
+                NestedSteps.runs(outer.draft, nesting.ordinal()).labels().get(nesting.number()));
+    return earlier == null ? draft.header.input : earlier;
   }
 
   private byte[] input() {

@@ -17,27 +17,38 @@ import java.util.function.Supplier;
  * @param undone how often a nested instance was undone, by its idempotency key
  * @param first for the steps that a retry from a step has run again: their status and result in the
  *     first run, as JSON
+ * @param inputs for started tasks whose input a move has changed: a hash of their first input, by
+ *     the key that belongs to it
+ * @param effects the steps that had an effect of which the instance has no state, see {@link
+ *     EarlierEffects}
  */
 record KeyHistory(
     SortedMap<String, String> moved,
     SortedMap<String, Long> undone,
-    SortedMap<String, byte[]> first) {
+    SortedMap<String, byte[]> first,
+    SortedMap<String, String> inputs,
+    SortedMap<String, String> effects) {
 
   static final KeyHistory NONE =
       new KeyHistory(
-          Collections.emptySortedMap(), Collections.emptySortedMap(), Collections.emptySortedMap());
+          Collections.emptySortedMap(),
+          Collections.emptySortedMap(),
+          Collections.emptySortedMap(),
+          Collections.emptySortedMap(),
+          Collections.emptySortedMap());
 
   /** Estimated memory of an entry without its texts. */
   private static final long OVERHEAD = 100;
 
-  /** Returns whether a retry may have changed the effects of tasks. */
+  /** Returns whether a retry or a move may have changed the effects of tasks. */
   boolean hasChanges() {
-    return !undone.isEmpty() || !first.isEmpty();
+    return !undone.isEmpty() || !first.isEmpty() || !inputs.isEmpty();
   }
 
   /** Returns the estimated memory in bytes. */
   long bytes() {
     long bytes = OVERHEAD * (moved.size() + undone.size() + first.size());
+    bytes += 2 * OVERHEAD * (inputs.size() + effects.size());
     for (byte[] step : first.values()) {
       bytes += step.length;
     }
@@ -45,12 +56,14 @@ record KeyHistory(
   }
 
   void writeTo(WireWriter out) {
-    boolean empty = moved.isEmpty() && !hasChanges();
+    boolean empty = moved.isEmpty() && !hasChanges() && effects.isEmpty();
     out.flag(!empty);
     if (!empty) {
       write(out, moved, WireWriter::text);
       write(out, undone, WireWriter::varint);
       write(out, first, WireWriter::bytes);
+      write(out, inputs, WireWriter::text);
+      write(out, effects, WireWriter::text);
     }
   }
 
@@ -66,7 +79,12 @@ record KeyHistory(
 
   static KeyHistory readFrom(WireReader in) {
     return in.flag()
-        ? new KeyHistory(read(in, in::text), read(in, in::varint), read(in, in::bytes))
+        ? new KeyHistory(
+            read(in, in::text),
+            read(in, in::varint),
+            read(in, in::bytes),
+            read(in, in::text),
+            read(in, in::text))
         : NONE;
   }
 

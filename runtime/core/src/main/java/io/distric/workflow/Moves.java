@@ -8,7 +8,6 @@ import io.distric.workflow.PlanNode.Part;
 import io.distric.workflow.TaskState.Stage;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -35,16 +34,15 @@ final class Moves {
     // The definitions are added even if the move is refused.
     var added = state.definitions.planUnknown(move.definitions(), decision.context.index());
     added.values().forEach(use -> decision.change(state.definitions, use));
-    String workflow = instance.header.plan.workflow;
-    DefinitionTable.Use known = state.definitions.get(workflow, move.version());
-    DefinitionTable.Use use =
-        known == null ? added.get(new DefinitionTable.Key(workflow, move.version())) : known;
-    decision.outcome = check(instance, move.version(), use, open != null);
-    if (decision.outcome != Outcome.Done.DONE) {
+    NestedStarts.Definitions definitions =
+        (workflow, version) ->
+            added.getOrDefault(
+                new DefinitionTable.Key(workflow, version),
+                state.definitions.get(workflow, version));
+    InstanceHeader header = check(decision, instance, move, definitions, open != null);
+    if (header == null) {
       return;
     }
-    WorkflowPlan plan = Objects.requireNonNull(Objects.requireNonNull(use).plan);
-    InstanceHeader header = header(instance, plan, children(move));
     state.definitions.requireAll(header, added.keySet());
     InstanceState moved = moved(decision, instance, header, open != null);
     if (open == null) {
@@ -55,25 +53,27 @@ final class Moves {
   }
 
   /** Returns the outcome that each move would have, and leaves the state as it is. */
-  List<Outcome> tryAll(List<Command.MoveInstance> moves) {
+  List<Outcome> tryAll(EntryContext context, List<Command.MoveInstance> moves) {
     DefinitionTable sent = state.definitions.emptyCopy();
-    return moves.stream().map(move -> tryOne(move, sent)).toList();
+    return moves.stream().map(move -> tryOne(context, move, sent)).toList();
   }
 
   /** The table {@code sent} takes the definitions that the state does not have. */
-  private Outcome tryOne(Command.MoveInstance move, DefinitionTable sent) {
+  private Outcome tryOne(EntryContext context, Command.MoveInstance move, DefinitionTable sent) {
     InstanceState open = state.instances.get(move.instance());
     InstanceState instance = open == null ? state.deadLetters.get(move.instance()) : open;
     if (instance == null) {
       return notFound(move);
     }
-    String workflow = instance.header.plan.workflow;
-    DefinitionTable.Use use = state.definitions.get(workflow, move.version());
-    if (use == null) {
-      move.definitions().stream().limit(1).forEach(own -> sent.add(own, 0));
-      use = sent.get(workflow, move.version());
-    }
-    return check(instance, move.version(), use, open != null);
+    move.definitions().stream()
+        .filter(each -> !state.definitions.has(each.workflow(), each.version()))
+        .forEach(each -> sent.add(each, 0));
+    NestedStarts.Definitions definitions =
+        (workflow, version) ->
+            (sent.has(workflow, version) ? sent : state.definitions).get(workflow, version);
+    Decision decision = new Decision(context, state.instances, 0);
+    var _ = check(decision, instance, move, definitions, open != null);
+    return decision.outcome;
   }
 
   private static Outcome notFound(Command.MoveInstance move) {
@@ -82,24 +82,45 @@ final class Moves {
         "there is no open or failed workflow instance with the id " + move.instance());
   }
 
-  /** Returns {@link Outcome.Done} if an instance can be moved to a version, or the rejection. */
-  private Outcome check(
-      InstanceState instance, long version, DefinitionTable.@Nullable Use use, boolean open) {
+  /** Returns the header of the moved instance, or null after it has rejected the move. */
+  private @Nullable InstanceHeader check(
+      Decision decision,
+      InstanceState instance,
+      Command.MoveInstance move,
+      NestedStarts.Definitions definitions,
+      boolean open) {
+    DefinitionTable.Use use = definitions.get(instance.header.plan.workflow, move.version());
     if (use == null || use.plan == null) {
-      return refused(
-          instance,
-          version,
-          use == null ? "this version is unknown" : "this version cannot be run: " + use.fault);
+      String why =
+          use == null ? "this version is unknown" : "this version cannot be run: " + use.fault;
+      decision.outcome = refused(instance, move.version(), why);
+      return null;
     }
+    KeyHistory history = instance.header.history;
     String obstacle = obstacle(instance, use.plan, open);
-    return obstacle == null ? Outcome.Done.DONE : refused(instance, version, obstacle);
+    if (obstacle == null && state.has(EngineFeature.KEYS_SURVIVE_MOVES)) {
+      MovedEffects effects =
+          new MovedEffects(decision.context, new NestedStarts(state, definitions), history);
+      InstanceHeader header = header(instance, use.plan, children(move), history);
+      Decision unused = new Decision(decision.context, state.instances, 0);
+      obstacle = effects.obstacle(instance, moved(unused, instance, header, open));
+      history = effects.history();
+    }
+    if (obstacle != null) {
+      decision.outcome = refused(instance, move.version(), obstacle);
+      return null;
+    }
+    return header(instance, use.plan, children(move), history);
   }
 
-  private InstanceHeader header(InstanceState instance, WorkflowPlan plan, TaggedFields children) {
+  private InstanceHeader header(
+      InstanceState instance, WorkflowPlan plan, TaggedFields children, KeyHistory history) {
     boolean reusesIds = reusesIds(instance, plan);
-    return reusesIds && state.has(EngineFeature.KEYS_SURVIVE_MOVES)
-        ? instance.header.movedTo(plan, children, IdempotencyKeys.beforeMove(instance))
-        : instance.header.movedTo(plan, children, reusesIds);
+    if (!state.has(EngineFeature.KEYS_SURVIVE_MOVES)) {
+      return instance.header.movedTo(plan, children, reusesIds);
+    }
+    return instance.header.movedTo(
+        plan, children, reusesIds ? IdempotencyKeys.beforeMove(instance, history) : history);
   }
 
   /** Returns the fields that name the child workflows of the new version. */
@@ -214,7 +235,7 @@ final class Moves {
   }
 
   /** Returns the step of a plan that corresponds to a step of another version, or null. */
-  private static @Nullable PlanNode find(WorkflowPlan plan, PlanNode old) {
+  static @Nullable PlanNode find(WorkflowPlan plan, PlanNode old) {
     for (PlanNode node : plan.nodes) {
       if (node.id().equals(old.id()) && node.part() == old.part()) {
         return node;

@@ -3,7 +3,6 @@ package io.distric.workflow;
 import io.distric.api.Event;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +59,8 @@ final class NestedRuns {
 
   /** Returns the name of a nested instance in idempotency keys. */
   String label(int number) {
-    return Objects.requireNonNullElseGet(labels.get(number), () -> Integer.toString(number));
+    String label = labels.get(number);
+    return label == null ? Integer.toString(number) : ElementLabels.name(label);
   }
 
   /** Number of the next nested instance, from 0. */

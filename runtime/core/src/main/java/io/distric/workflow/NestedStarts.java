@@ -16,9 +16,21 @@ import org.jspecify.annotations.Nullable;
 final class NestedStarts {
 
   private final EngineState state;
+  private final Definitions definitions;
+
+  /** Finds a version of a workflow. */
+  @FunctionalInterface
+  interface Definitions {
+    DefinitionTable.@Nullable Use get(String workflow, long version);
+  }
 
   NestedStarts(EngineState state) {
+    this(state, state.definitions::get);
+  }
+
+  NestedStarts(EngineState state, Definitions definitions) {
     this.state = state;
+    this.definitions = definitions;
   }
 
   void start(InstanceDraft outer, FollowUp.Start start) {
@@ -77,11 +89,11 @@ final class NestedStarts {
 
   private DefinitionTable.@Nullable Use child(InstanceDraft outer, String workflow) {
     Long version = ChildWorkflows.of(outer.header.fields).versions().get(workflow);
-    return version == null ? null : state.definitions.get(workflow, version);
+    return version == null ? null : definitions.get(workflow, version);
   }
 
   /** Returns the header of a nested instance, or null if its workflow cannot run. */
-  private @Nullable InstanceHeader header(InstanceDraft outer, int ordinal, int number, UUID id) {
+  @Nullable InstanceHeader header(InstanceDraft outer, int ordinal, int number, UUID id) {
     Nesting nesting = Nesting.of(outer.header, ordinal, number, id);
     PlanNode node = outer.plan.node(ordinal);
     return switch ((PlanNode.RunNested) node.work()) {
@@ -119,7 +131,7 @@ final class NestedStarts {
         from.messageId,
         from.ruleId,
         input,
-        body ? null : message(from),
+        body ? null : message(outer.decision, from),
         from.options.options(),
         IdempotencyKeys.ofNested(outer, nesting),
         from.receivedAt,
@@ -144,11 +156,11 @@ final class NestedStarts {
   /**
    * Returns the message that started the outermost instance. The bodies of loops do not store it.
    */
-  private byte @Nullable [] message(InstanceHeader header) {
+  private static byte @Nullable [] message(Decision decision, InstanceHeader header) {
     InstanceState outer =
         header.plan.body == null || header.nesting == null
             ? null
-            : state.instances.get(header.nesting.outer());
-    return outer == null ? header.message : message(outer.header);
+            : decision.instances.get(header.nesting.outer());
+    return outer == null ? header.message : message(decision, outer.header);
   }
 }

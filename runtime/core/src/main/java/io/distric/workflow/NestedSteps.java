@@ -73,7 +73,7 @@ final class NestedSteps {
           List<byte @Nullable []> json = new ArrayList<>(elements.size());
           elements.forEach(element -> json.add(instance.context.language().print(element)));
           items = ChunkedList.of(json);
-          labels = IdempotencyKeys.labels(instance, loop, elements);
+          labels = ElementLabels.of(instance, loop, elements);
         }
         case Value other ->
             failure =

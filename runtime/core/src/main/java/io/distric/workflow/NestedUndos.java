@@ -88,7 +88,7 @@ final class NestedUndos {
     return false;
   }
 
-  private static boolean hadEffect(PlanNode node, TaskState task) {
+  static boolean hadEffect(PlanNode node, TaskState task) {
     boolean completed = task.stage() == TaskState.Stage.COMPLETED;
     NestedRuns runs = task.runs();
     return switch (node.work()) {

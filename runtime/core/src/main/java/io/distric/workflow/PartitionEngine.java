@@ -117,8 +117,7 @@ public final class PartitionEngine {
   }
 
   private List<Assignment> assignments(Set<String> sessions) {
-    EntryContext context =
-        new EntryContext(partition, state.index, state.now, 0, state.level, state.limits, language);
+    EntryContext context = queryContext();
     List<Assignment> running = new ArrayList<>();
     for (InstanceState instance : state.instances.all()) {
       for (int ordinal = 0; ordinal < instance.tasks.length; ordinal++) {
@@ -135,6 +134,11 @@ public final class PartitionEngine {
       }
     }
     return running;
+  }
+
+  private EntryContext queryContext() {
+    return new EntryContext(
+        partition, state.index, state.now, 0, state.level, state.limits, language);
   }
 
   private void requireKnownLevel(Entry entry) {
@@ -155,7 +159,7 @@ public final class PartitionEngine {
 
   /** Returns the outcome that each move would have. Does not change the state. */
   public List<Outcome> tryMoves(List<Command.MoveInstance> moves) {
-    return atLevel(() -> new Moves(state).tryAll(moves));
+    return atLevel(() -> new Moves(state).tryAll(queryContext(), moves));
   }
 
   /** Returns the lists of the current state. */

@@ -38,7 +38,17 @@ record StoppedRun(
    * @param name equal for steps that correspond to each other in two versions
    * @param task its state, or null if it has none
    */
-  record Step(String name, @Nullable TaskState task) {}
+  record Step(String name, @Nullable TaskState task) {
+
+    /** Returns the id of the step in its workflow. */
+    String id() {
+      return name.substring(name.lastIndexOf("' ") + 2);
+    }
+
+    boolean isIn(PlanNode.Part part) {
+      return name.contains(" " + part + " '");
+    }
+  }
 
   /**
    * Returns an instance that ends without completing. Returns null if a retry has to start it from
@@ -71,7 +81,7 @@ record StoppedRun(
         NestedUndos.leavesEffects(instance));
   }
 
-  private static String name(WorkflowPlan plan, PlanNode node) {
+  static String name(WorkflowPlan plan, PlanNode node) {
     return plan.workflow + " " + node.part() + " " + Moves.kind(node) + " " + node.id();
   }
 

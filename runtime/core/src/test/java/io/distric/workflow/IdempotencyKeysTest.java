@@ -161,6 +161,41 @@ final class IdempotencyKeysTest {
         List.of("ship Rome", "pay 5", "bill 2", "pay 7", "bill 4", "report"), world.effects);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "task pay: shop.call { to: x.name }  task note: shop.call { at: x.at } after pay",
+        "workflow both: child { who: x }"
+      })
+  void shouldKeepTheKeysOfEqualRequestsOfAChangedElement(String steps) {
+    // given
+    TestWorld world =
+        new TestWorld(
+            """
+            workflow main {
+              task people: shop.call
+              foreach each: x in people.result { %s }
+              task report: shop.call after each
+            }
+            workflow child {
+              task pay: shop.call { to: input.who.name }
+              task note: shop.call { at: input.who.at } after pay
+            }
+            """
+                .formatted(steps));
+    world.reads.put("people", "[{'at':1,'name':'ann'},{'at':2,'name':'bob'}]");
+    world.failing.put("report", "down");
+    world.start("{}");
+    world.effects.clear();
+
+    // when
+    world.reads.put("people", "[{'at':3,'name':'cy'},{'at':4,'name':'bob'},{'at':5,'name':'ann'}]");
+    world.repairAndRetry("people");
+
+    // then
+    assertEquals(List.of("pay cy", "note 3", "note 4", "note 5", "report"), world.effects);
+  }
+
   @Test
   void shouldKeepTheKeyOfARequestThatOnlyHasAnotherAccessToken() {
     // given
