@@ -58,8 +58,12 @@ final class Retries {
   private static String whyNoStart(WorkflowPlan plan, String step) {
     for (PlanNode node : plan.nodes) {
       if (node.part() == Part.MAIN && isInLoop(step, node)) {
-        return "this step is inside the loop '%1$s'; retry from '%1$s', or without a step"
-            .formatted(node.id());
+        String loop = "'" + node.id() + "'";
+        return "this step is inside the loop "
+            + loop
+            + "; retry from "
+            + loop
+            + ", or without a step";
       }
     }
     return "its workflow '" + plan.workflow + "' has no such step";
