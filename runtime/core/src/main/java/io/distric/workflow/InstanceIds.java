@@ -30,6 +30,10 @@ public final class InstanceIds {
     return new UUID(Math.clamp(millis, 0, Long.MAX_VALUE >>> 16) << 16, Long.MIN_VALUE);
   }
 
+  static long createdAt(UUID id) {
+    return id.getMostSignificantBits() >>> 16;
+  }
+
   /** Returns the instance id of a task id. Returns instance ids unchanged. */
   public static UUID instanceOf(UUID id) {
     long low = id.getLeastSignificantBits();

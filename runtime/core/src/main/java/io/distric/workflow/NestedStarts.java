@@ -135,7 +135,8 @@ final class NestedStarts {
         from.options.options(),
         IdempotencyKeys.ofNested(outer, nesting),
         from.receivedAt,
-        now,
+        // An instance that a retry continues has its first id, and lists rely on the time in ids.
+        InstanceIds.createdAt(id),
         limit == Long.MAX_VALUE ? limit : now + limit,
         body ? from.fields.without(Field.VIOLATIONS) : withViolations(outer, plan, input),
         nesting,

@@ -44,6 +44,12 @@ final class InstanceListsTest {
   private int deadLettersCompared;
 
   @Test
+  void shouldListALoopThatARetryContinuesByItsTimeOfCreation() throws IOException {
+    new Story(5449867258516L).run();
+    assertTrue(instancesCompared > 0);
+  }
+
+  @Test
   void shouldListAndCountAsIfAllInstancesWereSorted() throws IOException {
     // given
     long first = Long.getLong("distric.seed", System.nanoTime());
