@@ -14,13 +14,17 @@ public final class CatalogReference {
   /** Owner of the items of this node's watched folder; empty if it has none. */
   private final String folderOrigin;
 
+  /** Start of this node, in milliseconds since the epoch. */
+  private final long startedAt;
+
   public CatalogReference(ActiveCatalog first) {
-    this(first, "");
+    this(first, "", 0);
   }
 
-  CatalogReference(ActiveCatalog first, String folderOrigin) {
+  CatalogReference(ActiveCatalog first, String folderOrigin, long startedAt) {
     this.active = first;
     this.folderOrigin = folderOrigin;
+    this.startedAt = startedAt;
   }
 
   public ActiveCatalog get() {
@@ -37,8 +41,8 @@ public final class CatalogReference {
 
   /**
    * Returns true until the watched folder of this node has been applied, or without a folder, until
-   * the first rules are active. Until then, a message that no rule matches may only have come too
-   * early.
+   * the first rules are active. Rules from before the start of the node always count. Until then, a
+   * message that no rule matches may only have come too early.
    */
   public boolean awaitsRules() {
     return active.version() < firstUsable.get();
@@ -55,7 +59,9 @@ public final class CatalogReference {
       return;
     }
     for (CatalogVersion version : view.versions()) {
-      if (hasFolder() ? version.who().equals(folderOrigin) : version.rules() > 0) {
+      // A restart with a refused folder must not stop rules that were in use before it.
+      boolean hasRules = version.rules() > 0 && (!hasFolder() || version.when() < startedAt);
+      if (hasRules || hasFolder() && version.who().equals(folderOrigin)) {
         setUsableFrom(version.version());
         return;
       }

@@ -52,6 +52,8 @@ final class OpenApiAnswersTest {
       200 GET /api/v1/instances/INSTANCE
       404 GET /api/v1/instances/00000000-0000-8000-8000-000000000000
       200 POST /api/v1/cluster/release
+      200 GET /api/v1/instance-counts
+      200 POST /api/v1/workflows/greet/move?dry_run=true
       200 GET /api/v1/tasks
       200 GET /api/v1/tasks/TASK
       200 GET /api/v1/messages/m1/explain

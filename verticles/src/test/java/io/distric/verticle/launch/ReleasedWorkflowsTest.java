@@ -106,6 +106,7 @@ final class ReleasedWorkflowsTest {
     return node.json("/api/v1/cluster/status").getJsonObject("engine_level").getInteger("used");
   }
 
+  /** The single node got these rules through the API. It refuses the folder, and has to work. */
   private static void copyRules(Path node) throws IOException {
     Path folder = Files.createDirectories(node.resolve("catalog"));
     Files.copy(RELEASED.resolve("rules.distric"), folder.resolve("rules.distric"));
