@@ -108,10 +108,10 @@ final class IdempotencyKeys {
    * Returns the beginning of the keys in a nested instance. It does not contain the id of that
    * instance, because a retry can create another one.
    */
-  static String ofNested(InstanceDraft outer, Nesting nesting) {
+  static String ofNested(InstanceDraft outer, int ordinal, int number) {
     String key = outer.header.idempotencyKey;
-    String step = outer.plan.node(nesting.ordinal()).id();
-    String label = NestedSteps.runs(outer, nesting.ordinal()).label(nesting.number());
+    String step = outer.plan.node(ordinal).id();
+    String label = NestedSteps.runs(outer, ordinal).label(number);
     return (key == null ? outer.id() : key) + ":" + step + ":" + label;
   }
 

@@ -4,6 +4,7 @@ import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.InstanceState.Phase;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Records the end of a nested instance in the step that ran it, see {@link NestedSteps}. */
@@ -46,7 +47,7 @@ final class NestedEnds {
     NestedRuns runs = before.hasHeld() ? before.released() : before.ended(end.nested());
     StoppedRun stopped = stopped(node, end);
     runs = runs.with(runs.stopped().with(end.number(), stopped));
-    if (!instance.header.compensates()) {
+    if (!instance.header.compensates() || hasFailedUndo(end)) {
       runs = runs.withUndone(end.undone());
     }
     Event.Failure error = end.error();
@@ -65,6 +66,13 @@ final class NestedEnds {
     }
     StoppedRun stopped = stopped(node, end);
     Event.Failure error = end.error();
+    if (node.part() != PlanNode.Part.MAIN
+        && hasFailedUndo(end)
+        && instance.context.has(EngineFeature.NESTED_UNDOS)) {
+      // A retry starts this instance again, and its undone tasks must not keep their keys.
+      String key = IdempotencyKeys.ofNested(instance, node.ordinal(), end.number());
+      runs = runs.withUndone(List.of(key));
+    }
     if (stopped != null) {
       runs = runs.with(runs.stopped().with(end.number(), stopped));
       error = stopped.cause();
@@ -79,6 +87,11 @@ final class NestedEnds {
     String status = end.status().word();
     return runs.failed(
         error == null ? new Event.Failure(status, place + " is " + status) : at(place, error));
+  }
+
+  private static boolean hasFailedUndo(FollowUp.Ended end) {
+    Event.Failure error = end.error();
+    return error != null && error.code().equals(Compensation.COMPENSATION_FAILED);
   }
 
   /** A retry runs the steps of {@code on_failure} from their beginning, so they keep nothing. */

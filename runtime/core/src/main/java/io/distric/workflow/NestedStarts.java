@@ -133,7 +133,7 @@ final class NestedStarts {
         input,
         body ? null : message(outer.decision, from),
         from.options.options(),
-        IdempotencyKeys.ofNested(outer, nesting),
+        IdempotencyKeys.ofNested(outer, nesting.ordinal(), nesting.number()),
         from.receivedAt,
         // An instance that a retry continues has its first id, and lists rely on the time in ids.
         InstanceIds.createdAt(id),

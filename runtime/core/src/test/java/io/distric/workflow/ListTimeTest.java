@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Compares the processor time of first pages with 10 000 open instances and with many more, while
  * instances start and end. {@code -Ddistric.open=1000000} sets the higher number.
  */
+@Tag("long")
 final class ListTimeTest {
 
   private static final int FEW = 10_000;

@@ -44,6 +44,11 @@ final class NestingTest {
   private final Map<Status, Integer> ends = new TreeMap<>();
 
   @Test
+  void shouldGiveNewKeysToALoopInOnFailureThatWasUndoneInPart() {
+    new Story(new Random(7519646158515L), "an undo in 'on failure' fails").run();
+  }
+
+  @Test
   void shouldEndRandomWorkflowsAndAgreeAfterRestoresAndReplays() {
     // given
     long seed = Long.getLong("distric.seed", System.nanoTime());
