@@ -189,7 +189,12 @@ final class NestingTest {
       if (chance == 0) {
         List<InstanceState> open = rig.engine.view().inOrder();
         UUID any = open.get(random.nextInt(open.size())).header.id();
-        return apply(new Command.CancelInstance(any, "by chance", random.nextInt(4) == 0));
+        boolean now = random.nextInt(4) == 0;
+        if (now) {
+          // The manual names this limit: such a cancellation loses the record of running undos.
+          undoneKeys.clear();
+        }
+        return apply(new Command.CancelInstance(any, "by chance", now));
       }
       if (chance < 6) {
         byte[] payload = EngineRig.bytes("{\"n\":" + random.nextInt(3) + "}");
