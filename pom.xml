@@ -89,6 +89,8 @@
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m</test.jit>
     <!-- JVMs that run test classes side by side. Many tests mostly wait, so there are more than cores. -->
     <test.forks>3</test.forks>
+    <!-- Each integration test starts several JVMs of its own. -->
+    <test.forks.integration>2</test.forks.integration>
     <!-- What hangs is ended, with a thread dump: each method, and as a last resort each module's tests (seconds). -->
     <test.timeout>5 m</test.timeout>
     <test.fork.timeout>1500</test.fork.timeout>
@@ -460,7 +462,7 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>@{argLine} ${test.jvm.args} ${test.jit}</argLine>
-            <forkCount>${test.forks}</forkCount>
+            <forkCount>${test.forks.integration}</forkCount>
             <reuseForks>true</reuseForks>
             <systemPropertyVariables>
               <distric.jar>${distric.jar}</distric.jar>
@@ -854,6 +856,7 @@
         <test.excluded/>
         <test.jit/>
         <test.forks>1</test.forks>
+        <test.forks.integration>1</test.forks.integration>
         <test.timeout>120 m</test.timeout>
         <test.fork.timeout>18000</test.fork.timeout>
       </properties>
