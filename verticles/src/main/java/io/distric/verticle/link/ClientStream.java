@@ -41,6 +41,9 @@ final class ClientStream<Q, A> {
   /** A longer time between two checks means that this process was paused. */
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+  /** Time after which a failed connection makes the stream resolve its host name again. */
+  private static final long RESOLVE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private final Vertx vertx;
   private final @Nullable NodeTls tls;
   private final SocketAddress address;
@@ -48,6 +51,7 @@ final class ClientStream<Q, A> {
   private final String key;
   private final Listener<Q, A> listener;
   private GrpcClient client;
+  private long clientCreatedAt = System.nanoTime();
   private @Nullable GrpcClientRequest<Q, A> request;
   private boolean connected;
   private boolean closed;
@@ -108,9 +112,11 @@ final class ClientStream<Q, A> {
     if (closed) {
       return;
     }
-    if (failure instanceof TimeoutException) {
-      // The client would wait for the same connection again.
+    if (failure instanceof TimeoutException
+        || System.nanoTime() - clientCreatedAt > RESOLVE_NANOS) {
+      // The client would wait for the same connection again, and it never resolves a name twice.
       client.close();
+      clientCreatedAt = System.nanoTime();
       client = LinkOptions.client(vertx, tls);
     }
     retry(failure, RETRY_MILLIS);
