@@ -61,7 +61,7 @@ public final class RestoredFolder {
    *
    * @param node id of the coordinator; empty: a random one
    * @param replace whether a folder with data can be replaced; it is renamed, not deleted
-   * @param hold whether the new cluster starts no work until it is released, see {@link Hold}
+   * @param hold whether the new cluster starts no work until it is released
    * @throws IOException if this is not possible; the message is for the operator
    */
   public static Result create(Path backup, Path target, String node, boolean replace, boolean hold)
