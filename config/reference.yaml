@@ -191,6 +191,15 @@ execute:
   # option `locality`. The label `zone` is `node.zone`.
   labels: ""
 
+# Values for `secret("name")`.
+secrets:
+  # Folder with one file for each secret; empty: only the variables `DISTRIC_SECRET_NAME`, and
+  # stores in plugins.
+  dir: ""
+  # Restricts secrets to HTTP requests to some hosts, such as `pay_token=pay.example
+  # *.pay.example,mail_key=mail.example:8443`. No task can use a secret whose list is empty.
+  hosts: ""
+
 # The replicated logs.
 replica:
   # Address to which the logs are bound.

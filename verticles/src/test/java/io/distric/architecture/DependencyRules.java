@@ -39,6 +39,7 @@ record DependencyRules(String root) {
     "storage",
     "source",
     "task",
+    "secret",
     "security",
     "config",
     "telemetry",

@@ -68,7 +68,10 @@ final class ConfigEnvironment {
   void read() {
     environment.forEach(
         (name, value) -> {
-          if (name.startsWith(PREFIX) && !FOREIGN.contains(name) && !isServiceLink(name, value)) {
+          if (name.startsWith(PREFIX)
+              && !FOREIGN.contains(name)
+              && !name.startsWith(SecretsConfig.VARIABLE_PREFIX)
+              && !isServiceLink(name, value)) {
             variable(name, value);
           }
         });

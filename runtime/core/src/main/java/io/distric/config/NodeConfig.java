@@ -12,6 +12,7 @@ import java.util.Map;
  * @param evaluate section {@code evaluate}
  * @param coordinate section {@code coordinate}
  * @param execute section {@code execute}
+ * @param secrets section {@code secrets}
  * @param replica section {@code replica}
  * @param journal section {@code journal}
  * @param history section {@code history}
@@ -35,6 +36,7 @@ public record NodeConfig(
     EvaluateConfig evaluate,
     CoordinateConfig coordinate,
     ExecuteConfig execute,
+    SecretsConfig secrets,
     ReplicaConfig replica,
     JournalConfig journal,
     HistoryConfig history,
@@ -65,6 +67,7 @@ public record NodeConfig(
         evaluate,
         coordinate,
         execute,
+        secrets,
         replica,
         journal,
         history,

@@ -2,6 +2,7 @@ package io.distric.task;
 
 import io.distric.config.ExecuteConfig;
 import io.distric.task.api.PlacementStrategy;
+import io.distric.task.api.SecretStore;
 import io.distric.task.api.TaskPlugin;
 import java.io.IOException;
 import java.net.MalformedURLException;
@@ -98,7 +99,9 @@ final class PluginFolder {
   private static void load(Path jar, TaskRegistry registry) throws IOException {
     List<TaskPlugin> plugins = services(jar, TaskPlugin.class);
     plugins.forEach(plugin -> registry.add(plugin, jar.toString()));
-    if (plugins.isEmpty() && services(jar, PlacementStrategy.class).isEmpty()) {
+    List<SecretStore> stores = services(jar, SecretStore.class);
+    stores.forEach(registry::add);
+    if (plugins.isEmpty() && stores.isEmpty() && services(jar, PlacementStrategy.class).isEmpty()) {
       registry.problem("cannot load task plugin " + jar + ": " + NO_TASKS);
     }
   }

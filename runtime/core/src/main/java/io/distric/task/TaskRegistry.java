@@ -1,12 +1,18 @@
 package io.distric.task;
 
 import io.distric.config.ExecuteConfig;
+import io.distric.config.NodeConfig;
+import io.distric.config.SecretsConfig;
+import io.distric.secret.Secrets;
+import io.distric.task.api.SecretStore;
 import io.distric.task.api.TaskPlugin;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +26,27 @@ public final class TaskRegistry {
 
   private final List<String> problems = new ArrayList<>();
 
+  private final List<SecretStore> stores = new ArrayList<>();
+  private Secrets secrets = Secrets.NONE;
+
   private TaskRegistry() {}
+
+  /** Loads the task types of a node, with its secrets and the secret stores of plugins. */
+  public static TaskRegistry load(NodeConfig config) {
+    return load(config, List.of());
+  }
+
+  /** Loads like {@link #load(NodeConfig)}, and adds plugins of the application. */
+  public static TaskRegistry load(NodeConfig config, List<TaskPlugin> more) {
+    TaskRegistry registry = load(config.execute(), more);
+    try {
+      ServiceLoader.load(SecretStore.class).forEach(registry::add);
+    } catch (ServiceConfigurationError e) {
+      registry.problem("cannot load a secret store: " + PluginFolder.reason(e));
+    }
+    registry.secrets = new Secrets(config.secrets(), SecretsConfig.variables(), registry.stores);
+    return registry;
+  }
 
   /**
    * Loads the built-in tasks and the plugins in {@code pluginsDir}. Plugins that cannot be loaded
@@ -50,6 +76,11 @@ public final class TaskRegistry {
       new PluginFolder(config).load(registry);
     }
     return registry;
+  }
+
+  /** Returns the secrets of this process. */
+  public Secrets secrets() {
+    return secrets;
   }
 
   /** Returns the plugin of a task type, or null. */
@@ -102,6 +133,10 @@ public final class TaskRegistry {
     } else {
       origins.put(type, origin);
     }
+  }
+
+  void add(SecretStore store) {
+    stores.add(store);
   }
 
   void problem(String sentence) {

@@ -195,7 +195,7 @@ public final class Node implements RunningNode {
     long startedAt = System.currentTimeMillis();
     DiskWatch disk = openFolder();
     identify();
-    TaskRegistry tasks = TaskRegistry.load(config.execute());
+    TaskRegistry tasks = TaskRegistry.load(config);
     tasks.problems().forEach(LOG::warn);
     // The journals close last, but open after the decision whether the data is used.
     OpenResources journals = new OpenResources();

@@ -241,6 +241,7 @@ final class AdminServer implements AutoCloseable {
         plain.evaluate(),
         plain.coordinate(),
         plain.execute(),
+        plain.secrets(),
         plain.replica(),
         plain.journal(),
         plain.history(),

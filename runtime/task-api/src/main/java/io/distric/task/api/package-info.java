@@ -1,2 +1,4 @@
-/** The interfaces for task plugins and placement strategies. They have no dependencies. */
+/**
+ * The interfaces for task plugins, placement strategies and secret stores, without dependencies.
+ */
 package io.distric.task.api;
