@@ -61,7 +61,7 @@ enum Kind {
 
   static Kind of(Builtin function) {
     return switch (function) {
-      case IS_VALID -> BOOLEAN;
+      case IS_VALID, FROM_ENDPOINT -> BOOLEAN;
       case NOW, TODAY, TIMESTAMP -> TIME;
       case DURATION -> DURATION;
       case LOWER, UPPER, TRIM, TEXT -> TEXT;
@@ -73,7 +73,7 @@ enum Kind {
   /** The type that all arguments of a function must have. */
   static Kind argumentOf(Builtin function) {
     return switch (function) {
-      case LOWER, UPPER, TRIM -> TEXT;
+      case LOWER, UPPER, TRIM, FROM_ENDPOINT -> TEXT;
       case ROUND, FLOOR, CEIL, ABS -> NUMBER;
       case NOW, IS_VALID, TODAY, TIMESTAMP, DURATION, TEXT, LENGTH, NUMBER, MIN, MAX, SUM -> ANY;
     };

@@ -235,6 +235,8 @@ final class ExpressionWriter {
       names.now(this);
     } else if (builtin == Builtin.IS_VALID) {
       names.valid(this);
+    } else if (builtin == Builtin.FROM_ENDPOINT && call.arguments().size() == 1) {
+      names.fromEndpoint(this, call.arguments().getFirst());
     } else {
       constant(builtin, ClassDescriptors.BUILTIN);
       names.now(this);

@@ -37,6 +37,11 @@ interface NameWriter {
   /** Pushes the value of {@code now()}. */
   void now(ExpressionWriter code);
 
+  /** Pushes the value of {@code from_endpoint(name)}. */
+  default void fromEndpoint(ExpressionWriter code, Expr name) {
+    code.constant(Value.Missing.MISSING, VALUE);
+  }
+
   /** Pushes the value of {@code is_valid()}. */
   default void valid(ExpressionWriter code) {
     code.constant(Value.Missing.MISSING, VALUE);

@@ -108,6 +108,13 @@ record RuleNameWriter(
     }
   }
 
+  @Override
+  public void fromEndpoint(ExpressionWriter code, Expr name) {
+    code.builder().aload(0);
+    code.value(name);
+    code.builder().invokevirtual(SLOTS, "isFrom", MethodTypeDesc.of(VALUE, VALUE));
+  }
+
   /** Returns the slot that holds exactly this field, or -1 if there is none. */
   int directSlot(Expr.Path path) {
     if (isNamed(path)) {

@@ -13,6 +13,7 @@ public final class FunctionDocs {
     return switch (function) {
       case NOW -> "now(): timestamp";
       case IS_VALID -> "is_valid(): boolean";
+      case FROM_ENDPOINT -> "from_endpoint(name: string): boolean";
       case TODAY -> "today(): timestamp";
       case ROUND -> "round(x: decimal, places?: int): decimal";
       case FLOOR -> "floor(x: decimal): decimal";
@@ -38,6 +39,8 @@ public final class FunctionDocs {
       case NOW -> "The receive time of the message, which is the same for all rules.";
       case IS_VALID ->
           "Whether the message has the fields and types of its schema. Only rules can call it.";
+      case FROM_ENDPOINT ->
+          "Whether this endpoint has received and verified the message. Only rules can call it.";
       case TODAY -> "Midnight (UTC) of the day of `now()`.";
       case ROUND -> "Rounds half up to a whole number, or to the given number of decimal places.";
       case FLOOR -> "The number, rounded down to a whole number.";

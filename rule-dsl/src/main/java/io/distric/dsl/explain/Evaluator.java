@@ -115,6 +115,11 @@ record Evaluator(RuleVariables names) {
     if (call.function().equals("is_valid")) {
       return names.valid();
     }
+    if (call.function().equals("from_endpoint") && call.arguments().size() == 1) {
+      return Value.Bool.of(
+          value(call.arguments().getFirst()) instanceof Value.Text(var name)
+              && name.equals(names.endpoint()));
+    }
     return Builtin.named(call.function())
         .map(builtin -> builtin.apply(names.now(), values(call.arguments())))
         .orElse(Value.Missing.MISSING);

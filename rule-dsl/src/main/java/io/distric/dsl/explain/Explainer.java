@@ -49,6 +49,7 @@ public final class Explainer {
   private final ChainProgress chains;
   private final boolean mvel;
   private final Map<String, Value> shared = new HashMap<>();
+  private @Nullable String endpoint;
 
   /**
    * Creates an explainer for a model.
@@ -73,6 +74,15 @@ public final class Explainer {
     model.tables().forEach(table -> shared.put(table.name(), TableRows.of(table)));
     expanded.constants().forEach(e -> shared.put(e.key(), before.value(e.value())));
     expanded.lists().forEach(e -> shared.put(e.key(), before.value(e.value())));
+  }
+
+  /**
+   * Sets the endpoint for which {@code from_endpoint} is true in the following explanations.
+   *
+   * @param name null for messages of other senders
+   */
+  public void setEndpoint(@Nullable String name) {
+    endpoint = name;
   }
 
   public boolean contains(String ruleId) {
@@ -111,12 +121,13 @@ public final class Explainer {
       byte[] json, long now, @Nullable String type, Set<String> requested) throws MalformedMessage {
     MessageView view = matcher.newView();
     view.readData(json, 0, json.length, now, type);
+    view.setEndpoint(endpoint);
     Matches matches = matcher.newMatches();
     matcher.match(view, matches);
     Fields message = (Fields) Json.trusted(json, 0, json.length);
     Value time = new Value.Time(Instant.ofEpochMilli(now));
     RuleVariables names =
-        new RuleVariables(shared, message, time, view.violations().isEmpty(), mvel);
+        new RuleVariables(shared, message, time, view.violations().isEmpty(), mvel).from(endpoint);
     String schema = schema(names, type);
     chains.begin();
     Set<String> matched =

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param fields schema of the rule's messages
  * @param now time of the message
  * @param valid whether the message has the types of its schema
+ * @param endpoint the endpoint that has received the message, or null
  * @param mvel whether MVEL expressions are allowed; otherwise they are missing
  */
 record RuleVariables(
@@ -35,17 +36,24 @@ record RuleVariables(
     Optional<Schema> fields,
     Value now,
     Value valid,
+    @Nullable String endpoint,
     boolean mvel) {
 
   /** The names outside of rules. */
   RuleVariables(Map<String, Value> shared, Fields message, Value now, boolean valid, boolean mvel) {
-    this(shared, Map.of(), message, Optional.empty(), now, Value.Bool.of(valid), mvel);
+    this(shared, Map.of(), message, Optional.empty(), now, Value.Bool.of(valid), null, mvel);
+  }
+
+  /** Returns the names for a message of an endpoint. */
+  RuleVariables from(@Nullable String name) {
+    return new RuleVariables(shared, lets, message, fields, now, valid, name, mvel);
   }
 
   /** Returns the names in a rule. Each of its variables can use those above it. */
   RuleVariables with(List<Expr.Entry> added, Optional<Schema> schema) {
     Map<String, Value> computed = new HashMap<>();
-    RuleVariables names = new RuleVariables(shared, computed, message, schema, now, valid, mvel);
+    RuleVariables names =
+        new RuleVariables(shared, computed, message, schema, now, valid, endpoint, mvel);
     added.forEach(let -> computed.put(let.key(), new Evaluator(names).value(let.value())));
     return names;
   }
@@ -67,7 +75,7 @@ record RuleVariables(
 
   private RuleVariables edited(Expr.Path path, Value value) {
     Fields changed = MessageEdits.applied(message, Effect.target(path), value);
-    return new RuleVariables(shared, lets, changed, fields, now, valid, mvel);
+    return new RuleVariables(shared, lets, changed, fields, now, valid, endpoint, mvel);
   }
 
   /** The value of a path without {@code [*]}. */

@@ -32,6 +32,15 @@ public interface MessageView {
   }
 
   /**
+   * Sets the endpoint for which {@code from_endpoint} is true. Call it after the message is read.
+   *
+   * @param name the endpoint that has verified the message, or null
+   */
+  default void setEndpoint(@Nullable String name) {
+    // Only the views of compiled rules evaluate functions.
+  }
+
+  /**
    * Returns the fields that violate the schema of the message. {@link Matcher#match} finds them.
    */
   default List<Violation> violations() {

@@ -44,7 +44,10 @@ public enum Builtin {
   TEXT(1, 1, (_, arguments) -> Functions.text(arguments[0])),
   NUMBER(1, 1, (_, arguments) -> Functions.number(arguments[0])),
   TIMESTAMP(1, 1, (_, arguments) -> Functions.timestamp(arguments[0])),
-  DURATION(1, 1, (_, arguments) -> Functions.duration(arguments[0]));
+  DURATION(1, 1, (_, arguments) -> Functions.duration(arguments[0])),
+
+  /** Rules evaluate this call themselves, because it needs the sender of the message. */
+  FROM_ENDPOINT(1, 1, (_, _) -> MISSING);
 
   private static final Map<String, Builtin> BY_NAME = new TreeMap<>();
 

@@ -1,5 +1,6 @@
 package io.distric.catalog;
 
+import io.distric.access.EndpointClients;
 import io.distric.api.Event;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
@@ -86,6 +87,7 @@ public final class MessageExplainer {
     lock.lock();
     try {
       VersionExplainer used = explainerFor(accepted.catalogVersion());
+      used.explainer.setEndpoint(EndpointClients.endpoint(accepted.client()));
       byte[] message = asSent(kept);
       List<Explanation> rules =
           rule.isEmpty()

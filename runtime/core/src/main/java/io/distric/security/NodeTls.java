@@ -1,6 +1,7 @@
 package io.distric.security;
 
 import io.distric.access.Client;
+import io.distric.access.EndpointClients;
 import io.distric.access.Role;
 import io.distric.config.NodeConfig;
 import io.distric.config.TlsConfig;
@@ -162,7 +163,9 @@ public final class NodeTls {
     SortedSet<String> matching = new TreeSet<>();
     for (ClientRole each : clients) {
       for (String name : names) {
-        if (CertificateNames.match(List.of(each.pattern()), List.of(name))) {
+        // An authority can sign a malformed DNS name that is the client name of an endpoint.
+        if (EndpointClients.endpoint(name) == null
+            && CertificateNames.match(List.of(each.pattern()), List.of(name))) {
           roles.add(each.role());
           matching.add(name);
         }

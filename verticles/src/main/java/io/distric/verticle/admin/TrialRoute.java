@@ -27,7 +27,7 @@ final class TrialRoute implements Routes {
   private static final int RULES_BYTES_MAX = 1 << 20;
 
   private static final Set<String> KEYS =
-      Set.of("message", "type", "now", "explain", "rules", "format", "alone");
+      Set.of("message", "type", "endpoint", "now", "explain", "rules", "format", "alone");
   private static final Set<Role> AUTHORS = Set.of(Role.AUTHOR, Role.ADMIN);
 
   private final MessageTrials trials;
@@ -58,6 +58,7 @@ final class TrialRoute implements Routes {
             new MessageTrials.Request(
                 Json.write(message),
                 type,
+                value(body, "endpoint") == null ? null : body.text("endpoint"),
                 now(body),
                 rules(client, body),
                 !explain.equals("none")));

@@ -1,5 +1,6 @@
 package io.distric.verticle.evaluate;
 
+import io.distric.access.EndpointClients;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.MessageView;
 import io.distric.protocol.InboundMessage;
@@ -77,6 +78,7 @@ final class MessageReader {
       } else {
         view.readJson(json.bytes(), json.offset(), json.length(), now, json.type());
       }
+      view.setEndpoint(EndpointClients.endpoint(json.client()));
     } catch (MalformedMessage e) {
       throw sent.format() == InboundMessage.Format.JSON ? e : asJson(e);
     }

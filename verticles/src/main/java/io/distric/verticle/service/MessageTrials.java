@@ -56,6 +56,7 @@ public final class MessageTrials {
    *
    * @param message a JSON object in UTF-8
    * @param type declared type of the message, or null
+   * @param endpoint the endpoint for which {@code from_endpoint} is true, or null
    * @param now value of {@code now()} in milliseconds since the epoch. Empty: the current time
    * @param rules rules that are not stored; null: use the active catalog as it is
    * @param explain whether to explain the rules
@@ -64,6 +65,7 @@ public final class MessageTrials {
   public record Request(
       byte[] message,
       @Nullable String type,
+      @Nullable String endpoint,
       OptionalLong now,
       @Nullable Rules rules,
       boolean explain) {}
@@ -134,6 +136,7 @@ public final class MessageTrials {
     long now = request.now().orElseGet(clock::millis);
     MessageView view = catalog.matcher().newView();
     view.readJson(request.message(), 0, request.message().length, now, request.type());
+    view.setEndpoint(request.endpoint());
     Matches matches = catalog.matcher().newMatches();
     catalog.matcher().match(view, matches);
     List<Violation> violations = List.copyOf(view.violations());
@@ -148,12 +151,16 @@ public final class MessageTrials {
         refusal = ProblemCode.BAD_START.problem(String.valueOf(e.getMessage()));
       }
     }
-    List<Explanation> explanations =
-        request.explain()
-            ? explainer(request, catalog).all(request.message(), now, request.type())
-            : List.of();
+    List<Explanation> explanations = request.explain() ? explain(request, catalog, now) : List.of();
     return new MessageTrial(
         catalog, rules.warnings(), matches, violations, runs, refusal, explanations);
+  }
+
+  private List<Explanation> explain(Request request, ActiveCatalog catalog, long now)
+      throws MalformedMessage {
+    Explainer explainer = explainer(request, catalog);
+    explainer.setEndpoint(request.endpoint());
+    return explainer.all(request.message(), now, request.type());
   }
 
   private Explainer explainer(Request request, ActiveCatalog catalog) {

@@ -76,6 +76,7 @@ public final class MessageSlots {
   private int ownLength;
   private long now;
   private @Nullable Value nowValue;
+  private @Nullable String endpoint;
 
   public MessageSlots(int size) {
     cells = new long[size * STRIDE];
@@ -91,6 +92,7 @@ public final class MessageSlots {
     bytes = source;
     now = time;
     nowValue = null;
+    endpoint = null;
     ownLength = 0;
     inexact = false;
     isEdited = false;
@@ -101,6 +103,16 @@ public final class MessageSlots {
       forget(filled.other(i));
     }
     filled.clear();
+  }
+
+  /** Sets the endpoint that has received the message, or null. */
+  public void setEndpoint(@Nullable String name) {
+    endpoint = name;
+  }
+
+  /** Returns the value of {@code from_endpoint(name)}. */
+  public Value isFrom(Value name) {
+    return Value.Bool.of(name instanceof Value.Text(var text) && text.equals(endpoint));
   }
 
   private void forget(int slot) {

@@ -68,6 +68,11 @@ final class SlotView implements MessageView {
   }
 
   @Override
+  public void setEndpoint(@Nullable String name) {
+    slots.setEndpoint(name);
+  }
+
+  @Override
   public @Nullable String messageId() {
     return slots.kind(SlotTable.MESSAGE_ID) == MessageSlots.MISSING
         ? null

@@ -1,0 +1,26 @@
+package io.distric.access;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The client names of endpoints: {@code /hooks/NAME}. The name alone decides whether a message is
+ * from an endpoint, so no other client may have such a name. Names of keys and sources begin with a
+ * letter or digit. In certificates, a slash is not valid at the beginning of a DNS name or URI.
+ */
+public final class EndpointClients {
+
+  /** Beginning of the client names, and of the paths in the HTTP API. */
+  public static final String PREFIX = "/hooks/";
+
+  private EndpointClients() {}
+
+  /** Returns the client name of an endpoint. */
+  public static String name(String endpoint) {
+    return PREFIX + endpoint;
+  }
+
+  /** Returns the endpoint that has a client name, or null for other clients. */
+  public static @Nullable String endpoint(String client) {
+    return client.startsWith(PREFIX) ? client.substring(PREFIX.length()) : null;
+  }
+}
