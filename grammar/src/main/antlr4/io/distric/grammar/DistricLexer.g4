@@ -89,6 +89,16 @@ NO: 'no';
 MATCH: 'match';
 FAULT: 'error';
 
+/* Keywords that are also valid wherever a name is. The first three begin a declaration. */
+ENDPOINT: 'endpoint';
+CONNECTION: 'connection';
+WINDOW: 'window';
+LIVE: 'live';
+SIGNAL: 'signal';
+REPLY: 'reply';
+ADD: 'add';
+FAIL: 'fail';
+
 EQUAL: '==';
 NOT_EQUAL: '!=';
 LESS_OR_EQUAL: '<=';
@@ -108,6 +118,7 @@ PLUS: '+';
 MINUS: '-';
 STAR: '*';
 SLASH: '/';
+REMAINDER: '%';
 LEFT_PARENTHESIS: '(';
 RIGHT_PARENTHESIS: ')';
 LEFT_BRACKET: '[';

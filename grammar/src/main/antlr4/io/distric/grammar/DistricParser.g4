@@ -19,6 +19,7 @@ oneRuleClause: ruleClause EOF;
 oneChainClause: chainClause EOF;
 oneWorkflowClause: workflowClause EOF;
 oneTestClause: testClause EOF;
+oneSetting: setting EOF;
 oneField: fieldDeclaration EOF;
 
 declaration
@@ -26,14 +27,17 @@ declaration
   | SCHEMA id (MATCH expr)? (KEY path)? LEFT_BRACE fieldDeclaration* RIGHT_BRACE # schema
   | CONST id ASSIGN expr                                                    # constantValue
   | LIST id ASSIGN expr                                                     # namedList
-  | TABLE id (FROM plainText)? KEY id (ROWS expr)?                          # table
+  | TABLE id (FROM plainText)? KEY id (COMMA id)* (ROWS expr | LIVE)?        # table
   | MACRO id (LEFT_PARENTHESIS (id (COMMA id)*)? RIGHT_PARENTHESIS)? ASSIGN expr # macro
   | RULE id plainText? LEFT_BRACE ruleClause* RIGHT_BRACE                   # rule_
   | CHAIN id plainText? LEFT_BRACE chainClause* RIGHT_BRACE                 # chain
   | WORKFLOW id plainText? LEFT_BRACE workflowClause* RIGHT_BRACE           # workflow
   | SCHEDULE id plainText plainText? (ZONE plainText)? RUN qualified map? with? # schedule
   | TEST plainText LEFT_BRACE testClause* RIGHT_BRACE                       # test_
+  | (ENDPOINT | CONNECTION | WINDOW) id plainText? LEFT_BRACE setting* RIGHT_BRACE # configured
   ;
+
+setting: (word | clauseWord) (name COLON)? expr (COMMA expr)*;
 
 fieldDeclaration: fieldName QUESTION? COLON type (ASSIGN expr)? COMMA?;
 
@@ -50,6 +54,9 @@ ruleClause
   | REMOVE path                                                             # ruleRemove
   | RUN qualified map? with?                                                # ruleRun
   | EMIT plainText map?                                                     # ruleEmit
+  | SIGNAL qualified (DOT (name | plainText))? map? with?                   # ruleSignal
+  | REPLY map                                                               # ruleReply
+  | ADD id expr                                                             # ruleAdd
   | STOP                                                                    # ruleStop
   ;
 
@@ -65,6 +72,7 @@ workflowClause
   | (CONFIGURATION | DEFAULTS) map                                          # workflowDefaults
   | ON FAILURE LEFT_BRACE (COMPENSATE | step)* RIGHT_BRACE                  # workflowFailure
   | OUTPUT map                                                              # workflowOutput
+  | KEY expr                                                                # workflowKey
   | step                                                                    # workflowStep
   ;
 
@@ -75,6 +83,7 @@ step
   | FOREACH id COLON id IN expr stepPart* block                             # foreachStep
   | REPEAT id COLON UNTIL expr stepPart* block                              # repeatStep
   | WAIT id COLON expr stepPart*                                            # waitStep
+  | FAIL id COLON expr stepPart*                                            # failStep
   ;
 
 stepPart
@@ -119,7 +128,7 @@ comparator
 
 coalescing: sum (COALESCE sum)*;
 sum: product ((PLUS | MINUS) product)*;
-product: signed ((STAR | SLASH) signed)*;
+product: signed ((STAR | SLASH | REMAINDER) signed)*;
 signed: MINUS signed | postfix;
 postfix: primary suffix*;
 
@@ -150,7 +159,7 @@ primary
 
 map: LEFT_BRACE (pair (COMMA pair)* COMMA?)? RIGHT_BRACE;
 arguments: expr (COMMA expr)* COMMA?;
-argument: (name COLON)? expr;
+argument: (name COLON | name ANSWER)? expr;
 pair: (name | text | RAW_TEXT) COLON expr;
 
 literal
@@ -173,30 +182,32 @@ type
   ;
 
 /** Excludes keywords that could continue the default value of the previous field. */
-fieldName: NAME | QUOTED_NAME | MISSING | PRESENT | clauseWord | declarationWord | plainText;
+fieldName: word | QUOTED_NAME | MISSING | PRESENT | clauseWord | declarationWord | plainText;
 
 typeName: NAME | LIST;
 plainText: text | RAW_TEXT;
 
 /** The id of a declaration: a name, or any text in quotes. */
-id: NAME | QUOTED_NAME | plainText | clauseWord;
+id: word | QUOTED_NAME | plainText | clauseWord;
 
 /** A task type or the id of a workflow: names joined by dots, or any text in quotes. */
-qualified: (NAME | QUOTED_NAME | clauseWord) (DOT name)* | plainText;
+qualified: (word | QUOTED_NAME | clauseWord) (DOT name)* | plainText;
 
 // For places where the next clause can follow. Names that are keywords need quotes there.
-plainId: NAME | QUOTED_NAME | CONFIGURATION | plainText;
-plainName: (NAME | QUOTED_NAME | CONFIGURATION) (DOT name)* | plainText;
+plainId: word | QUOTED_NAME | CONFIGURATION | plainText;
+plainName: (word | QUOTED_NAME | CONFIGURATION) (DOT name)* | plainText;
 
 /** The first name of a path. Excludes keywords with a meaning at the beginning of an expression. */
 reference
-  : NAME | QUOTED_NAME
+  : word | QUOTED_NAME
   | BETWEEN | MATCHES | CONTAINS | STARTS_WITH | ENDS_WITH | MISSING | PRESENT
   | clauseWord | declarationWord
   ;
 
 /** A name after a dot, or a key. It can be any keyword. */
 name: reference | AND | OR | NOT | IN | IS | NULL | TRUE | FALSE;
+
+word: NAME | ENDPOINT | CONNECTION | WINDOW | LIVE | SIGNAL | REPLY | ADD | FAIL;
 
 declarationWord
   : PACKAGE | SCHEMA | CONST | LIST | TABLE | MACRO | RULE | CHAIN | WORKFLOW | SCHEDULE | TEST

@@ -29,6 +29,17 @@ public enum Clause {
   WORKFLOW(Parent.FILE, "workflow", "workflows", "Runs tasks, with retries and compensation."),
   SCHEDULE(Parent.FILE, "schedule", "schedules", "Starts a workflow at given times."),
   TEST(Parent.FILE, "test", "tests", "Tests rules and workflows with example messages."),
+  ENDPOINT(Parent.FILE, "endpoint", "endpoints", "Receives signed webhooks at `POST /hooks/NAME`."),
+  CONNECTION(
+      Parent.FILE,
+      "connection",
+      "connections",
+      "Names the address and authentication of a server, for HTTP tasks."),
+  WINDOW(
+      Parent.FILE,
+      "window",
+      "windows",
+      "Counts and sums recent messages by a key: `per_card.count`."),
 
   ON(Parent.RULE, "on", "on", "Evaluates the rule only for messages of this schema."),
   PRIORITY(
@@ -58,6 +69,14 @@ public enum Clause {
   REMOVE(Parent.RULE, "remove", "remove", "Removes a field for later rules and for workflows."),
   RUN(Parent.RULE, "run", "actions", "Starts a workflow with these parameters."),
   EMIT(Parent.RULE, "emit", "actions", "Publishes an event to the event streams."),
+  SIGNAL(
+      Parent.RULE,
+      "signal",
+      "actions",
+      "Sends a signal to the instance with a business key: `signal order.shipped with { key:"
+          + " order_id }`."),
+  ADD(Parent.RULE, "add", "actions", "Adds points to a score, which begins at 0: `add risk 50`."),
+  REPLY(Parent.RULE, "reply", "actions", "Puts values into the field `reply` of the receipt."),
   STOP(Parent.RULE, "stop", "actions", "Skips all later rules, also with the same priority."),
   RUN_WITH(Parent.RUN, "with", "", "Options, such as `timeout` and `retry`."),
 
@@ -148,8 +167,12 @@ public enum Clause {
   /** Keywords that only occur inside clauses. */
   public static final Set<String> INNER_KEYWORDS =
       Set.of(
-          "version from key rows failure compensate case else until zone no match error"
+          "version from key rows failure compensate case else until zone no match error live fail"
               .split(" "));
+
+  /** Keywords that are also valid wherever a name is. */
+  public static final Set<String> ALSO_NAMES =
+      Set.of("endpoint connection window live signal reply add fail".split(" "));
 
   /** The clauses of a rule that have a default value. */
   public static final List<Clause> WITH_DEFAULT =

@@ -33,6 +33,7 @@ public final class CommentPlaces {
         each("mocks/", test.mocks(), places);
         each("expect/", test.expectations(), places);
       }
+      case Configured configured -> configured.settings().forEach(it -> places.add(it.place()));
       case Table _, Macro _, Schedule _ -> {}
     }
     return places;

@@ -1,7 +1,9 @@
 package io.distric.dsl.ast;
 
 import io.distric.dsl.source.Span;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** An action of a rule. The actions of a rule run in the order of the file. */
 public sealed interface Effect {
@@ -64,6 +66,35 @@ public sealed interface Effect {
       data = List.copyOf(data);
     }
   }
+
+  /**
+   * Sends a signal to the instance of a workflow that has a business key.
+   *
+   * @param key the business key
+   * @param keep how long the signal waits for an instance that has not started yet
+   */
+  record Signal(
+      String workflow,
+      String name,
+      List<Expr.Entry> payload,
+      Optional<Expr> key,
+      Optional<Duration> keep,
+      Span span)
+      implements Effect {
+    public Signal {
+      payload = List.copyOf(payload);
+    }
+  }
+
+  /** Puts values into the receipt. A field that an earlier action has given stays as it is. */
+  record Reply(List<Expr.Entry> fields, Span span) implements Effect {
+    public Reply {
+      fields = List.copyOf(fields);
+    }
+  }
+
+  /** Adds points to a score, which begins at 0 for each message: {@code add risk 50}. */
+  record Add(String score, Expr points, Span span) implements Effect {}
 
   /** Ends the evaluation of the message. Later rules are skipped. */
   record Stop(Span span) implements Effect {}

@@ -20,6 +20,7 @@ import java.util.function.Function;
  * @param workflows graphs of tasks, which rules and schedules start
  * @param schedules times at which workflows start
  * @param tests tests of rules and workflows
+ * @param configured endpoints, connections and windows
  */
 public record Model(
     Header header,
@@ -32,7 +33,8 @@ public record Model(
     List<Chain> chains,
     List<Workflow> workflows,
     List<Schedule> schedules,
-    List<Test> tests) {
+    List<Test> tests,
+    List<Configured> configured) {
 
   /** A model without declarations. */
   public static final Model EMPTY =
@@ -61,18 +63,79 @@ public record Model(
     workflows = List.copyOf(workflows);
     schedules = List.copyOf(schedules);
     tests = List.copyOf(tests);
+    configured = configured.stream().sorted(Comparator.comparing(Configured::kind)).toList();
+  }
+
+  /** A model without endpoints, connections and windows. */
+  public Model(
+      Header header,
+      List<Schema> schemas,
+      List<Expr.Entry> constants,
+      List<Expr.Entry> lists,
+      List<Table> tables,
+      List<Macro> macros,
+      List<Rule> rules,
+      List<Chain> chains,
+      List<Workflow> workflows,
+      List<Schedule> schedules,
+      List<Test> tests) {
+    this(
+        header, schemas, constants, lists, tables, macros, rules, chains, workflows, schedules,
+        tests, List.of());
+  }
+
+  public List<Configured> configured(Configured.Kind kind) {
+    return configured.stream().filter(it -> it.kind() == kind).toList();
+  }
+
+  public List<Configured> endpoints() {
+    return configured(Configured.Kind.ENDPOINT);
+  }
+
+  public List<Configured> connections() {
+    return configured(Configured.Kind.CONNECTION);
+  }
+
+  public List<Configured> windows() {
+    return configured(Configured.Kind.WINDOW);
+  }
+
+  public Model withConfigured(List<Configured> others) {
+    return new Model(
+        header, schemas, constants, lists, tables, macros, rules, chains, workflows, schedules,
+        tests, others);
   }
 
   public Model withHeader(Header others) {
     return new Model(
-        others, schemas, constants, lists, tables, macros, rules, chains, workflows, schedules,
-        tests);
+        others,
+        schemas,
+        constants,
+        lists,
+        tables,
+        macros,
+        rules,
+        chains,
+        workflows,
+        schedules,
+        tests,
+        configured);
   }
 
   public Model withSchemas(List<Schema> others) {
     return new Model(
-        header, others, constants, lists, tables, macros, rules, chains, workflows, schedules,
-        tests);
+        header,
+        others,
+        constants,
+        lists,
+        tables,
+        macros,
+        rules,
+        chains,
+        workflows,
+        schedules,
+        tests,
+        configured);
   }
 
   /**
@@ -85,53 +148,146 @@ public record Model(
 
   public Model withConstants(List<Expr.Entry> others) {
     return new Model(
-        header, schemas, others, lists, tables, macros, rules, chains, workflows, schedules, tests);
+        header,
+        schemas,
+        others,
+        lists,
+        tables,
+        macros,
+        rules,
+        chains,
+        workflows,
+        schedules,
+        tests,
+        configured);
   }
 
   public Model withLists(List<Expr.Entry> others) {
     return new Model(
-        header, schemas, constants, others, tables, macros, rules, chains, workflows, schedules,
-        tests);
+        header,
+        schemas,
+        constants,
+        others,
+        tables,
+        macros,
+        rules,
+        chains,
+        workflows,
+        schedules,
+        tests,
+        configured);
   }
 
   public Model withTables(List<Table> others) {
     return new Model(
-        header, schemas, constants, lists, others, macros, rules, chains, workflows, schedules,
-        tests);
+        header,
+        schemas,
+        constants,
+        lists,
+        others,
+        macros,
+        rules,
+        chains,
+        workflows,
+        schedules,
+        tests,
+        configured);
   }
 
   public Model withMacros(List<Macro> others) {
     return new Model(
-        header, schemas, constants, lists, tables, others, rules, chains, workflows, schedules,
-        tests);
+        header,
+        schemas,
+        constants,
+        lists,
+        tables,
+        others,
+        rules,
+        chains,
+        workflows,
+        schedules,
+        tests,
+        configured);
   }
 
   public Model withRules(List<Rule> others) {
     return new Model(
-        header, schemas, constants, lists, tables, macros, others, chains, workflows, schedules,
-        tests);
+        header,
+        schemas,
+        constants,
+        lists,
+        tables,
+        macros,
+        others,
+        chains,
+        workflows,
+        schedules,
+        tests,
+        configured);
   }
 
   public Model withChains(List<Chain> others) {
     return new Model(
-        header, schemas, constants, lists, tables, macros, rules, others, workflows, schedules,
-        tests);
+        header,
+        schemas,
+        constants,
+        lists,
+        tables,
+        macros,
+        rules,
+        others,
+        workflows,
+        schedules,
+        tests,
+        configured);
   }
 
   public Model withWorkflows(List<Workflow> others) {
     return new Model(
-        header, schemas, constants, lists, tables, macros, rules, chains, others, schedules, tests);
+        header,
+        schemas,
+        constants,
+        lists,
+        tables,
+        macros,
+        rules,
+        chains,
+        others,
+        schedules,
+        tests,
+        configured);
   }
 
   public Model withSchedules(List<Schedule> others) {
     return new Model(
-        header, schemas, constants, lists, tables, macros, rules, chains, workflows, others, tests);
+        header,
+        schemas,
+        constants,
+        lists,
+        tables,
+        macros,
+        rules,
+        chains,
+        workflows,
+        others,
+        tests,
+        configured);
   }
 
   public Model withTests(List<Test> others) {
     return new Model(
-        header, schemas, constants, lists, tables, macros, rules, chains, workflows, schedules,
-        others);
+        header,
+        schemas,
+        constants,
+        lists,
+        tables,
+        macros,
+        rules,
+        chains,
+        workflows,
+        schedules,
+        others,
+        configured);
   }
 
   /**
@@ -155,7 +311,8 @@ public record Model(
         all(declared, Chain.class),
         all(declared, Workflow.class),
         all(declared, Schedule.class),
-        all(declared, Test.class));
+        all(declared, Test.class),
+        all(declared, Configured.class));
   }
 
   private static <T> List<T> all(List<? extends Commented<?>> declared, Class<T> type) {
@@ -176,7 +333,8 @@ public record Model(
         .withChains(all(models, Model::chains))
         .withWorkflows(all(models, Model::workflows))
         .withSchedules(all(models, Model::schedules))
-        .withTests(all(models, Model::tests));
+        .withTests(all(models, Model::tests))
+        .withConfigured(all(models, Model::configured));
   }
 
   private static <T> List<T> all(List<Model> models, Function<Model, List<T>> part) {

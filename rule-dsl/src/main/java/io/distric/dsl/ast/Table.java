@@ -9,21 +9,35 @@ import java.util.Optional;
  *
  * @param name unique in a catalog
  * @param from CSV file with the rows, relative to the source; empty if the source contains the rows
- * @param key name of the column with the keys
+ * @param keys names of the columns that form the key, at least one
+ * @param live whether the rows are changed through the API, and are not a part of the catalog
  * @param rows the rows, in order; empty until the CSV file has been read
  */
 public record Table(
     String name,
     Optional<String> from,
-    String key,
+    List<String> keys,
+    boolean live,
     List<Expr.MapOf> rows,
     Comments comments,
     Span span)
     implements Commented<Table> {
 
   public Table {
+    keys = List.copyOf(keys);
     // CompactRows is immutable too, and a copy would need ten times the memory.
     rows = rows instanceof CompactRows ? rows : List.copyOf(rows);
+  }
+
+  /** A table of the catalog whose key is one column. */
+  public Table(
+      String name,
+      Optional<String> from,
+      String key,
+      List<Expr.MapOf> rows,
+      Comments comments,
+      Span span) {
+    this(name, from, List.of(key), false, rows, comments, span);
   }
 
   /** A table without comments. */
@@ -31,12 +45,17 @@ public record Table(
     this(name, from, key, rows, Comments.NONE, span);
   }
 
+  /** The first column of the key. */
+  public String key() {
+    return keys.getFirst();
+  }
+
   @Override
   public Table withComments(Comments others) {
-    return new Table(name, from, key, rows, others, span);
+    return new Table(name, from, keys, live, rows, others, span);
   }
 
   public Table withRows(List<Expr.MapOf> others) {
-    return new Table(name, from, key, others, comments, span);
+    return new Table(name, from, keys, live, others, comments, span);
   }
 }

@@ -36,6 +36,9 @@ record Declaration(Part part, String name, Span span) {
     add(all, Part.WORKFLOW, model.workflows(), Workflow::id, Workflow::span);
     add(all, Part.SCHEDULE, model.schedules(), Schedule::id, Schedule::span);
     add(all, Part.TEST, model.tests(), Test::name, Test::span);
+    model
+        .configured()
+        .forEach(it -> all.add(new Declaration(Part.of(it.kind()), it.name(), it.span())));
     return all;
   }
 

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds names that are declared twice. Constants, lists and tables share one set of names. */
+/**
+ * Finds names that are declared twice. Constants, lists, tables and windows share one set of names.
+ */
 final class Duplicates {
 
   private record Key(Part namespace, String name) {}
@@ -24,8 +26,9 @@ final class Duplicates {
     for (Declaration next : Declaration.of(rulesDiffer ? model.withRules(List.of()) : model)) {
       Part namespace =
           switch (next.part()) {
-            case CONSTANT, LIST, TABLE -> Part.CONSTANT;
-            case SCHEMA, MACRO, RULE, CHAIN, WORKFLOW, SCHEDULE, TEST -> next.part();
+            case CONSTANT, LIST, TABLE, WINDOW -> Part.CONSTANT;
+            case SCHEMA, MACRO, RULE, CHAIN, WORKFLOW, SCHEDULE, TEST, ENDPOINT, CONNECTION ->
+                next.part();
           };
       Declaration first = known.putIfAbsent(new Key(namespace, next.name()), next);
       if (first != null) {

@@ -76,6 +76,7 @@ public final class RepeatedChecker {
         && one.lists().equals(other.lists())
         && one.tables().equals(other.tables())
         && one.macros().equals(other.macros())
+        && one.configured().equals(other.configured())
         && one.workflows().equals(other.workflows());
   }
 }

@@ -75,6 +75,12 @@ record RuleChecker(DeclaredNames declared) {
         // The reader has checked them.
       }
       case Effect.Emit emit -> expressions.entries(emit.data());
+      case Effect.Signal signal -> {
+        expressions.entries(signal.payload());
+        signal.key().ifPresent(expressions::kind);
+      }
+      case Effect.Reply reply -> expressions.entries(reply.fields());
+      case Effect.Add add -> expressions.kind(add.points());
       case Effect.Run run -> {
         checkRun(run, expressions, diagnostics);
         new StartOptionsChecker(options, diagnostics).check(run.options());

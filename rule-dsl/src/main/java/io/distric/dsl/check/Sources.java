@@ -1,5 +1,6 @@
 package io.distric.dsl.check;
 
+import io.distric.dsl.ast.Configured;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -36,7 +37,14 @@ public interface Sources {
     CHAIN,
     WORKFLOW,
     SCHEDULE,
-    TEST;
+    TEST,
+    ENDPOINT,
+    CONNECTION,
+    WINDOW;
+
+    public static Part of(Configured.Kind kind) {
+      return valueOf(kind.name());
+    }
 
     /** The name of this kind of item in messages. */
     public String word() {

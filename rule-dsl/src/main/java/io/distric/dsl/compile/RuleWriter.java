@@ -135,7 +135,10 @@ final class RuleWriter {
               key(options.affinity()),
               computed(options));
       case Effect.Emit(var topic, var data, _) -> new RuleEffect.Emit(topic, body(data));
+      case Effect.Signal _ -> throw new IllegalArgumentException("signal cannot be compiled");
       case Effect.Stop _ -> RuleEffect.Stop.STOP;
+      case Effect.Reply _, Effect.Add _ ->
+          throw new IllegalArgumentException("reply and add cannot be compiled");
     };
   }
 

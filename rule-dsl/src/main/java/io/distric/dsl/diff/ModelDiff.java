@@ -3,6 +3,7 @@ package io.distric.dsl.diff;
 import io.distric.dsl.ast.Chain;
 import io.distric.dsl.ast.Commented;
 import io.distric.dsl.ast.Comments;
+import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Model;
@@ -46,6 +47,15 @@ public final class ModelDiff {
     diff.compare("list", before, after, Model::lists, Expr.Entry::key, value);
     diff.compare("table", before, after, Model::tables, Table::name, ModelDiff::printed);
     diff.compare("macro", before, after, Model::macros, Macro::name, ModelDiff::printed);
+    for (Configured.Kind kind : Configured.Kind.values()) {
+      diff.compare(
+          kind.word(),
+          before,
+          after,
+          it -> it.configured(kind),
+          Configured::name,
+          ModelDiff::printed);
+    }
     diff.compare("rule", before, after, Model::rules, Rule::id, ModelDiff::rule);
     diff.compare("chain", before, after, Model::chains, Chain::id, ModelDiff::printed);
     diff.compare("workflow", before, after, Model::workflows, Workflow::id, ModelDiff::printed);

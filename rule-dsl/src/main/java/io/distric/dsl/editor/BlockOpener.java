@@ -16,7 +16,12 @@ record BlockOpener(DocumentScanner scan) {
       case RULE, TEST ->
           switch (block.clause) {
             case "run" -> new OpenBlock(OpenBlock.Kind.PARAMS, workflowId(block), node, null);
-            case "with" -> new OpenBlock(OpenBlock.Kind.OPTIONS, "options", node, null);
+            case "with" ->
+                new OpenBlock(
+                    OpenBlock.Kind.OPTIONS,
+                    block.step.equals("signal") ? "signal" : "options",
+                    node,
+                    null);
             case "given" -> new OpenBlock(OpenBlock.Kind.MAP, "given " + block.target, node, null);
             default -> new OpenBlock(OpenBlock.Kind.MAP, "", node, null);
           };
@@ -33,7 +38,7 @@ record BlockOpener(DocumentScanner scan) {
               block.subject.isEmpty() ? "" : block.subject + "." + block.clause,
               block.fieldOrNode(),
               null);
-      case CHAIN, PARAMS, PARENTHESES, MACRO_PARAMETERS, ENUMERATION, BRACKETS, PART ->
+      case CHAIN, SETTINGS, PARAMS, PARENTHESES, MACRO_PARAMETERS, ENUMERATION, BRACKETS, PART ->
           new OpenBlock(OpenBlock.Kind.MAP, "", node, null);
     };
   }
@@ -49,6 +54,8 @@ record BlockOpener(DocumentScanner scan) {
       case CHAIN -> new OpenBlock(OpenBlock.Kind.CHAIN, "", node, null);
       case WORKFLOW -> new OpenBlock(OpenBlock.Kind.STEPS, "workflow", node, null);
       case TEST -> new OpenBlock(OpenBlock.Kind.TEST, "", node, null);
+      case ENDPOINT, CONNECTION, WINDOW ->
+          new OpenBlock(OpenBlock.Kind.SETTINGS, node.kind().word(), node, null);
       case SCHEDULE ->
           block.clause.equals("with")
               ? new OpenBlock(OpenBlock.Kind.OPTIONS, "options", node, null)

@@ -83,6 +83,7 @@ public final class Completer {
       case STEPS -> inSteps();
       case SWITCH -> inSwitch();
       case TEST -> inTest();
+      case SETTINGS -> inSettings();
       case FIELDS -> types();
       case ANGLES -> proposals.words(Vocabulary.TYPES, Kind.TYPE, 0);
       case OPTIONS -> {
@@ -110,7 +111,7 @@ public final class Completer {
           proposals.words(Vocabulary.DECLARATIONS, Kind.KEYWORD, 8);
         }
       }
-      case "table" -> proposals.keywords(0, "from", "key");
+      case "table" -> proposals.keywords(0, "from", "key", "live");
       case "schedule" -> proposals.keywords(0, "zone", "run", "with");
       case "zone" -> proposals.keywords(0, "run");
       case "run" -> proposals.workflows();
@@ -129,7 +130,7 @@ public final class Completer {
       return;
     }
     switch (context.clause()) {
-      case "when", "except", "set", "remove", "priority", "enabled", "let" -> expression();
+      case "when", "except", "set", "remove", "priority", "enabled", "let", "add" -> expression();
       default -> {}
     }
     if (context.clause().isEmpty() || context.operand() || isFirstOfLine()) {
@@ -146,7 +147,7 @@ public final class Completer {
     }
     switch (context.clause()) {
       case "on", "given" -> proposals.definitions(Set.of(Symbol.Kind.SCHEMA), Kind.SCHEMA, 0);
-      case "run", "workflow" -> proposals.workflows();
+      case "run", "workflow", "signal" -> proposals.workflows();
       case "mock" -> proposals.taskTypes();
       case "let" -> {
         // The author chooses this name.
@@ -162,6 +163,18 @@ public final class Completer {
     int line = document.lines().line(context.word().start());
     int start = document.lines().offset(line, 0);
     return document.text().substring(start, context.word().start()).isBlank();
+  }
+
+  private void inSettings() {
+    if (proposeName()) {
+      return;
+    }
+    if (!context.clause().isEmpty()) {
+      expression();
+    }
+    if (context.clause().isEmpty() || context.operand() || isFirstOfLine()) {
+      proposals.words(Vocabulary.settings(context.subject()), Kind.KEYWORD, 0);
+    }
   }
 
   private void inChain() {
@@ -302,8 +315,7 @@ public final class Completer {
           schema(declaration)
               .ifPresent(schema -> proposals.parts(schema, Symbol.Kind.FIELD, Kind.FIELD, 1));
         });
-    proposals.definitions(
-        Set.of(Symbol.Kind.CONSTANT, Symbol.Kind.LIST, Symbol.Kind.TABLE), Kind.CONSTANT, 2);
+    proposals.definitions(Workspace.VALUES, Kind.CONSTANT, 2);
     for (Definition macro : workspace.declared(Set.of(Symbol.Kind.MACRO))) {
       boolean parameters = !macro.symbol().parts().isEmpty();
       String name = macro.symbol().name();

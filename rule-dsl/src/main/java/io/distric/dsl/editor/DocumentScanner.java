@@ -172,7 +172,12 @@ final class DocumentScanner {
   private void name(Lexeme lexeme) {
     boolean declaration = beginsDeclaration(lexeme);
     if (!declaration && before != null && before.is(".") && open != null) {
-      open.add(lexeme);
+      // In "signal order.shipped", the last name is not a part of the workflow's id.
+      if (!block().clause.equals("signal")
+          || block().kind != OpenBlock.Kind.RULE
+          || ahead(1).is(".")) {
+        open.add(lexeme);
+      }
       return;
     }
     endPath();

@@ -60,7 +60,9 @@ public final class Hovers {
         document.references().stream().anyMatch(reference -> reference.part(word.start()) >= 0);
     return named || word.kind() != Lexeme.Kind.WORD
         ? Optional.empty()
-        : keyword(word.text()).map(text -> new Hover(place, text));
+        : setting(document, word)
+            .or(() -> keyword(word.text()))
+            .map(text -> new Hover(place, text));
   }
 
   private static boolean isCalled(Document document, Lexeme word) {
@@ -68,9 +70,22 @@ public final class Hovers {
     return at < document.lexemes().size() && document.lexemes().get(at).is("(");
   }
 
+  private static Optional<String> setting(Document document, Lexeme word) {
+    CursorContext context = document.contextAt(word.start());
+    return Vocabulary.settings(context.subject()).stream()
+        .filter(it -> context.kind() == OpenBlock.Kind.SETTINGS && it.text().equals(word.text()))
+        .findFirst()
+        .map(it -> "**" + it.text() + "** — " + it.doc());
+  }
+
   private static Optional<String> keyword(String word) {
     Optional<Vocabulary.Word> option =
-        Stream.of(Vocabulary.OPTIONS, Vocabulary.RETRY, Vocabulary.LIMITS, Vocabulary.TYPES)
+        Stream.of(
+                Vocabulary.OPTIONS,
+                Vocabulary.RETRY,
+                Vocabulary.SIGNAL,
+                Vocabulary.LIMITS,
+                Vocabulary.TYPES)
             .flatMap(List::stream)
             .filter(w -> w.text().equals(word))
             .findFirst();
@@ -104,7 +119,18 @@ public final class Hovers {
                 .collect(Collectors.joining());
         yield code("schema " + symbol.name() + " {" + fields + "\n}");
       }
-      case MACRO, CONSTANT, LIST, TABLE, LET, SCHEDULE, CHAIN, TEST, RULE ->
+      case MACRO,
+          CONSTANT,
+          LIST,
+          TABLE,
+          LET,
+          SCHEDULE,
+          CHAIN,
+          TEST,
+          RULE,
+          ENDPOINT,
+          CONNECTION,
+          WINDOW ->
           title(symbol) + code(source(workspace, definition));
       case STEP ->
           symbol.detail() + " `" + symbol.name() + "`" + code(source(workspace, definition));

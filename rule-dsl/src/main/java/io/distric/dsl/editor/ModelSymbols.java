@@ -43,6 +43,9 @@ public final class ModelSymbols {
       List<Symbol> inputs = all.fields(Kind.INPUT, workflow.inputs(), workflow.span());
       all.add(Kind.WORKFLOW, workflow.id(), workflow.title(), workflow.span(), inputs);
     }
+    model
+        .configured()
+        .forEach(c -> all.add(Kind.valueOf(c.kind().name()), c.name(), c.title(), c.span()));
     model.tests().forEach(t -> all.add(Kind.TEST, t.name(), "", t.span()));
     return all.symbols;
   }

@@ -20,6 +20,8 @@ final class OpenBlock {
     STEPS,
     SWITCH,
     TEST,
+    /** The body of an endpoint, a connection or a window, whose keyword is the subject. */
+    SETTINGS,
     FIELDS,
     OPTIONS,
     PARAMS,
@@ -86,7 +88,7 @@ final class OpenBlock {
   String closer() {
     return switch (kind) {
       case FILE -> "";
-      case RULE, CHAIN, STEPS, SWITCH, TEST, FIELDS, OPTIONS, PARAMS, MAP, PART -> "}";
+      case RULE, CHAIN, STEPS, SWITCH, TEST, SETTINGS, FIELDS, OPTIONS, PARAMS, MAP, PART -> "}";
       case PARENTHESES, MACRO_PARAMETERS, ENUMERATION -> ")";
       case BRACKETS -> "]";
       case ANGLES -> ">";

@@ -44,6 +44,7 @@ final class OptionProposals {
   private static List<Word> keys(String subject) {
     return switch (subject) {
       case "retry" -> Vocabulary.RETRY;
+      case "signal" -> Vocabulary.SIGNAL;
       case "limits" -> Vocabulary.LIMITS;
       default -> Vocabulary.OPTIONS;
     };

@@ -26,7 +26,9 @@ public record Symbol(
   /** The kinds of declarations. */
   public enum Kind {
     SCHEMA,
-    /** A field of a schema, of the configuration of a workflow, or of an object in them. */
+    /**
+     * A field of a schema or window, of the configuration of a workflow, or of an object in them.
+     */
     FIELD,
     CONSTANT,
     LIST,
@@ -44,7 +46,10 @@ public record Symbol(
     /** The name of the current element in a {@code foreach}. */
     ELEMENT,
     SCHEDULE,
-    TEST;
+    TEST,
+    ENDPOINT,
+    CONNECTION,
+    WINDOW;
 
     /** The name of this kind in messages. */
     public String word() {

@@ -1,6 +1,8 @@
 package io.distric.dsl.editor;
 
 import io.distric.dsl.ast.Clause;
+import io.distric.dsl.ast.Configured;
+import io.distric.dsl.ast.SettingWord;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -120,6 +122,12 @@ public final class Vocabulary {
               "on",
               "Error codes after which the task is repeated: `[\"timeout\", \"http_5xx\"]`."
                   + " Default: all, except errors that a repetition cannot solve."));
+  static final List<Word> SIGNAL =
+      List.of(
+          new Word("key", "Business key of the instance that gets the signal."),
+          new Word(
+              "keep", "How long the signal waits for an instance that has not started: `1h`."));
+
   static final List<Word> LIMITS =
       List.of(
           new Word("memory", "Has no effect in this release."),
@@ -136,7 +144,7 @@ public final class Vocabulary {
 
   /** Options whose value is or contains a duration, so that editors propose units of time. */
   static final Set<String> DURATIONS =
-      Set.of("timeout", "deadline", "every", "cpu", "backoff", "delay");
+      Set.of("timeout", "deadline", "every", "cpu", "backoff", "delay", "keep", "over");
 
   private Vocabulary() {}
 
@@ -144,6 +152,15 @@ public final class Vocabulary {
     return Stream.of(parents)
         .flatMap(parent -> Clause.of(parent).stream())
         .map(clause -> new Word(clause.keyword(), clause.help()))
+        .toList();
+  }
+
+  /** The settings of the declaration with a keyword; none if it has no settings. */
+  static List<Word> settings(String declaration) {
+    return Stream.of(Configured.Kind.values())
+        .filter(kind -> kind.word().equals(declaration))
+        .flatMap(kind -> SettingWord.of(kind).stream())
+        .map(setting -> new Word(setting.word(), setting.help()))
         .toList();
   }
 

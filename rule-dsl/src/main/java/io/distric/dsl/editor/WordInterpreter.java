@@ -21,7 +21,18 @@ record WordInterpreter(DocumentScanner scan) {
 
   /** Clauses of rules and tests that begin with a value. */
   private static final Set<String> WITH_VALUE =
-      Set.of("when", "except", "priority", "remove", "set", "expect");
+      Set.of(
+          "when",
+          "except",
+          "priority",
+          "remove",
+          "set",
+          "expect",
+          "add",
+          "signal",
+          "id",
+          "key",
+          "where");
 
   /** Clauses of workflows that consist of a block. */
   private static final Set<String> WITH_BLOCK =
@@ -40,6 +51,7 @@ record WordInterpreter(DocumentScanner scan) {
       case STEPS -> inSteps(block, lexeme);
       case SWITCH -> inSwitch(block, lexeme);
       case TEST -> inTest(block, lexeme);
+      case SETTINGS -> inSettings(block, lexeme);
       case FIELDS, ANGLES -> {
         if (block.isType()) {
           block.fieldOrNode().appendToType(lexeme.text());
@@ -103,6 +115,7 @@ record WordInterpreter(DocumentScanner scan) {
         yield before == null
             || !(before.is("=") || before.kind() == Lexeme.Kind.SIGN && expectsMore(before.text()));
       }
+      case "run" -> false;
       default -> true;
     };
   }
@@ -131,7 +144,20 @@ record WordInterpreter(DocumentScanner scan) {
           block.clause = lexeme.text();
         }
       }
-      case TABLE, RULE, CHAIN, WORKFLOW, TEST, FIELD, PARAMETER, LET, INPUT, STEP, ELEMENT ->
+      case ENDPOINT,
+          CONNECTION,
+          WINDOW,
+          TABLE,
+          RULE,
+          CHAIN,
+          WORKFLOW,
+          TEST,
+          FIELD,
+          PARAMETER,
+          LET,
+          INPUT,
+          STEP,
+          ELEMENT ->
           scan.endPath();
     }
   }
@@ -142,16 +168,32 @@ record WordInterpreter(DocumentScanner scan) {
     // 'with' continues the clause 'run', and does not begin another one.
     if (clause && !word.equals("with")) {
       block.begin(word);
+      block.step = word;
     } else if (clause) {
       block.clause = word;
     } else if (block.clause.equals("on")) {
       scan.reference(Reference.Kind.SCHEMA, lexeme);
-    } else if (block.clause.equals("run")) {
+    } else if (block.clause.equals("run") || block.clause.equals("signal")) {
       block.target = lexeme.name();
       scan.reference(Reference.Kind.WORKFLOW, lexeme);
     } else if (block.clause.equals("let") && block.target.isEmpty()) {
       block.target = lexeme.name();
       block.node.part(Symbol.Kind.LET, lexeme);
+    } else {
+      operand(lexeme);
+    }
+  }
+
+  private void inSettings(OpenBlock block, Lexeme lexeme) {
+    boolean called = scan.ahead(1).is("(") && !scan.isFirstOfLine(lexeme);
+    if (block.conditionals == 0 && scan.ahead(1).is(":")) {
+      block.node.part(Symbol.Kind.FIELD, lexeme).title(block.clause);
+    } else if (!called
+        && isClause(block, lexeme)
+        && Vocabulary.has(Vocabulary.settings(block.subject), lexeme.text())) {
+      block.begin(lexeme.text());
+    } else if (block.clause.equals("on")) {
+      scan.reference(Reference.Kind.SCHEMA, lexeme);
     } else {
       operand(lexeme);
     }

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 public record Workspace(Map<String, Document> documents, Map<String, StructuredFile> others) {
 
   /** Kinds that share one set of names, because expressions refer to them in the same way. */
-  static final Set<Kind> VALUES = Set.of(Kind.CONSTANT, Kind.LIST, Kind.TABLE);
+  static final Set<Kind> VALUES = Set.of(Kind.CONSTANT, Kind.LIST, Kind.TABLE, Kind.WINDOW);
 
   /** Variables of all workflows, with the kind of the names that can follow after a dot. */
   static final Map<String, Kind> WORKFLOW_VARIABLES =
@@ -139,7 +139,7 @@ public record Workspace(Map<String, Document> documents, Map<String, StructuredF
     if (field.isPresent()) {
       return descend(field, rest);
     }
-    return rest.isEmpty() ? find(VALUES, head) : Optional.empty();
+    return descend(find(VALUES, head), rest);
   }
 
   private Optional<Definition> field(Optional<String> schema, String name) {

@@ -88,6 +88,11 @@ public record ExpressionRewriter(UnaryOperator<Expr> change) {
           new Effect.Run(workflow, entries(params), options(options), span);
       case Effect.Emit(var topic, var data, var span) ->
           new Effect.Emit(topic, entries(data), span);
+      case Effect.Signal(var workflow, var name, var payload, var key, var keep, var span) ->
+          new Effect.Signal(workflow, name, entries(payload), key.map(change), keep, span);
+      case Effect.Reply(var fields, var span) -> new Effect.Reply(entries(fields), span);
+      case Effect.Add(var score, var points, var span) ->
+          new Effect.Add(score, change.apply(points), span);
     };
   }
 

@@ -27,6 +27,12 @@ public final class SubExpressions {
         case Effect.SetField set -> all.add(set.value());
         case Effect.RemoveField _, Effect.Stop _ -> {}
         case Effect.Emit emit -> all.addAll(values(emit.data()));
+        case Effect.Signal signal -> {
+          all.addAll(values(signal.payload()));
+          signal.key().ifPresent(all::add);
+        }
+        case Effect.Reply reply -> all.addAll(values(reply.fields()));
+        case Effect.Add add -> all.add(add.points());
         case Effect.Run(_, var params, var options, _) -> {
           all.addAll(values(params));
           options.affinity().ifPresent(all::add);

@@ -67,7 +67,13 @@ record RuleVariables(
             case Effect.SetField(var path, var value, _) ->
                 names.edited(path, new Evaluator(names).value(value));
             case Effect.RemoveField(var path, _) -> names.edited(path, Value.Missing.MISSING);
-            case Effect.Run _, Effect.Emit _, Effect.Stop _ -> names;
+            case Effect.Run _,
+                Effect.Emit _,
+                Effect.Signal _,
+                Effect.Reply _,
+                Effect.Add _,
+                Effect.Stop _ ->
+                names;
           };
     }
     return names;

@@ -208,7 +208,12 @@ final class OrderLint {
       switch (effect) {
         case Effect.SetField set -> paths.add(set.path());
         case Effect.RemoveField remove -> paths.add(remove.path());
-        case Effect.Run _, Effect.Emit _, Effect.Stop _ -> {}
+        case Effect.Run _,
+            Effect.Emit _,
+            Effect.Signal _,
+            Effect.Reply _,
+            Effect.Add _,
+            Effect.Stop _ -> {}
       }
     }
     return paths;

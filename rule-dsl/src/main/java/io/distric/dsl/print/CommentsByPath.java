@@ -2,6 +2,7 @@ package io.distric.dsl.print;
 
 import io.distric.dsl.ast.Commented;
 import io.distric.dsl.ast.Comments;
+import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.value.Value;
 import java.util.HashMap;
@@ -24,6 +25,9 @@ record CommentsByPath(Map<String, List<String>> lines) {
     each("schemas", model.schemas(), all);
     each("tables", model.tables(), all);
     each("macros", model.macros(), all);
+    for (Configured.Kind kind : Configured.Kind.values()) {
+      each(kind.section(), model.configured(kind), all);
+    }
     each("rules", model.rules(), all);
     each("chains", model.chains(), all);
     each("workflows", model.workflows(), all);

@@ -85,6 +85,7 @@ public final class LanguagePrinter {
     model.lists().forEach(l -> all.add(entry(model.header(), "list", "lists/", l)));
     add(model.tables(), this::table, all);
     add(model.macros(), this::macro, all);
+    add(model.configured(), it -> ConfiguredPrinter.print(it, lines), all);
     add(model.rules(), rule -> RuleText.print(rule, lines), all);
     add(model.chains(), chain -> ChainText.chain(chain, lines), all);
     add(model.workflows(), new WorkflowText(lines)::print, all);
@@ -139,9 +140,9 @@ public final class LanguagePrinter {
             + PrintedNames.id(table.name())
             + table.from().map(f -> " from " + TextLiterals.literal(f)).orElse("")
             + " key "
-            + PrintedNames.id(table.key());
-    if (table.rows().isEmpty() && table.from().isPresent()) {
-      lines.line(head);
+            + table.keys().stream().map(PrintedNames::id).collect(Collectors.joining(", "));
+    if (table.live() || (table.rows().isEmpty() && table.from().isPresent())) {
+      lines.line(table.live() ? head + " live" : head);
       return;
     }
     lines.line(head + " rows [");

@@ -2,6 +2,7 @@ package io.distric.dsl.print;
 
 import io.distric.dsl.ast.Chain;
 import io.distric.dsl.ast.Commented;
+import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Model;
@@ -38,6 +39,7 @@ public final class ModelPrinter {
           case Macro macro -> macro(macro);
           case Chain chain -> ChainPrinter.chain(chain);
           case Schedule schedule -> ChainPrinter.schedule(schedule);
+          case Configured configured -> ConfiguredPrinter.fields(configured);
           case Test test -> TestPrinter.test(test);
         };
     return CommentsByPath.commented(printed, declared.comments());
@@ -58,6 +60,9 @@ public final class ModelPrinter {
         .putUnlessEmpty("lists", Parameters.entries(model.lists()))
         .putUnlessEmpty("tables", each(model.tables(), ModelPrinter::table))
         .putUnlessEmpty("macros", each(model.macros(), ModelPrinter::macro))
+        .putUnlessEmpty("endpoints", each(model.endpoints(), ConfiguredPrinter::fields))
+        .putUnlessEmpty("connections", each(model.connections(), ConfiguredPrinter::fields))
+        .putUnlessEmpty("windows", each(model.windows(), ConfiguredPrinter::fields))
         .putUnlessEmpty("rules", each(model.rules(), RulePrinter::brief))
         .putUnlessEmpty("chains", each(model.chains(), ChainPrinter::chain))
         .putUnlessEmpty("workflows", each(model.workflows(), WorkflowPrinter::written))
@@ -76,7 +81,14 @@ public final class ModelPrinter {
         new MapBuilder()
             .put("name", table.name())
             .putIfPresent("from", table.from().map(Value.Text::new))
-            .put("key", table.key());
+            .put(
+                "key",
+                table.keys().size() == 1
+                    ? new Value.Text(table.key())
+                    : new Value.Items(MapBuilder.texts(table.keys())));
+    if (table.live()) {
+      return builder.put("live", Value.Bool.TRUE).done();
+    }
     boolean shown = !rows.isEmpty() || table.from().isEmpty();
     return (shown ? builder.put("rows", new Value.Items(rows)) : builder).done();
   }

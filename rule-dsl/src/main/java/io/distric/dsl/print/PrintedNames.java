@@ -27,6 +27,7 @@ final class PrintedNames {
               Clause.INNER_KEYWORDS.stream(),
               Stream.of("missing", "present"))
           .flatMap(words -> words)
+          .filter(word -> !Clause.ALSO_NAMES.contains(word))
           .collect(Collectors.toUnmodifiableSet());
 
   private PrintedNames() {}

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Clause;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
 import java.util.List;
 import java.util.Optional;
@@ -93,6 +94,17 @@ final class RulePrinter {
               .put("emit", emit.topic())
               .putUnlessEmpty("data", Parameters.entries(emit.data()))
               .done();
+      case Effect.Signal signal ->
+          new MapBuilder()
+              .put("signal", signal.name())
+              .put("to", signal.workflow())
+              .putUnlessEmpty("payload", Parameters.entries(signal.payload()))
+              .putIfPresent("key", signal.key().map(Parameters::value))
+              .putIfPresent("keep", signal.keep().map(Times::spell).map(Value.Text::new))
+              .done();
+      case Effect.Reply reply -> MapBuilder.single("reply", Parameters.entries(reply.fields()));
+      case Effect.Add(String score, Expr points, _) ->
+          MapBuilder.single("add", MapBuilder.single(score, Parameters.value(points)));
       case Effect.Stop _ -> MapBuilder.single("stop", Value.Bool.TRUE);
     };
   }

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.print.LanguageLines.Part;
+import io.distric.dsl.value.Times;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -112,7 +113,25 @@ final class RuleText {
               MapText.with(run.options()));
       case Effect.Emit emit ->
           lines.clause("emit " + TextLiterals.literal(emit.topic()), MapText.entries(emit.data()));
+      case Effect.Signal signal -> signal(signal, lines);
+      case Effect.Reply reply ->
+          lines.clause("reply", List.of(MapText.map("", MapText.pairs(reply.fields()))));
+      case Effect.Add(String score, Expr points, _) ->
+          lines.line("add " + PrintedNames.id(score) + " " + ExpressionPrinter.print(points));
       case Effect.Stop _ -> lines.line("stop");
     }
+  }
+
+  private static void signal(Effect.Signal signal, LanguageLines lines) {
+    List<String> options = new ArrayList<>();
+    signal.key().ifPresent(key -> options.add("key: " + ExpressionPrinter.print(key)));
+    signal.keep().ifPresent(keep -> options.add("keep: " + Times.spell(keep)));
+    lines.clause(
+        "signal "
+            + PrintedNames.qualified(signal.workflow())
+            + "."
+            + PrintedNames.key(signal.name()),
+        MapText.entries(signal.payload()),
+        MapText.with(options));
   }
 }

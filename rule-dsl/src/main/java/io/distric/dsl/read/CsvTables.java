@@ -157,7 +157,13 @@ public final class CsvTables {
           "move the header to the first line; the lines above it are ignored");
     }
     return new Table(
-        table.name(), Optional.empty(), table.key(), List.of(), table.comments(), table.span());
+        table.name(),
+        Optional.empty(),
+        table.keys(),
+        false,
+        List.of(),
+        table.comments(),
+        table.span());
   }
 
   /** Warns of lines with another separator than the header, which are read as a single cell. */

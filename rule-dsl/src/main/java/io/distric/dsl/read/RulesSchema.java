@@ -1,11 +1,16 @@
 package io.distric.dsl.read;
 
 import io.distric.dsl.ast.Clause;
+import io.distric.dsl.ast.Configured;
+import io.distric.dsl.ast.SettingWord;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Value;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** The JSON Schema (2020-12) of rule files in YAML and JSON, for editors. */
 public final class RulesSchema {
@@ -24,9 +29,29 @@ public final class RulesSchema {
       for (Clause clause : Clause.values()) {
         text = text.replace("${" + clause + "}", clause.help());
       }
+      for (Configured.Kind kind : Configured.Kind.values()) {
+        text = text.replace("\"${" + kind + "_SETTINGS}\": {}", settings(kind));
+      }
       return text;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static String settings(Configured.Kind kind) {
+    return SettingWord.of(kind).stream()
+        .map(RulesSchema::property)
+        .collect(Collectors.joining(",\n        "));
+  }
+
+  private static String property(SettingWord setting) {
+    String definition =
+        switch (setting.form()) {
+          case EXPRESSION -> "setting";
+          case VALUE -> "value";
+          case LABELLED -> "labelled";
+        };
+    return "\"%s\": {\"description\": %s, \"$ref\": \"#/$defs/%s\"}"
+        .formatted(setting.word(), Json.text(new Value.Text(setting.help())), definition);
   }
 }

@@ -31,6 +31,14 @@ final class ClauseTest {
       }
     }
 
+    for (Configured.Kind kind : Configured.Kind.values()) {
+      text.append(
+          "\n## Clauses of %s\n\n| keyword and YAML key | |\n|---|---|\n"
+              .formatted(kind.withArticle()));
+      SettingWord.of(kind)
+          .forEach(it -> text.append("| `%s` | %s |%n".formatted(it.word(), it.help())));
+    }
+
     // then
     if (Boolean.getBoolean("distric.docs.update")) {
       Files.writeString(REFERENCE, text);

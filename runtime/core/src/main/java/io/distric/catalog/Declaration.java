@@ -2,6 +2,7 @@ package io.distric.catalog;
 
 import io.distric.dsl.ast.Chain;
 import io.distric.dsl.ast.Commented;
+import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Header;
 import io.distric.dsl.ast.Macro;
@@ -52,6 +53,9 @@ sealed interface Declaration {
     eachItem(ItemKind.MACRO, model.macros(), Macro::name, taker);
     eachItem(ItemKind.CHAIN, model.chains(), Chain::id, taker);
     eachItem(ItemKind.SCHEDULE, model.schedules(), Schedule::id, taker);
+    eachItem(ItemKind.ENDPOINT, model.endpoints(), Configured::name, taker);
+    eachItem(ItemKind.CONNECTION, model.connections(), Configured::name, taker);
+    eachItem(ItemKind.WINDOW, model.windows(), Configured::name, taker);
   }
 
   private static <T extends Commented<T>> void eachItem(

@@ -149,7 +149,18 @@ final class DslLanguage implements CatalogLanguage {
   private static boolean named(ItemKind kind) {
     return switch (kind) {
       case CONSTANT, LIST -> true;
-      case SCHEMA, RULE, WORKFLOW, TABLE, MACRO, CHAIN, SCHEDULE, DESCRIPTOR -> false;
+      case SCHEMA,
+          RULE,
+          WORKFLOW,
+          TABLE,
+          MACRO,
+          CHAIN,
+          SCHEDULE,
+          DESCRIPTOR,
+          ENDPOINT,
+          CONNECTION,
+          WINDOW ->
+          false;
     };
   }
 

@@ -24,7 +24,13 @@ public enum ItemKind {
   /** Times at which a workflow is started. */
   SCHEDULE,
   /** Protobuf types of messages. Not written in rule files. */
-  DESCRIPTOR;
+  DESCRIPTOR,
+  /** Address at which signed webhooks arrive. */
+  ENDPOINT,
+  /** Address and authentication of a server. */
+  CONNECTION,
+  /** Counts and sums of recent messages. */
+  WINDOW;
 
   private static final List<ItemKind> ALL = List.of(values());
 

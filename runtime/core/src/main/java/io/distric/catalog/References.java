@@ -23,7 +23,18 @@ final class References {
       case WORKFLOW -> toWorkflow(key, model);
       case SCHEMA -> rules(model, rule -> rule.on().equals(Optional.of(key.id())));
       // Missing names of these kinds are found by the check of the whole catalog.
-      case CONSTANT, LIST, RULE, TABLE, MACRO, CHAIN, SCHEDULE, DESCRIPTOR -> List.of();
+      case CONSTANT,
+          LIST,
+          RULE,
+          TABLE,
+          MACRO,
+          CHAIN,
+          SCHEDULE,
+          DESCRIPTOR,
+          ENDPOINT,
+          CONNECTION,
+          WINDOW ->
+          List.of();
     };
   }
 

@@ -31,17 +31,27 @@ public final class TokenTypes {
     return type >= DistricLexer.VERSION && type <= DistricLexer.FAULT;
   }
 
+  /** Whether the token is a name without quotes. Some keywords are also valid as such a name. */
+  public static boolean isWord(int type) {
+    return type == DistricLexer.NAME
+        || (type >= DistricLexer.ENDPOINT && type <= DistricLexer.FAIL);
+  }
+
+  /** Whether an endpoint, a connection or a window begins with the token, unless it is a name. */
+  public static boolean beginsConfigured(int type) {
+    return type >= DistricLexer.ENDPOINT && type <= DistricLexer.WINDOW;
+  }
+
   /** Whether the token can be a name or the beginning of one. */
   public static boolean isName(int type) {
     return switch (type) {
-      case DistricLexer.NAME,
-          DistricLexer.QUOTED_NAME,
+      case DistricLexer.QUOTED_NAME,
           DistricLexer.OPEN_TEXT,
           DistricLexer.RAW_TEXT,
           DistricLexer.UNCLOSED_NAME,
           DistricLexer.UNCLOSED_RAW_TEXT ->
           true;
-      default -> isClauseWord(type) || beginsDeclaration(type);
+      default -> isWord(type) || isClauseWord(type) || beginsDeclaration(type);
     };
   }
 
@@ -104,7 +114,8 @@ public final class TokenTypes {
           DistricLexer.PLUS,
           DistricLexer.MINUS,
           DistricLexer.STAR,
-          DistricLexer.SLASH ->
+          DistricLexer.SLASH,
+          DistricLexer.REMAINDER ->
           true;
       default -> false;
     };
@@ -113,8 +124,7 @@ public final class TokenTypes {
   /** Whether the token is a name or a constant, or the beginning of one. */
   public static boolean isOperand(int type) {
     return switch (type) {
-      case DistricLexer.NAME,
-          DistricLexer.QUOTED_NAME,
+      case DistricLexer.QUOTED_NAME,
           DistricLexer.NUMBER,
           DistricLexer.MALFORMED_NUMBER,
           DistricLexer.DURATION,
@@ -127,7 +137,7 @@ public final class TokenTypes {
           DistricLexer.FALSE,
           DistricLexer.NULL ->
           true;
-      default -> false;
+      default -> isWord(type);
     };
   }
 }

@@ -34,7 +34,7 @@ final class ClauseErrors implements SyntaxErrors.Phrases {
           "write the id in quotes, as in \"rule-001\"");
     }
     Optional<Sentence> unnamed = unnamed(parser, expected);
-    if (unnamed.isPresent() && found.getType() != DistricLexer.NAME) {
+    if (unnamed.isPresent() && !TokenTypes.isWord(found.getType())) {
       return unnamed;
     }
     if (Keys.ANY_OPTIONS.contains(found.getText()) && expected.contains(DistricLexer.WITH)) {
@@ -99,6 +99,11 @@ final class ClauseErrors implements SyntaxErrors.Phrases {
           sentence("'run' needs the id of a workflow", "write run WORKFLOW { … }");
       case DistricLexer.EMIT ->
           sentence("'emit' needs a topic", "write emit \"payments.flagged\" { … }");
+      case DistricLexer.SIGNAL ->
+          sentence(
+              "'signal' needs a workflow and a name",
+              "write signal order.shipped with { key: order_id }");
+      case DistricLexer.ADD -> sentence("'add' needs the name of a score", "write add risk 50");
       case DistricLexer.AFTER ->
           sentence("'after' needs the id of a step", "write after first, second");
       case DistricLexer.RULE,
@@ -106,6 +111,9 @@ final class ClauseErrors implements SyntaxErrors.Phrases {
           DistricLexer.SCHEMA,
           DistricLexer.TABLE,
           DistricLexer.MACRO,
+          DistricLexer.ENDPOINT,
+          DistricLexer.CONNECTION,
+          DistricLexer.WINDOW,
           DistricLexer.SCHEDULE ->
           sentence(
               "this " + word.getText() + " has no id",

@@ -42,6 +42,7 @@ record ClauseParts(ExpressionBuilder expressions, SyntaxErrors errors, ReadConte
           "priority",
           "deadline",
           "every",
+          "keep",
           "max",
           "parallel",
           "optional",

@@ -1,11 +1,14 @@
 package io.distric.dsl.read.language;
 
 import io.distric.dsl.ast.Clause;
+import io.distric.dsl.ast.Configured;
+import io.distric.dsl.ast.SettingWord;
 import io.distric.dsl.read.expression.TokenTypes;
 import io.distric.dsl.read.mapping.Keys;
 import io.distric.grammar.DistricLexer;
 import io.distric.grammar.DistricParser;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -99,7 +102,7 @@ final class ClauseSplitter {
     Token token = tokens.get(index);
     Token before = tokens.get(index - 1);
     boolean ownLine = token.getLine() > before.getLine();
-    boolean word = kind.begins(token.getType());
+    boolean word = kind.begins(token);
     if (depth > 0) {
       // If a closing brace is missing, the indent shows where a clause begins.
       return isUnclosed() && ownLine && word && token.getCharPositionInLine() <= firstClauseColumn;
@@ -109,19 +112,19 @@ final class ClauseSplitter {
     if (isUnknownClause(index, next)) {
       return true;
     }
-    if (ownLine && (word || (operand && token.getType() == DistricLexer.NAME))) {
+    if (ownLine && (word || (operand && TokenTypes.isWord(token.getType())))) {
       return !kind.continuesClause(token.getType()) && !kind.expectsMoreAfter(before.getType());
     }
     // A line can contain several clauses. All of them except stop need a value after the keyword.
-    boolean whole = operand || token.getType() == DistricLexer.STOP;
-    return word
-        && whole
-        && TokenTypes.canEndClause(before.getType())
-        && !kind.begins(before.getType());
+    boolean whole =
+        operand
+            || (token.getType() == DistricLexer.REPLY && next == DistricLexer.LEFT_BRACE)
+            || token.getType() == DistricLexer.STOP;
+    return word && whole && TokenTypes.canEndClause(before.getType()) && !kind.begins(before);
   }
 
   /**
-   * Whether a name with a block follows a complete expression, as in {@code when a reply { … }}.
+   * Whether a name with a block follows a complete expression, as in {@code when a answer { … }}.
    */
   private boolean isUnknownClause(int index, int next) {
     int before = tokens.get(index - 1).getType();
@@ -166,6 +169,9 @@ final class ClauseSplitter {
         Keys.joined(Clause.keywords(Clause.Parent.WORKFLOW), Clause.keywords(Clause.Parent.STEPS))),
     TEST(DistricParser::oneTestClause, Clause.keywords(Clause.Parent.TEST)),
     SCHEMA(DistricParser::oneField, Set.of()),
+    ENDPOINT(Configured.Kind.ENDPOINT),
+    CONNECTION(Configured.Kind.CONNECTION),
+    WINDOW(Configured.Kind.WINDOW),
     WITHOUT_BODY(DistricParser::oneDeclaration, Set.of());
 
     @SuppressWarnings("ImmutableEnumChecker") // a reference to a method
@@ -179,6 +185,10 @@ final class ClauseSplitter {
       this.words = words;
     }
 
+    Kind(Configured.Kind kind) {
+      this(DistricParser::oneSetting, new LinkedHashSet<>(SettingWord.words(kind)));
+    }
+
     static Kind of(int type) {
       return switch (type) {
         case DistricLexer.RULE -> RULE;
@@ -186,6 +196,9 @@ final class ClauseSplitter {
         case DistricLexer.WORKFLOW -> WORKFLOW;
         case DistricLexer.TEST -> TEST;
         case DistricLexer.SCHEMA -> SCHEMA;
+        case DistricLexer.ENDPOINT -> ENDPOINT;
+        case DistricLexer.CONNECTION -> CONNECTION;
+        case DistricLexer.WINDOW -> WINDOW;
         default -> WITHOUT_BODY;
       };
     }
@@ -194,8 +207,8 @@ final class ClauseSplitter {
       return entry;
     }
 
-    String word() {
-      return name().toLowerCase(Locale.ROOT);
+    String withArticle() {
+      return (this == ENDPOINT ? "an " : "a ") + name().toLowerCase(Locale.ROOT);
     }
 
     Set<String> words() {
@@ -203,9 +216,12 @@ final class ClauseSplitter {
     }
 
     /** Whether a clause can begin with a token. */
-    boolean begins(int type) {
+    boolean begins(Token token) {
+      int type = token.getType();
       return switch (this) {
         case RULE, WORKFLOW, TEST -> words.contains(literal(type));
+        case ENDPOINT, CONNECTION, WINDOW ->
+            TokenTypes.isName(type) && words.contains(token.getText());
         case CHAIN, SCHEMA -> TokenTypes.isName(type) || TokenTypes.isOperatorWord(type);
         case WITHOUT_BODY -> false;
       };

@@ -59,6 +59,8 @@ record DeclarationBuilder(ClauseParts parts, ClauseComments comments) {
           placed(new WorkflowBuilder(parts, comments).workflow(it));
       case DistricParser.ScheduleContext it -> new ChainBuilder(parts, comments).schedule(it);
       case DistricParser.Test_Context it -> new TestBuilder(parts, comments).test(it);
+      case DistricParser.ConfiguredContext it ->
+          placed(new ConfiguredBuilder(parts, comments).configured(it));
       default -> throw ExpressionBuilder.unknown("declaration", tree);
     };
   }
@@ -75,7 +77,14 @@ record DeclarationBuilder(ClauseParts parts, ClauseComments comments) {
   }
 
   private Table table(DistricParser.TableContext tree) {
-    if (tree.FROM() == null && tree.ROWS() == null) {
+    if (tree.FROM() != null && tree.LIVE() != null) {
+      parts.report(
+          DiagnosticCode.CONFLICTING_KEYS,
+          tree.LIVE().getSymbol(),
+          "a live table has no file",
+          "remove 'from', and send the rows with: distric table load");
+    }
+    if (tree.FROM() == null && tree.ROWS() == null && tree.LIVE() == null) {
       parts.report(
           DiagnosticCode.MISSING_KEY,
           tree.getStart(),
@@ -86,7 +95,8 @@ record DeclarationBuilder(ClauseParts parts, ClauseComments comments) {
     return new Table(
         parts.name(tree.id(0)),
         Optional.ofNullable(tree.plainText()).map(parts::text),
-        parts.name(tree.id(1)),
+        parts.names(tree.id().subList(1, tree.id().size())),
+        tree.LIVE() != null,
         tree.expr() == null ? List.of() : rows(tree),
         comments.byClause(),
         parts.span(tree));

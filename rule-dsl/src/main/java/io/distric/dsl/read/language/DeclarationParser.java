@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.antlr.v4.runtime.CharStreams;
 import org.antlr.v4.runtime.CommonToken;
 import org.antlr.v4.runtime.CommonTokenStream;
 import org.antlr.v4.runtime.ListTokenSource;
@@ -69,7 +70,8 @@ final class DeclarationParser {
    */
   private boolean checkKeyword(List<Token> tokens) {
     Token first = tokens.getFirst();
-    if (TokenTypes.beginsDeclaration(first.getType())) {
+    if (TokenTypes.beginsDeclaration(first.getType())
+        || TokenTypes.beginsConfigured(first.getType())) {
       return true;
     }
     Optional<String> meant = Suggestion.nearest(first.getText(), WORDS);
@@ -85,8 +87,7 @@ final class DeclarationParser {
       return false;
     }
     CommonToken renamed = new CommonToken(first);
-    // The grammar declares these keywords in the order of Clause.
-    renamed.setType(DistricLexer.PACKAGE + WORDS.indexOf(meant.get()));
+    renamed.setType(new DistricLexer(CharStreams.fromString(meant.get())).nextToken().getType());
     tokens.set(0, renamed);
     return parseFast(tokens, DistricParser::oneDeclaration).isEmpty();
   }
@@ -158,11 +159,11 @@ final class DeclarationParser {
   private boolean reportClause(List<Token> clause, ClauseSplitter.Kind kind) {
     errors.beginPart();
     Token first = clause.getFirst();
-    if (!kind.begins(first.getType())) {
+    if (!kind.begins(first)) {
       errors.report(
           DiagnosticCode.UNKNOWN_CLAUSE,
           first,
-          "'" + first.getText() + "' is not a clause of a " + kind.word(),
+          "'" + first.getText() + "' is not a clause of " + kind.withArticle(),
           clauseMeant(clause, kind));
       return true;
     }

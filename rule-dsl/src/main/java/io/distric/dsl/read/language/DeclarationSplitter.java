@@ -79,14 +79,17 @@ final class DeclarationSplitter {
       // A declaration inside braces is only possible if a closing brace is missing.
       return ownLine
           && first.getCharPositionInLine() == 0
-          && TokenTypes.beginsDeclaration(first.getType())
+          && (TokenTypes.beginsDeclaration(first.getType())
+              || TokenTypes.beginsConfigured(first.getType()))
           && named
           && TokenTypes.followsName(peek(visible(visible(at + 1) + 1)).getType());
     }
     boolean complete = behindDot || TokenTypes.canEndClause(before.getType());
     boolean word =
         TokenTypes.beginsDeclaration(first.getType())
-            || (ownLine && first.getType() == DistricLexer.NAME);
+            || (ownLine && TokenTypes.isWord(first.getType()))
+            || (TokenTypes.beginsConfigured(first.getType())
+                && before.getType() == DistricLexer.RIGHT_BRACE);
     boolean onlyVersion = first.getType() == DistricLexer.PACKAGE && second == DistricLexer.VERSION;
     return complete && ((word && named) || onlyVersion);
   }

@@ -4,8 +4,11 @@ import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.read.expression.ExpressionBuilder;
+import io.distric.dsl.read.expression.PathBuilder;
+import io.distric.dsl.read.mapping.CheckedMap;
 import io.distric.dsl.read.mapping.EffectReader;
 import io.distric.dsl.read.mapping.Keys;
+import io.distric.dsl.read.mapping.ParameterReader;
 import io.distric.dsl.read.mapping.RuleConstants;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.grammar.DistricParser;
@@ -121,9 +124,43 @@ final class RuleBuilder {
               parts.span(it));
       case DistricParser.RuleEmitContext it ->
           new Effect.Emit(parts.name(it.plainText()), parts.entries(it.map()), parts.span(it));
+      case DistricParser.RuleSignalContext it -> signal(it);
+      case DistricParser.RuleReplyContext it ->
+          new Effect.Reply(parts.entries(it.map()), parts.span(it));
+      case DistricParser.RuleAddContext it ->
+          new Effect.Add(parts.name(it.id()), parts.expr(it.expr()), parts.span(it));
       case DistricParser.RuleStopContext it -> new Effect.Stop(parts.span(it));
       default -> throw ExpressionBuilder.unknown("clause", tree);
     };
+  }
+
+  /** The name of the signal is the part after the last dot. */
+  private Effect signal(DistricParser.RuleSignalContext tree) {
+    String workflow = parts.name(tree.qualified());
+    List<DistricParser.NameContext> names = tree.qualified().name();
+    String name = "";
+    if (tree.plainText() != null) {
+      name = parts.name(tree.plainText());
+    } else if (tree.name() != null) {
+      name = PathBuilder.name(tree.name());
+    } else if (!names.isEmpty()) {
+      name = PathBuilder.name(names.getLast());
+      workflow = workflow.substring(0, workflow.length() - name.length() - 1);
+    } else {
+      parts.report(
+          DiagnosticCode.CLAUSE_SYNTAX,
+          tree.getStart(),
+          "'signal' needs a workflow and a name",
+          "write signal order.shipped with { key: order_id }");
+    }
+    CheckedMap with = parts.with(tree.with(), "signal", EffectReader.SIGNAL_OPTIONS);
+    return new Effect.Signal(
+        workflow,
+        name,
+        parts.entries(tree.map()),
+        new ParameterReader(parts.context()).find(with, "key"),
+        with.duration("keep"),
+        parts.span(tree));
   }
 
   private Expr.Path target(DistricParser.PathContext tree) {

@@ -1,6 +1,7 @@
 package io.distric.dsl.read.mapping;
 
 import io.distric.dsl.ast.Chain;
+import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Schedule;
@@ -21,7 +22,7 @@ record DeclarationReader(
     OptionsReader options) {
 
   static final Set<String> SCHEMA = Keys.of("name", "fields", "match", "key");
-  static final Set<String> TABLE = Keys.of("name", "from", "key", "rows");
+  static final Set<String> TABLE = Keys.of("name", "from", "key", "rows", "live");
   static final Set<String> MACRO = Keys.of("name", "parameters", "expr");
   static final Set<String> CHAIN = Keys.of("id", "title", "mode", "edges");
   static final Set<String> SCHEDULE =
@@ -41,7 +42,16 @@ record DeclarationReader(
   }
 
   Table table(CheckedMap section) {
-    if (!section.has("from") && !section.has("rows")) {
+    boolean live = section.isTrue("live");
+    boolean hasRows = section.has("from") || section.has("rows");
+    if (live && hasRows) {
+      context.error(
+          DiagnosticCode.CONFLICTING_KEYS,
+          section.node(),
+          "a live table has neither a file nor rows",
+          "remove them, and send the rows with: distric table load");
+    }
+    if (!live && !hasRows) {
       context.error(
           DiagnosticCode.MISSING_KEY,
           section.node(),
@@ -51,9 +61,18 @@ record DeclarationReader(
     return new Table(
         section.requiredName("name", "the table"),
         section.get("from").map(n -> context.text(n, "from")),
-        section.requiredName("key", "the table"),
+        keys(section),
+        live,
         section.get("rows").map(this::rows).orElse(List.of()),
+        Comments.NONE,
         section.node().span());
+  }
+
+  private static List<String> keys(CheckedMap section) {
+    boolean several =
+        section.get("key").orElse(null) instanceof Node.Items items && !items.elements().isEmpty();
+    List<String> keys = several ? section.names("key") : List.of();
+    return keys.isEmpty() ? List.of(section.requiredName("key", "the table")) : keys;
   }
 
   private List<Expr.MapOf> rows(Node node) {

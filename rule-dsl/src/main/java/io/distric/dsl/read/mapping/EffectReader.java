@@ -12,11 +12,18 @@ import java.util.function.BiConsumer;
 /** Reads the actions of a rule, and the keys {@code set} and {@code remove}. */
 public record EffectReader(ReadContext context, ParameterReader parameters, OptionsReader options) {
 
+  /** The options of a signal. */
+  public static final Set<String> SIGNAL_OPTIONS = Keys.of("key", "keep");
+
+  private static final Set<String> SIGNAL =
+      Keys.joined(Keys.of("signal", "to", "payload"), SIGNAL_OPTIONS);
   private static final Set<String> RUN =
       Keys.joined(Keys.of("workflow", "params"), Keys.RUN_OPTIONS);
   private static final Set<String> EMIT = Keys.of("emit", "data");
-  private static final Set<String> ALL = Keys.joined(RUN, EMIT, Keys.of("set", "remove", "stop"));
-  private static final List<String> KINDS = List.of("workflow", "set", "remove", "emit", "stop");
+  private static final Set<String> ALL =
+      Keys.joined(RUN, EMIT, SIGNAL, Keys.of("set", "remove", "add", "reply", "stop"));
+  private static final List<String> KINDS =
+      List.of("workflow", "set", "remove", "emit", "signal", "add", "reply", "stop");
 
   List<Effect> actions(Node node) {
     if (!(node instanceof Node.Items items)) {
@@ -66,7 +73,7 @@ public record EffectReader(ReadContext context, ParameterReader parameters, Opti
           DiagnosticCode.MISSING_KEY,
           node,
           "the action does not say what to do",
-          "add workflow:, set:, remove:, emit: or stop:");
+          "add workflow:, set:, remove:, emit:, signal:, add:, reply: or stop:");
       return List.of();
     }
     return switch (kind.get()) {
@@ -86,8 +93,30 @@ public record EffectReader(ReadContext context, ParameterReader parameters, Opti
         List<Expr.Entry> data = parameters.entries(section, "data");
         yield List.of(new Effect.Emit(section.name("emit"), data, fields.span()));
       }
+      case "signal" -> List.of(signal(fields));
+      case "add" -> add(only(fields, "add"));
+      case "reply" ->
+          List.of(
+              new Effect.Reply(parameters.entries(only(fields, "reply"), "reply"), fields.span()));
       default -> stop(only(fields, "stop"));
     };
+  }
+
+  private Effect signal(Node.Fields fields) {
+    CheckedMap section = CheckedMap.check(fields, "an action with signal", SIGNAL, context);
+    return new Effect.Signal(
+        section.requiredName("to", "the signal"),
+        section.name("signal"),
+        parameters.entries(section, "payload"),
+        parameters.find(section, "key"),
+        section.duration("keep"),
+        fields.span());
+  }
+
+  private List<Effect> add(Node scores) {
+    return parameters.entries(scores, "add").stream()
+        .<Effect>map(it -> new Effect.Add(it.key(), it.value(), it.value().span()))
+        .toList();
   }
 
   private List<Effect> stop(Node value) {

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Clause;
 import io.distric.dsl.ast.CommentPlaces;
 import io.distric.dsl.ast.Commented;
 import io.distric.dsl.ast.Comments;
+import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Header;
 import io.distric.dsl.ast.Model;
@@ -93,6 +94,13 @@ public final class ModelReader {
     declare("macros", "a macro", DeclarationReader.MACRO, others::macro);
     declare("chains", "a chain", DeclarationReader.CHAIN, others::chain);
     declare("schedules", "a schedule", DeclarationReader.SCHEDULE, others::schedule);
+    for (Configured.Kind kind : Configured.Kind.values()) {
+      declare(
+          kind.section(),
+          kind.withArticle(),
+          ConfiguredReader.keys(kind),
+          new ConfiguredReader(kind, context, parameters)::configured);
+    }
     TestReader test = new TestReader(context, parameters, conditions);
     declare("tests", "a test", TestReader.KEYS, test::test);
   }

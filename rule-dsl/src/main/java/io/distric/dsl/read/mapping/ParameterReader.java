@@ -18,6 +18,11 @@ public record ParameterReader(ReadContext context) {
     return section.get(key).map(n -> entries(n, key)).orElse(List.of());
   }
 
+  /** Reads the value in an optional key. */
+  public Optional<Expr> find(CheckedMap section, String key) {
+    return section.get(key).map(this::value);
+  }
+
   /** Reads a map of parameters. */
   List<Expr.Entry> entries(Node node, String key) {
     if (node instanceof Node.Fields fields) {

@@ -3,6 +3,7 @@ package io.distric.verticle.cli.catalog;
 import io.distric.api.ProblemCode;
 import io.distric.dsl.ast.Chain;
 import io.distric.dsl.ast.Comments;
+import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Model;
@@ -155,6 +156,9 @@ final class RuleLanguageToJson {
       case "lists" -> entries(model.lists());
 
       case "macros" -> each(model.macros(), Macro::span);
+      case "endpoints" -> each(model.endpoints(), Configured::span);
+      case "connections" -> each(model.connections(), Configured::span);
+      case "windows" -> each(model.windows(), Configured::span);
       case "rules" -> each(model.rules(), Rule::span);
       case "chains" -> each(model.chains(), Chain::span);
       case "workflows" -> each(model.workflows(), Workflow::span);

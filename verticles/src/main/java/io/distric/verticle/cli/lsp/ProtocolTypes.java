@@ -116,6 +116,8 @@ final class ProtocolTypes {
       case CHAIN -> SymbolKind.Interface;
       case WORKFLOW -> SymbolKind.Module;
       case STEP -> SymbolKind.Method;
+      case ENDPOINT, CONNECTION -> SymbolKind.Interface;
+      case WINDOW -> SymbolKind.Object;
       case SCHEDULE -> SymbolKind.Key;
       case TEST -> SymbolKind.Class;
     };

@@ -1,0 +1,89 @@
+package io.distric.dsl.ast;
+
+import io.distric.dsl.ast.Configured.Kind;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The settings of endpoints, connections and windows, in the order in which they are printed.
+ * Readers, printers, editors, the JSON Schema and the reference take them from here.
+ */
+public enum SettingWord {
+  VERIFY(Kind.ENDPOINT, Form.EXPRESSION, "How the signature of a request is checked."),
+  ID(Kind.ENDPOINT, Form.EXPRESSION, "The message id, by which a repeated request is recognized."),
+  ENDPOINT_KEY(Kind.ENDPOINT, "key", Form.EXPRESSION, "The partition key of the message."),
+
+  URL(Kind.CONNECTION, Form.VALUE, "The beginning of the URL of each request."),
+  AUTH(Kind.CONNECTION, Form.EXPRESSION, "How requests are authenticated."),
+  HEADERS(Kind.CONNECTION, Form.VALUE, "Headers of each request."),
+  TIMEOUT(Kind.CONNECTION, Form.EXPRESSION, "The time limit of a request."),
+
+  ON(Kind.WINDOW, Form.EXPRESSION, "Counts only messages of this schema."),
+  WINDOW_KEY(Kind.WINDOW, "key", Form.EXPRESSION, "Messages with the same key count together."),
+  WHERE(Kind.WINDOW, Form.EXPRESSION, "Counts only messages that meet this condition."),
+  OVER(Kind.WINDOW, Form.EXPRESSION, "The length of the window."),
+  ZONE(Kind.WINDOW, Form.VALUE, "The time zone of a window that follows the calendar."),
+  SUM(Kind.WINDOW, Form.LABELLED, "Names the sum of an expression: `sum spent: amount`."),
+  AVG(Kind.WINDOW, Form.LABELLED, "Names the average of an expression."),
+  MIN(Kind.WINDOW, Form.LABELLED, "Names the lowest value of an expression."),
+  MAX(Kind.WINDOW, Form.LABELLED, "Names the highest value of an expression."),
+  DISTINCT(Kind.WINDOW, Form.LABELLED, "Names the number of different values of an expression."),
+  PREVIOUS(Kind.WINDOW, Form.LABELLED, "Names the value of an expression in the message before.");
+
+  /** How the value of a setting is written in YAML and JSON. */
+  public enum Form {
+    /** An expression in a text, or a list of them. */
+    EXPRESSION,
+    /** A value, in the notation of parameters. */
+    VALUE,
+    /** A map from labels to expressions. The rule language repeats the word for each label. */
+    LABELLED
+  }
+
+  private final Kind kind;
+  private final String word;
+  private final Form form;
+  private final String help;
+
+  SettingWord(Kind kind, Form form, String help) {
+    this.kind = kind;
+    this.word = name().toLowerCase(Locale.ROOT);
+    this.form = form;
+    this.help = help;
+  }
+
+  SettingWord(Kind kind, String word, Form form, String help) {
+    this.kind = kind;
+    this.word = word;
+    this.form = form;
+    this.help = help;
+  }
+
+  /** The first word of the setting in the rule language, and its key in YAML and JSON. */
+  public String word() {
+    return word;
+  }
+
+  public Form form() {
+    return form;
+  }
+
+  /** One or two sentences in Markdown. */
+  public String help() {
+    return help;
+  }
+
+  public static List<SettingWord> of(Kind kind) {
+    return Arrays.stream(values()).filter(it -> it.kind == kind).toList();
+  }
+
+  public static List<String> words(Kind kind) {
+    return of(kind).stream().map(SettingWord::word).toList();
+  }
+
+  public static Optional<SettingWord> find(Kind kind, String word) {
+    return of(kind).stream().filter(it -> it.word.equals(word)).findFirst();
+  }
+}
