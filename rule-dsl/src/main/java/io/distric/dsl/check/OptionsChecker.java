@@ -16,6 +16,9 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
   /** Prefixes of the task types that only report the error codes of {@link TaskError}. */
   private static final List<String> BUILT_IN = List.of("http.", "notify.");
 
+  /** The error codes that only HTTP tasks report. */
+  private static final List<String> HTTP_CODES = List.of("http_3xx", "unexpected_status");
+
   /**
    * Checks the options of one or several tasks.
    *
@@ -94,7 +97,9 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
   private void checkErrorCode(String code, String type, Span at) {
     boolean builtIn = BUILT_IN.stream().anyMatch(type::startsWith);
     Optional<String> nearest = Suggestion.nearest(code, TaskError.codes());
-    if (TaskError.of(code).isEmpty() && (builtIn || nearest.isPresent())) {
+    if (TaskError.of(code).isEmpty()
+        && !HTTP_CODES.contains(code)
+        && (builtIn || nearest.isPresent())) {
       diagnostics.warning(
           DiagnosticCode.UNKNOWN_ERROR,
           at,

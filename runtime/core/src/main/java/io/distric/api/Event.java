@@ -186,6 +186,14 @@ public sealed interface Event {
    *
    * @param code error code, which stays the same in later releases
    * @param message explanation in one sentence
+   * @param details more fields that expressions can read, as a JSON object; or empty. Only the
+   *     state of the engine keeps them
    */
-  record Failure(String code, String message) {}
+  record Failure(String code, String message, String details) {
+
+    /** Creates a failure without more fields. */
+    public Failure(String code, String message) {
+      this(code, message, "");
+    }
+  }
 }

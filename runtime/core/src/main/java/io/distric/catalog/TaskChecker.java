@@ -8,11 +8,15 @@ import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.task.TaskDescription;
+import io.distric.dsl.task.TaskDescription.Shape;
+import io.distric.dsl.task.TaskDescriptions;
+import io.distric.dsl.value.Value;
 import io.distric.task.HideableTask;
-import io.distric.task.TaskParameters;
 import io.distric.task.api.TaskPlugin;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -75,15 +79,14 @@ public final class TaskChecker {
 
   private void task(String type, List<Expr.Entry> params, Span span) {
     @Nullable TaskPlugin plugin = types.find(type);
+    TaskDescriptions.of(type)
+        .filter(known -> describes(known, plugin))
+        .ifPresent(known -> checkNames(type, known, params, span));
     if (plugin == null) {
       if (onNode ? !types.isOffered(type) : BUILT_IN.stream().anyMatch(type::startsWith)) {
         unknown(type, span);
       }
       return;
-    }
-    TaskParameters.of(type).ifPresent(known -> checkNames(type, known, params, span));
-    if (plugin instanceof HideableTask builtIn) {
-      checkNames(type, builtIn.parameters(), params, span);
     }
     // A worker can have a type of its own with this name, and with other parameters.
     boolean certain = onNode && !(plugin instanceof HideableTask);
@@ -91,6 +94,13 @@ public final class TaskChecker {
     for (String fault : faults(plugin, ConstantParams.of(params))) {
       report(DiagnosticCode.BAD_PARAMETERS, severity, span, type + ": " + fault, "");
     }
+  }
+
+  /** Returns false if a plugin of the user has taken the name of a built-in task. */
+  private static boolean describes(TaskDescription known, @Nullable TaskPlugin plugin) {
+    return known.origin() != TaskDescription.Origin.HIDEABLE
+        || plugin == null
+        || plugin instanceof HideableTask;
   }
 
   private static List<String> faults(TaskPlugin plugin, Map<String, Object> constants) {
@@ -108,14 +118,20 @@ public final class TaskChecker {
         span,
         (onNode ? "no worker offers the task type '%s'" : "no task type '%s' is known")
             .formatted(type),
-        Suggestion.nearest(type, TaskParameters.BUILT_IN)
+        Suggestion.nearest(
+                type,
+                TaskDescriptions.ALL.stream()
+                    .map(TaskDescription::type)
+                    .filter(name -> !name.equals(type))
+                    .toList())
             .map(nearest -> "did you mean " + nearest + "?")
             .orElse("its tasks wait until a worker supports it"));
   }
 
-  private void checkNames(String type, TaskParameters known, List<Expr.Entry> params, Span span) {
+  private void checkNames(String type, TaskDescription known, List<Expr.Entry> params, Span span) {
     for (Expr.Entry param : params) {
-      if (!known.open() && !known.names().contains(param.key())) {
+      known.parameter(param.key()).ifPresent(it -> checkShape(type, it, param.value()));
+      if (known.others().isEmpty() && !known.names().contains(param.key())) {
         report(
             DiagnosticCode.BAD_PARAMETERS,
             Severity.WARNING,
@@ -124,8 +140,9 @@ public final class TaskChecker {
             Suggestion.hint(param.key(), known.names()));
       }
     }
-    for (String name : known.required()) {
-      if (params.stream().noneMatch(param -> param.key().equals(name))) {
+    for (TaskDescription.Parameter parameter : known.parameters()) {
+      String name = parameter.name();
+      if (parameter.isRequired() && params.stream().noneMatch(param -> param.key().equals(name))) {
         report(
             DiagnosticCode.BAD_PARAMETERS,
             Severity.WARNING,
@@ -134,6 +151,35 @@ public final class TaskChecker {
             "without it the task fails");
       }
     }
+  }
+
+  private void checkShape(String type, TaskDescription.Parameter parameter, Expr value) {
+    Shape found = shapeOf(value);
+    if (found != Shape.ANY && parameter.shape() != Shape.ANY && found != parameter.shape()) {
+      report(
+          DiagnosticCode.BAD_PARAMETERS,
+          Severity.WARNING,
+          value.span(),
+          "the parameter '%s' of %s must be a %s, but is a %s"
+              .formatted(parameter.name(), type, word(parameter.shape()), word(found)),
+          "");
+    }
+  }
+
+  /** Returns the kind of a value that is written out, and {@code ANY} for other expressions. */
+  private static Shape shapeOf(Expr value) {
+    return switch (value) {
+      case Expr.ListOf _ -> Shape.LIST;
+      case Expr.MapOf _ -> Shape.MAP;
+      case Expr.Template _, Expr.Literal(Value.Text _, _) -> Shape.TEXT;
+      case Expr.Literal(Value.Num _, _) -> Shape.NUMBER;
+      case Expr.Literal(Value.Bool _, _) -> Shape.BOOLEAN;
+      case Expr _ -> Shape.ANY;
+    };
+  }
+
+  private static String word(Shape shape) {
+    return shape.name().toLowerCase(Locale.ROOT);
   }
 
   private void report(

@@ -125,6 +125,7 @@ public sealed interface Command {
    * @param message explanation in one sentence
    * @param retryable false if another attempt would fail too
    * @param retryAfterMillis shortest delay before the next attempt; ignored below engine level 3
+   * @param details more fields of the error that expressions can read, as a JSON object; or empty
    */
   record FailTask(
       UUID task,
@@ -133,12 +134,34 @@ public sealed interface Command {
       String exactCode,
       String message,
       boolean retryable,
-      long retryAfterMillis)
+      long retryAfterMillis,
+      String details)
       implements Command {
+
+    /** Maximum length of {@code details}. The engine ignores longer ones. */
+    public static final int DETAILS_MAX = 64 << 10;
+
+    /** Reports a failure without more fields. */
+    public FailTask(
+        UUID task,
+        int attempt,
+        String code,
+        String exactCode,
+        String message,
+        boolean retryable,
+        long retryAfterMillis) {
+      this(task, attempt, code, exactCode, message, retryable, retryAfterMillis, "");
+    }
 
     /** Reports a failure without a detailed error code. */
     public FailTask(UUID task, int attempt, String code, String message, boolean retryable) {
       this(task, attempt, code, code, message, retryable, 0);
+    }
+
+    /** Returns the same failure with other details. */
+    public FailTask withDetails(String json) {
+      return new FailTask(
+          task, attempt, code, exactCode, message, retryable, retryAfterMillis, json);
     }
   }
 

@@ -36,9 +36,11 @@ final class CommandReader {
       case CommandWriter.SIGNAL -> signal(in.uuid(), word(), in.bytes(), word(), fields());
       default -> {
         Command command = withoutFields(tag);
-        // This release uses no fields of these commands, but a later one can write some.
-        var _ = fields();
-        yield command;
+        // A later release can write fields for each command.
+        TaggedFields fields = fields();
+        yield command instanceof Command.FailTask fail
+            ? fail.withDetails(fields.textOrEmpty(TaggedFields.Field.ERROR_DETAILS))
+            : command;
       }
     };
   }

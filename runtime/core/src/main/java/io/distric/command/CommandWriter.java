@@ -85,6 +85,9 @@ final class CommandWriter {
     if (command instanceof Command.LoseWorkers lose) {
       return TaggedFields.NONE.with(TaggedFields.Field.LEASE, Long.toString(lose.leaseMillis()));
     }
+    if (command instanceof Command.FailTask fail && !fail.details().isEmpty()) {
+      return TaggedFields.NONE.with(TaggedFields.Field.ERROR_DETAILS, fail.details());
+    }
     if (command instanceof Command.SendSignal signal) {
       return TaggedFields.NONE
           .with(TaggedFields.Field.SIGNAL_KEY, signal.key())

@@ -175,6 +175,9 @@ public enum EngineFeature {
   /** The catalog can have a lookup table without rows. */
   EMPTY_TABLES(6),
 
+  /** The error of a task keeps the fields that its worker reports, such as an HTTP status. */
+  ERROR_DETAILS(6),
+
   /** A signal with an idempotency key has its effect once. */
   SIGNAL_KEYS(6),
 

@@ -50,6 +50,8 @@ public final class TaggedFields {
     SOURCE_OFFSET(24, true),
     /** The idempotency key of a signal. Releases without it run at levels that ignore it. */
     SIGNAL_KEY(41),
+    /** More fields of the error of a failed attempt, as a JSON object. */
+    ERROR_DETAILS(61),
     /** The message of a compensated or cancelled instance as JSON, for its retry. */
     MESSAGE(42),
     /** Why an open instance has not started, in query results. */

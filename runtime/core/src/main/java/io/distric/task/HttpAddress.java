@@ -67,7 +67,12 @@ record HttpAddress(URI uri, String host) {
   /** Returns the target of a redirect, or null if it is not an HTTP or HTTPS URL. */
   @Nullable HttpAddress resolve(String location) {
     try {
-      return parse(uri.resolve(encodeIllegal(location.strip())).toString());
+      String target = encodeIllegal(location.strip());
+      // URI.resolve drops the last segment of the path if the target has only a query.
+      return parse(
+          target.startsWith("?")
+              ? uri.toString().replaceFirst("\\?.*", "") + target
+              : uri.resolve(target).toString());
     } catch (IllegalArgumentException e) {
       return null;
     }
@@ -118,6 +123,11 @@ record HttpAddress(URI uri, String host) {
   /** Returns the value for the header {@code Host}. */
   String hostAndPort() {
     return uri.getRawAuthority().replaceFirst(".*@", "");
+  }
+
+  /** Returns the address with its query, but without its user. */
+  String withoutUser() {
+    return this + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery());
   }
 
   /** Returns the address without its user and query, which can contain secrets. */

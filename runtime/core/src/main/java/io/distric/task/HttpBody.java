@@ -1,5 +1,6 @@
 package io.distric.task;
 
+import io.distric.command.Command.FailTask;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,6 +35,7 @@ record HttpBody(String contentType, byte[] bytes, String fault) {
   private static final Pattern CODING = Pattern.compile("[^\\s,]+");
   private static final int CODINGS_MAX = 4;
   private static final int EXCERPT_CHARS = 500;
+  private static final int DETAIL_CHARS = 8192;
 
   /** Reads and unpacks a body, but stops soon after {@code bytesMax} bytes. */
   static HttpBody read(HttpResponse<InputStream> response, int bytesMax) throws IOException {
@@ -123,14 +125,49 @@ record HttpBody(String contentType, byte[] bytes, String fault) {
    */
   String excerpt(HttpAddress address) {
     String text = address.hideSecrets(new String(bytes, charset())).strip();
-    if (text.isEmpty()) {
-      return "";
+    return text.isEmpty() ? "" : ": " + beginning(text, EXCERPT_CHARS);
+  }
+
+  /**
+   * Returns the fields {@code status} and {@code body} of an error, as JSON. The body is the parsed
+   * value of a short JSON text, or else the beginning of the text.
+   *
+   * @param address of the request, which error pages often repeat
+   */
+  String details(int status, HttpAddress address) {
+    Map<String, Object> details = new LinkedHashMap<>();
+    details.put("status", status);
+    String text = address.hideSecrets(new String(bytes, charset()));
+    boolean json = contentType.contains("json") && text.length() <= DETAIL_CHARS;
+    if (!text.isEmpty()) {
+      details.put("body", json ? parsed(text) : beginning(text, DETAIL_CHARS));
     }
-    int end = Math.min(text.length(), EXCERPT_CHARS);
+    byte[] written = PlainJson.write(details);
+    return written.length > FailTask.DETAILS_MAX
+        ? details(status)
+        : new String(written, StandardCharsets.UTF_8);
+  }
+
+  /** Returns the field {@code status} of an error, as JSON. */
+  static String details(int status) {
+    return "{\"status\":" + status + "}";
+  }
+
+  private static Object parsed(String text) {
+    try {
+      Object value = PlainJson.readValue(text.getBytes(StandardCharsets.UTF_8));
+      return value == null ? text : value;
+    } catch (IOException | NumberFormatException e) {
+      return text;
+    }
+  }
+
+  private static String beginning(String text, int charsMax) {
+    int end = Math.min(text.length(), charsMax);
     if (end < text.length() && Character.isHighSurrogate(text.charAt(end - 1))) {
       end--;
     }
-    return ": " + text.substring(0, end) + (end < text.length() ? "…" : "");
+    return text.substring(0, end) + (end < text.length() ? "…" : "");
   }
 
   private Charset charset() {

@@ -15,6 +15,7 @@ import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Set;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
@@ -62,10 +63,10 @@ final class HttpCall {
     this.content = content;
   }
 
-  TaskOutcome run() throws InterruptedException {
+  TaskOutcome run(HttpStatuses ok) throws InterruptedException {
     TaskOutcome outcome;
     try {
-      outcome = follow();
+      outcome = follow(ok);
     } catch (IOException e) {
       outcome = failure(e);
     } catch (IllegalArgumentException e) {
@@ -78,7 +79,7 @@ final class HttpCall {
     return outcome;
   }
 
-  private TaskOutcome follow() throws IOException, InterruptedException {
+  private TaskOutcome follow(HttpStatuses ok) throws IOException, InterruptedException {
     for (int redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
       HttpResponse<InputStream> response = exchange();
       String location = response.headers().firstValue("location").orElse("");
@@ -88,12 +89,13 @@ final class HttpCall {
       if (attempt != null && changing && (status < 300 || status == 302 || status == 303)) {
         attempt.effectPossible();
       }
-      if (!REDIRECTS.contains(status) || location.isEmpty()) {
-        return outcome(response);
+      if (!REDIRECTS.contains(status) || location.isEmpty() || ok.contains(status)) {
+        return outcome(response, ok);
       }
       response.body().close();
       HttpAddress next = address.resolve(location);
       if (next == null || !mayFollow(status, next)) {
+        setDetails(HttpBody.details(status));
         return TaskOutcome.rejected(
             "http_3xx",
             "%s answered %d and refers to %s; use that as url"
@@ -145,7 +147,7 @@ final class HttpCall {
             .header("Idempotency-Key", context.idempotencyKey());
     byte[] body = content.body();
     if (body != null) {
-      request.setHeader("Content-Type", "application/json");
+      request.setHeader("Content-Type", content.type());
     }
     span.setHeaders(request, content);
     // The headers can contain credentials, which not every target of a redirect may get.
@@ -156,20 +158,18 @@ final class HttpCall {
         method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
   }
 
-  private TaskOutcome outcome(HttpResponse<InputStream> response) throws IOException {
+  private TaskOutcome outcome(HttpResponse<InputStream> response, HttpStatuses ok)
+      throws IOException {
     if (attempt != null) {
       attempt.retryAfter(RetryAfter.of(response.headers(), Instant.now()));
     }
     HttpBody body = HttpBody.read(response, bytesMax);
     int status = response.statusCode();
     String answered = address + " answered " + status;
-    if (status >= 400) {
-      String code = status < 600 ? "http_" + status : "http_5xx";
-      return new TaskOutcome.Failed(
-          code, answered + body.excerpt(address), TaskError.isRetryable(code));
-    }
-    if (status >= 300 && !READING.contains(method)) {
-      return TaskOutcome.rejected("http_3xx", answered + ", which does not confirm the request");
+    TaskOutcome refusal = ok.contains(status) ? null : refusal(status, body, ok);
+    if (refusal != null) {
+      setDetails(body.details(status, address));
+      return refusal;
     }
     if (deliversEvent()) {
       return TaskOutcome.completed();
@@ -180,9 +180,34 @@ final class HttpCall {
           "%s answered with more than %d bytes (execute.resultBytesMax)"
               .formatted(address, bytesMax));
     }
-    return body.fault().isEmpty()
-        ? TaskOutcome.completed(body.result(status))
-        : TaskOutcome.rejected("io_error", answered + ", but " + body.fault());
+    if (!body.fault().isEmpty()) {
+      return TaskOutcome.rejected("io_error", answered + ", but " + body.fault());
+    }
+    Map<String, Object> result = body.result(status);
+    ResponseHeaders.add(result, response.headers(), address);
+    return TaskOutcome.completed(result);
+  }
+
+  /** Returns the failure for a status that {@code ok} does not list, or null if it is a success. */
+  private @Nullable TaskOutcome refusal(int status, HttpBody body, HttpStatuses ok) {
+    String answered = address + " answered " + status;
+    if (status >= 400) {
+      String code = status < 600 ? "http_" + status : "http_5xx";
+      return new TaskOutcome.Failed(
+          code, answered + body.excerpt(address), TaskError.isRetryable(code));
+    }
+    if (status >= 300 && !READING.contains(method)) {
+      return TaskOutcome.rejected("http_3xx", answered + ", which does not confirm the request");
+    }
+    return ok.listed().isEmpty()
+        ? null
+        : TaskOutcome.rejected("unexpected_status", answered + ", but ok is " + ok.listed());
+  }
+
+  private void setDetails(String json) {
+    if (attempt != null) {
+      attempt.details(json);
+    }
   }
 
   private TaskOutcome failure(IOException cause) {

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +14,13 @@ import org.jspecify.annotations.Nullable;
  * The headers and the body that the parameters of an HTTP task describe.
  *
  * @param body null if the request has none
+ * @param type content type of the body, unless the headers name one
  */
-record HttpContent(Map<String, List<String>> headers, byte @Nullable [] body) {
+record HttpContent(Map<String, List<String>> headers, byte @Nullable [] body, String type) {
+
+  HttpContent(Map<String, List<String>> headers, byte @Nullable [] body) {
+    this(headers, body, "application/json");
+  }
 
   /**
    * Reads the parameters.
@@ -24,21 +30,39 @@ record HttpContent(Map<String, List<String>> headers, byte @Nullable [] body) {
   static HttpContent of(HttpTask.Kind kind, TaskContext context) {
     Map<String, Object> input = context.input();
     Map<String, List<String>> headers = HttpValues.of("headers", input.get("headers"));
-    return new HttpContent(
-        headers,
-        switch (kind) {
-          case GET -> null;
-          case POST, REQUEST -> body(kind, context);
-          case WEBHOOK -> {
-            Map<String, Object> rest = new LinkedHashMap<>(input);
-            rest.remove("url");
-            rest.remove("headers");
-            yield PlainJson.write(rest);
-          }
-        });
+    return switch (kind) {
+      case GET -> new HttpContent(headers, null);
+      case POST, PUT, PATCH, DELETE, HEAD, OPTIONS, REQUEST -> withBody(kind, context, headers);
+      case WEBHOOK -> {
+        Map<String, Object> rest = new LinkedHashMap<>(input);
+        rest.remove("url");
+        rest.remove("headers");
+        yield new HttpContent(headers, PlainJson.write(rest));
+      }
+    };
   }
 
-  private static byte @Nullable [] body(HttpTask.Kind kind, TaskContext context) {
+  private static HttpContent withBody(
+      HttpTask.Kind kind, TaskContext context, Map<String, List<String>> headers) {
+    Map<String, Object> input = context.input();
+    Object form = input.get("form");
+    if (form == null) {
+      return new HttpContent(headers, body(kind, context, namesForm(headers)));
+    }
+    if (input.get("body") != null || input.get("bytes") != null) {
+      throw new IllegalArgumentException("a request with form cannot have body or bytes too");
+    }
+    return new HttpContent(headers, HttpForm.encode(form), HttpForm.CONTENT_TYPE);
+  }
+
+  private static boolean namesForm(Map<String, List<String>> headers) {
+    return headers.entrySet().stream()
+        .filter(header -> header.getKey().equalsIgnoreCase("Content-Type"))
+        .flatMap(header -> header.getValue().stream())
+        .anyMatch(type -> type.toLowerCase(Locale.ROOT).startsWith(HttpForm.CONTENT_TYPE));
+  }
+
+  private static byte @Nullable [] body(HttpTask.Kind kind, TaskContext context, boolean form) {
     if (context.input().get("bytes") != null) {
       return context.bytes("bytes");
     }
@@ -47,6 +71,7 @@ record HttpContent(Map<String, List<String>> headers, byte @Nullable [] body) {
       case String text -> text.getBytes(StandardCharsets.UTF_8);
       case Map<?, ?> map when map.size() == 1 && map.get(HttpBody.BYTES) instanceof String base64 ->
           Base64.getDecoder().decode(base64);
+      case Map<?, ?> map when form -> HttpForm.encode(map);
       case Object value -> PlainJson.write(value);
     };
   }

@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The built-in tasks for HTTP: {@code http.get { url, query, headers }}, {@code http.post { url,
- * query, headers, body }}, {@code http.request { method, url, … }} for other methods, and {@code
- * notify.webhook { url, headers, … }}, which sends its other inputs as body.
+ * query, headers, body }}, {@code http.request { method, url, … }} and its short forms for other
+ * methods, and {@code notify.webhook { url, headers, … }}, which sends its other inputs as body.
  *
- * <p>The result is {@code { status, body }}. Error codes are {@code http_4xx} (retried only for
- * 408, 425 and 429), {@code http_5xx}, {@code http_3xx} (a redirect was not followed), {@code
- * timeout}, {@code connect_failed} and {@code io_error}. {@link TaskError} has the detailed codes.
- * Error messages contain the beginning of the response body, but not the query or the user of a
- * URL.
+ * <p>The result is {@code { status, body, headers }}. Error codes are {@code http_4xx} (retried
+ * only for 408, 425 and 429), {@code http_5xx}, {@code http_3xx} (a redirect was not followed),
+ * {@code timeout}, {@code connect_failed} and {@code io_error}. {@link TaskError} has the detailed
+ * codes. Error messages contain the beginning of the response body, but not the query or the user
+ * of a URL.
  *
  * <p>Each request contains the idempotency key of the task and the trace context of its message.
  * The next attempt respects the header {@code Retry-After}.
@@ -30,6 +30,11 @@ final class HttpTask implements TaskPlugin {
   enum Kind {
     GET("http.get"),
     POST("http.post"),
+    PUT("http.put"),
+    PATCH("http.patch"),
+    DELETE("http.delete"),
+    HEAD("http.head"),
+    OPTIONS("http.options"),
     REQUEST("http.request"),
     WEBHOOK("notify.webhook");
 
@@ -37,6 +42,11 @@ final class HttpTask implements TaskPlugin {
 
     Kind(String type) {
       this.type = type;
+    }
+
+    /** Whether the name is reserved, so that no user has a task type with it. */
+    boolean isReserved() {
+      return this == GET || this == POST || this == REQUEST || this == WEBHOOK;
     }
   }
 
@@ -74,6 +84,11 @@ final class HttpTask implements TaskPlugin {
     if (kind == Kind.REQUEST && method != null && !METHODS.contains(upperCase(method))) {
       faults.add(badMethod(method));
     }
+    try {
+      var _ = HttpStatuses.of(kind == Kind.WEBHOOK ? null : constants.get("ok"));
+    } catch (IllegalArgumentException e) {
+      faults.add(String.valueOf(e.getMessage()));
+    }
     return faults;
   }
 
@@ -88,21 +103,23 @@ final class HttpTask implements TaskPlugin {
       return TaskOutcome.rejected("bad_input", badMethod(context.input().get("method")));
     }
     HttpContent content;
+    HttpStatuses ok;
     try {
       content = HttpContent.of(kind, context);
+      ok = HttpStatuses.of(kind == Kind.WEBHOOK ? null : context.input().get("ok"));
       if (kind != Kind.WEBHOOK) {
         address = address.withQuery(context.input().get("query"));
       }
     } catch (IllegalArgumentException e) {
       return TaskOutcome.rejected("bad_input", String.valueOf(e.getMessage()));
     }
-    return new HttpCall(connections, bytesMax, context, method, address, content).run();
+    return new HttpCall(connections, bytesMax, context, method, address, content).run(ok);
   }
 
   private String method(TaskContext context) {
     return switch (kind) {
-      case GET -> "GET";
-      case POST, WEBHOOK -> "POST";
+      case GET, POST, PUT, PATCH, DELETE, HEAD, OPTIONS -> kind.name();
+      case WEBHOOK -> "POST";
       case REQUEST -> upperCase(context.input().get("method"));
     };
   }

@@ -52,7 +52,7 @@ final class HttpValues {
     return texts;
   }
 
-  private static String text(String place, Object value) {
+  static String text(String place, Object value) {
     return switch (value) {
       case Map<?, ?> _, List<?> _ ->
           throw new IllegalArgumentException(

@@ -68,7 +68,8 @@ public final class TaskRegistry {
         new HttpConnections(
             config.httpPrivateAllowed() ? null : PrivateAddresses::resolvePublic, null);
     for (HttpTask.Kind kind : HttpTask.Kind.values()) {
-      builtIn.add(new HttpTask(kind, config.resultBytesMax(), connections));
+      HttpTask task = new HttpTask(kind, config.resultBytesMax(), connections);
+      builtIn.add(kind.isReserved() ? task : new HttpShortForm(task));
     }
     builtIn.forEach(plugin -> registry.add(plugin, "DistriC"));
     more.forEach(plugin -> registry.add(plugin, "the application"));
@@ -93,7 +94,7 @@ public final class TaskRegistry {
     return switch (plugins.get(type)) {
       case InlineTask _ -> TaskThread.EVENT_LOOP;
       case BuiltInTasks.Sleep _ -> TaskThread.WAITING;
-      case HttpTask _ -> TaskThread.VIRTUAL;
+      case HttpTask _, HttpShortForm _ -> TaskThread.VIRTUAL;
       case null -> TaskThread.EVENT_LOOP; // an unknown type fails at once
       case TaskPlugin _ -> TaskThread.PLATFORM;
     };

@@ -90,6 +90,9 @@ public final class TaskRunner {
       Context context = new Context(assignment, tracing, span, resultBytesMax, event);
       TaskOutcome outcome = plugin.execute(context);
       Command report = report(assignment, outcome, context.retryAfter);
+      if (report instanceof Command.FailTask failed && !context.details.isEmpty()) {
+        report = failed.withDetails(context.details);
+      }
       cleanUp(plugin, outcome);
       return context.effectPossible && report instanceof Command.FailTask failed
           ? afterEffect(failed)
@@ -122,7 +125,8 @@ public final class TaskRunner {
         TaskError.EFFECT_UNKNOWN.code(),
         failed.message(),
         failed.retryable(),
-        failed.retryAfterMillis());
+        failed.retryAfterMillis(),
+        failed.details());
   }
 
   /** Ignores errors: the task has ended and must not run again because of its cleanup. */
@@ -155,7 +159,9 @@ public final class TaskRunner {
   private Command.FailTask failure(
       Assignment assignment, String code, String message, boolean retryable, Duration retryAfter) {
     // Results show a general code such as http_5xx, but retry.on can also select http_503.
-    boolean http = registry.find(assignment.type()) instanceof HttpTask;
+    TaskPlugin plugin = registry.find(assignment.type());
+    boolean http = plugin instanceof HttpTask || plugin instanceof HttpShortForm;
+    boolean hasStatus = http && code.matches("http_[45][0-9][0-9]");
     return new Command.FailTask(
         assignment.task(),
         assignment.attempt(),
@@ -163,7 +169,8 @@ public final class TaskRunner {
         code,
         message,
         retryable,
-        retryAfter.toMillis());
+        retryAfter.toMillis(),
+        hasStatus ? HttpBody.details(Integer.parseInt(code.substring("http_".length()))) : "");
   }
 
   private Command completed(Assignment assignment, Map<String, ?> output) {
@@ -206,6 +213,7 @@ public final class TaskRunner {
     private boolean effectPossible;
     private @Nullable Map<String, Object> input;
     private Duration retryAfter = Duration.ZERO;
+    private String details = "";
 
     Context(Assignment assignment, Tracing tracing, Span span, int resultBytesMax, boolean event) {
       this.assignment = assignment;
@@ -223,6 +231,11 @@ public final class TaskRunner {
     /** Sets the minimum delay before the next attempt if this one fails. */
     void retryAfter(Duration wait) {
       retryAfter = wait;
+    }
+
+    /** Sets more fields of the error if the attempt fails, as a JSON object. */
+    void details(String json) {
+      details = json;
     }
 
     /** Whether the attempt sends an event to a webhook. */

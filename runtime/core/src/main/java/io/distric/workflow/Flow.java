@@ -182,7 +182,7 @@ final class Flow {
     instance.leavesEffects = !notUndone.isEmpty();
     String effects =
         notUndone.isEmpty() ? "" : "; these tasks were not undone: " + String.join(", ", notUndone);
-    instance.error = new Event.Failure(cause.code(), message + effects);
+    instance.error = new Event.Failure(cause.code(), message + effects, cause.details());
     for (PlanNode node : instance.plan.nodes) {
       cancelIfOpen(instance, node);
     }

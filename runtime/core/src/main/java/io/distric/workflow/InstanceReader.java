@@ -157,7 +157,7 @@ final class InstanceReader {
   }
 
   private Event.@Nullable Failure failure() {
-    return in.flag() ? new Event.Failure(word(), in.text()) : null;
+    return FailureCodec.read(in, this::word);
   }
 
   private int count() {

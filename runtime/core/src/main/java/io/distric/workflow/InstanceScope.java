@@ -3,6 +3,7 @@ package io.distric.workflow;
 import io.distric.api.Event;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -220,10 +221,14 @@ final class InstanceScope implements Scope {
     return task.stage().ended() ? keep(name, value) : value;
   }
 
-  private static SequencedMap<String, Value> failure(Event.Failure failure) {
+  private SequencedMap<String, Value> failure(Event.Failure failure) {
     LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
     fields.put("code", new Value.Text(failure.code()));
     fields.put(MESSAGE, new Value.Text(failure.message()));
+    if (!failure.details().isEmpty()
+        && parse(failure.details().getBytes(StandardCharsets.UTF_8)) instanceof Value.Fields more) {
+      more.fields().forEach(fields::putIfAbsent);
+    }
     return fields;
   }
 }

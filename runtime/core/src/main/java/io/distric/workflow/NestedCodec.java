@@ -208,14 +208,10 @@ final class NestedCodec {
   }
 
   private static void write(WireWriter out, Event.@Nullable Failure failure) {
-    out.flag(failure != null);
-    if (failure != null) {
-      out.text(failure.code());
-      out.text(failure.message());
-    }
+    FailureCodec.write(out, failure, out::text);
   }
 
   private static Event.@Nullable Failure readFailure(WireReader in) {
-    return in.flag() ? new Event.Failure(in.text(), in.text()) : null;
+    return FailureCodec.read(in, in::text);
   }
 }

@@ -116,6 +116,6 @@ final class NestedEnds {
 
   /** Returns a failure with the place of the nested instance in which it occurred. */
   static Event.Failure at(String place, Event.Failure failure) {
-    return new Event.Failure(failure.code(), place + ": " + failure.message());
+    return new Event.Failure(failure.code(), place + ": " + failure.message(), failure.details());
   }
 }

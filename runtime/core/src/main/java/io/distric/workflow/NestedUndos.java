@@ -63,7 +63,7 @@ final class NestedUndos {
       }
     } else if (instance.header.nesting == null) {
       String note = "; tasks of '" + step + "' were undone, and other tasks were not";
-      instance.error = new Event.Failure(error.code(), error.message() + note);
+      instance.error = new Event.Failure(error.code(), error.message() + note, error.details());
     }
   }
 

@@ -36,7 +36,11 @@ final class ReportProcessor {
     InstanceDraft instance = running(decision, "fail", report.task(), report.attempt());
     int ordinal = InstanceIds.ordinalOf(report.task());
     if (instance != null && !endedByDeadline(instance, ordinal)) {
-      Event.Failure cause = new Event.Failure(report.code(), report.message());
+      boolean detailed =
+          instance.context.has(EngineFeature.ERROR_DETAILS)
+              && report.details().length() <= Command.FailTask.DETAILS_MAX;
+      Event.Failure cause =
+          new Event.Failure(report.code(), report.message(), detailed ? report.details() : "");
       Attempts.failed(
           instance,
           ordinal,

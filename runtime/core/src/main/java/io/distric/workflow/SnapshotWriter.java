@@ -186,11 +186,7 @@ final class SnapshotWriter {
   }
 
   private void failure(Event.@Nullable Failure failure) {
-    block.flag(failure != null);
-    if (failure != null) {
-      word(failure.code());
-      block.text(failure.message());
-    }
+    FailureCodec.write(block, failure, this::word);
   }
 
   private void word(String text) {

@@ -96,7 +96,7 @@ record TaskState(
     return OVERHEAD
         + (stage == Stage.RUNNING ? ATTEMPT : 0)
         + (result == null ? 0 : result.length)
-        + (error == null ? 0 : error.message().length())
+        + (error == null ? 0 : error.message().length() + error.details().length())
         + (runs == null ? 0 : runs.bytes());
   }
 

@@ -2,13 +2,14 @@ package io.distric.catalog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.SourceText;
 import io.distric.task.HideableTask;
-import io.distric.task.TaskParameters;
+import io.distric.task.TaskRegistry;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
 import java.util.List;
@@ -21,12 +22,7 @@ final class TaskCheckerTest {
   private static final class Mail implements HideableTask {
     @Override
     public String name() {
-      return "mail.send";
-    }
-
-    @Override
-    public TaskParameters parameters() {
-      return new TaskParameters(name(), List.of(), List.of("to"), false);
+      return "http.put";
     }
 
     @Override
@@ -43,7 +39,8 @@ final class TaskCheckerTest {
   @Test
   void shouldAcceptAWorkflowThatMayMeanTheTypeOfAWorker() {
     // given
-    SourceText text = new SourceText("a.distric", "workflow a { task b: mail.send { user: 7 } }");
+    SourceText text =
+        new SourceText("a.distric", "workflow a { task b: http.put { url: \"u\", user: 7 } }");
     Workflow workflow = new SourceReader().read(text).model().workflows().getFirst();
 
     // when
@@ -53,5 +50,26 @@ final class TaskCheckerTest {
     assertEquals(
         List.of(Severity.WARNING, Severity.WARNING),
         found.stream().map(Diagnostic::severity).toList());
+  }
+
+  @Test
+  void shouldCheckNamesAndKindsOfParametersWithoutANode() {
+    // given
+    SourceText text =
+        new SourceText("a.distric", "workflow a { task b: http.patch { ok: 404, from: {} } }");
+    Workflow workflow = new SourceReader().read(text).model().workflows().getFirst();
+    TaskRegistry tasks = TaskRegistry.load(NodeConfig.defaults().execute());
+
+    // when
+    List<Diagnostic> found = TaskChecker.checkOffline(workflow, tasks::find, "a.distric");
+
+    // then
+    assertEquals(
+        List.of(
+            "the parameter 'ok' of http.patch must be a list, but is a number",
+            "http.patch has no parameter 'from'",
+            "http.patch needs the parameter 'url'",
+            "http.patch: ok must be a list of statuses from 200 to 599, such as [200, 404]"),
+        found.stream().map(Diagnostic::message).toList());
   }
 }

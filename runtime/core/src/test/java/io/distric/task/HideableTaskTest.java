@@ -25,11 +25,6 @@ final class HideableTaskTest {
     }
 
     @Override
-    public TaskParameters parameters() {
-      return new TaskParameters(name(), List.of("to"), List.of(), false);
-    }
-
-    @Override
     public TaskOutcome execute(TaskContext context) {
       return TaskOutcome.completed();
     }

@@ -295,7 +295,9 @@ final class HttpTaskTest {
 
   private String result(String type, String input) {
     Command report = runner.run(TestAssignments.of(type, input));
-    return new String(assertInstanceOf(CompleteTask.class, report).result(), UTF_8);
+    String result = new String(assertInstanceOf(CompleteTask.class, report).result(), UTF_8);
+    // The headers contain the date. HttpResponseTest checks them.
+    return result.replaceFirst(",\"headers\":\\{[^}]*}", "");
   }
 
   private String failure(String path) {

@@ -3,9 +3,15 @@ package io.distric.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.catalog.TaskChecker;
+import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.TaskError;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
+import io.distric.dsl.task.TaskDescription;
+import io.distric.dsl.task.TaskDescription.Origin;
+import io.distric.dsl.task.TaskDescriptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,27 +30,50 @@ final class TaskReferenceTest {
   private static final Path REFERENCE = Path.of("../../docs/reference/tasks.md");
   private static final Pattern SECTION = Pattern.compile("(?ms)^## (\\S+)\n(.*?)(?=^## |\\z)");
   private static final Pattern ROW = Pattern.compile("(?m)^\\| `(\\w+)` \\|");
-  private static final Pattern RESULTS = Pattern.compile("(?ms)^\\| result \\|.*?\n\n");
   private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```distric\n(.*?)^```$");
 
+  /** Run with {@code -Ddistric.docs.update=true} to write the tables. */
   @Test
-  void shouldDescribeEveryBuiltInTask() throws IOException {
+  void shouldHaveTheTablesOfTheDescriptions() throws IOException {
+    String current = TaskSections.update(Files.readString(REFERENCE));
+    if (Boolean.getBoolean("distric.docs.update")) {
+      Files.writeString(REFERENCE, current);
+    }
+
+    assertEquals(current, Files.readString(REFERENCE));
+  }
+
+  @Test
+  void shouldHaveASectionWithAnExampleForEveryTask() throws IOException {
     Map<String, String> sections = sections();
     sections.remove("Errors");
 
-    assertEquals(new TreeSet<>(TaskParameters.BUILT_IN), sections.keySet());
+    assertEquals(
+        TaskDescriptions.ALL.stream().map(TaskDescription::type).toList(),
+        List.copyOf(sections.keySet()));
     sections.forEach(
         (type, text) -> {
-          String parameters = RESULTS.matcher(text).replaceAll("");
-          assertEquals(TaskParameters.of(type).orElseThrow().names(), rows(parameters), type);
+          assertTrue(text.contains("<!-- generated: " + type + " -->"), type);
           assertExample(type, text);
         });
   }
 
   @Test
+  void shouldDescribeEveryBuiltInTask() {
+    TaskRegistry registry = TaskRegistry.load(NodeConfig.defaults().execute());
+
+    for (String type : registry.types()) {
+      assertEquals(
+          registry.isHideable(type) ? Origin.HIDEABLE : Origin.RESERVED,
+          TaskDescriptions.of(type).orElseThrow().origin(),
+          type);
+    }
+  }
+
+  @Test
   void shouldListEveryErrorCode() throws IOException {
     Set<String> codes = new TreeSet<>(TaskError.codes());
-    codes.add("http_3xx");
+    codes.addAll(List.of("http_3xx", "unexpected_status"));
 
     assertEquals(codes, new TreeSet<>(rows(sections().get("Errors"))));
   }
@@ -63,6 +92,11 @@ final class TaskReferenceTest {
     String example = examples.getFirst();
     assertTrue(example.contains(": " + type + " "), example);
     assertReadable(example);
+    TaskRegistry tasks = TaskRegistry.load(NodeConfig.defaults().execute());
+    for (Workflow workflow :
+        new SourceReader().read(new SourceText("a.distric", example)).model().workflows()) {
+      assertEquals(List.of(), TaskChecker.checkOffline(workflow, tasks::find, "a.distric"));
+    }
   }
 
   private static void assertReadable(String example) {

@@ -265,8 +265,13 @@ final class TaskRunnerTest {
             "core.fail",
             "core.noop",
             "core.sleep",
+            "http.delete",
             "http.get",
+            "http.head",
+            "http.options",
+            "http.patch",
             "http.post",
+            "http.put",
             "http.request",
             "notify.webhook"),
         registry.types());

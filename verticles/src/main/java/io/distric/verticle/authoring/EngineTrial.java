@@ -10,6 +10,8 @@ import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.WorkflowCalls;
+import io.distric.dsl.task.TaskDescription;
+import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.testing.WorkflowTrials.Answer;
 import io.distric.dsl.testing.WorkflowTrials.Answers;
 import io.distric.dsl.testing.WorkflowTrials.Start;
@@ -18,7 +20,6 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.protocol.Assignment;
 import io.distric.task.TaskDuration;
-import io.distric.task.TaskParameters;
 import io.distric.task.TaskRunner;
 import io.distric.task.TaskThread;
 import io.distric.workflow.Applied;
@@ -228,7 +229,7 @@ final class EngineTrial {
     if (answer.isPresent()) {
       return report(now, command(assignment, answer.get()));
     }
-    if (TaskParameters.BUILT_IN.contains(assignment.type())
+    if (TaskDescriptions.types(TaskDescription.Origin.RESERVED).contains(assignment.type())
         && core.thread(assignment.type()) == TaskThread.EVENT_LOOP) {
       return report(now, core.run(assignment));
     }

@@ -187,7 +187,8 @@ final class WorkerMessages {
                       .setExactCode(failed.exactCode())
                       .setMessage(failed.message())
                       .setRetryable(failed.retryable())
-                      .setRetryAfterMillis(failed.retryAfterMillis()))
+                      .setRetryAfterMillis(failed.retryAfterMillis())
+                      .setDetails(failed.details()))
               .build();
       case Command.ReleaseTask(var task, var attempt) ->
           Report.newBuilder()
@@ -236,7 +237,10 @@ final class WorkerMessages {
             exact.isEmpty() ? failure.getCode() : exact,
             failure.getMessage(),
             failure.getRetryable(),
-            failure.getRetryAfterMillis());
+            failure.getRetryAfterMillis(),
+            failure.getDetailsBytes().size() > Command.FailTask.DETAILS_MAX
+                ? ""
+                : failure.getDetails());
       }
       case RELEASED -> new Command.ReleaseTask(task, attempt);
       case OUTCOME_NOT_SET ->

@@ -1,0 +1,70 @@
+package io.distric.dsl.task;
+
+import static io.distric.dsl.task.TaskDescription.Origin.RESERVED;
+import static io.distric.dsl.task.TaskDescription.Shape.ANY;
+import static io.distric.dsl.task.TaskDescription.Shape.BOOLEAN;
+import static io.distric.dsl.task.TaskDescription.Shape.NUMBER;
+import static io.distric.dsl.task.TaskDescription.Shape.TEXT;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The descriptions of all task types that come with DistriC. */
+public final class TaskDescriptions {
+
+  /** All descriptions, ordered by type. */
+  public static final List<TaskDescription> ALL =
+      Stream.of(core(), HttpDescriptions.all())
+          .flatMap(List::stream)
+          .sorted(Comparator.comparing(TaskDescription::type))
+          .toList();
+
+  private static final Map<String, TaskDescription> BY_TYPE =
+      ALL.stream().collect(Collectors.toUnmodifiableMap(TaskDescription::type, task -> task));
+
+  private TaskDescriptions() {}
+
+  /** Returns the description of a task type. Empty for the types of users. */
+  public static Optional<TaskDescription> of(String type) {
+    return Optional.ofNullable(BY_TYPE.get(type));
+  }
+
+  /** Returns the sorted names of the task types with an origin. */
+  public static List<String> types(TaskDescription.Origin origin) {
+    return ALL.stream().filter(task -> task.origin() == origin).map(TaskDescription::type).toList();
+  }
+
+  private static List<TaskDescription> core() {
+    return List.of(
+        TaskDescription.of(
+                "core.echo",
+                RESERVED,
+                "Returns its parameters as result. Use it to compute values once, or in tests.")
+            .anyOther("a field of the result"),
+        TaskDescription.of(
+                "core.fail", RESERVED, "Fails. Use it to try out retries and compensation.")
+            .optional("code", TEXT, "`failed`", "error code")
+            .optional("message", TEXT, "a sentence", "error message")
+            .optional(
+                "retryable",
+                BOOLEAN,
+                "`true`",
+                "`false`: without `retry.on`, the task is not repeated")
+            .optional(
+                "until_attempt",
+                NUMBER,
+                "all fail",
+                "number of attempts that fail; the next one completes with the result `attempt`"),
+        TaskDescription.of(
+                "core.noop",
+                RESERVED,
+                "Does nothing and completes without a result. Other tasks can wait for it.")
+            .anyOther("has no effect"),
+        TaskDescription.of("core.sleep", RESERVED, "Completes after a time.")
+            .required("duration", ANY, "time such as `250ms` or `1h30m`, or a number of seconds"));
+  }
+}
