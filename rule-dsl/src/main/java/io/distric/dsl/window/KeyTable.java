@@ -1,0 +1,203 @@
+package io.distric.dsl.window;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Confined to one thread. The {@link KeyRecord}s of one window, by their keys and in the order in
+ * which they were last counted. The links are arrays of numbers, so a key needs only one object,
+ * and a copy is fast.
+ */
+final class KeyTable {
+
+  /** Estimated memory of a key besides its record: the header of the array, and the links. */
+  private static final int KEY_OVERHEAD_BYTES = 64;
+
+  private static final int CAPACITY_MIN = 16;
+  private static final int NONE = -1;
+  private static final byte[] NO_RECORD = {};
+
+  private final WindowShape shape;
+  private byte[][] records = {};
+  private int[] hashes = {};
+  private int[] older = {};
+  private int[] newer = {};
+
+  /** The next entry with the same bucket, or the next free entry. */
+  private int[] chain = {};
+
+  private int[] buckets = {};
+  private int oldest = NONE;
+  private int newest = NONE;
+  private int free = NONE;
+  private int size;
+  private long bytes;
+  private long evicted;
+  private long checksum;
+
+  /** The records and their order at one moment. */
+  record Copy(
+      WindowShape shape, long evicted, int size, byte[][] records, int[] newer, int oldest) {}
+
+  KeyTable(WindowShape shape, long evicted) {
+    this.shape = shape;
+    this.evicted = evicted;
+    resize(CAPACITY_MIN);
+  }
+
+  WindowState.Usage usage() {
+    return new WindowState.Usage(shape, size, bytes, evicted);
+  }
+
+  int size() {
+    return size;
+  }
+
+  long checksum() {
+    return checksum;
+  }
+
+  private static long checksum(byte[] record) {
+    return Arrays.hashCode(record) * (KeyRecord.keyHigh(record) | 1);
+  }
+
+  long bytes() {
+    return bytes;
+  }
+
+  byte @Nullable [] get(long keyHigh, long keyLow) {
+    int entry = find(keyHigh, keyLow);
+    return entry == NONE ? null : records[entry];
+  }
+
+  /** Adds or replaces the record of a key, which becomes the most recently counted one. */
+  void put(byte[] record) {
+    int entry = find(KeyRecord.keyHigh(record), KeyRecord.keyLow(record));
+    checksum += checksum(record);
+    if (entry == NONE) {
+      if (free == NONE) {
+        resize(2 * records.length);
+      }
+      add(record, (int) KeyRecord.keyLow(record));
+      bytes += record.length + KEY_OVERHEAD_BYTES;
+      return;
+    }
+    bytes += record.length - records[entry].length;
+    checksum -= checksum(records[entry]);
+    records[entry] = record;
+    unlink(entry);
+    append(entry);
+  }
+
+  /** Removes the least recently counted key if all its messages have expired at a time. */
+  boolean expireOldest(long timeMillis) {
+    boolean expired = size > 0 && KeyRecord.end(records[oldest]) <= timeMillis;
+    if (expired) {
+      removeOldest();
+    }
+    return expired;
+  }
+
+  void evictOldest() {
+    removeOldest();
+    evicted++;
+  }
+
+  Copy copy() {
+    return new Copy(shape, evicted, size, records.clone(), newer.clone(), oldest);
+  }
+
+  private int find(long keyHigh, long keyLow) {
+    int hash = (int) keyLow;
+    for (int entry = buckets[hash & buckets.length - 1]; entry != NONE; entry = chain[entry]) {
+      if (hashes[entry] == hash
+          && KeyRecord.keyHigh(records[entry]) == keyHigh
+          && KeyRecord.keyLow(records[entry]) == keyLow) {
+        return entry;
+      }
+    }
+    return NONE;
+  }
+
+  private void add(byte[] record, int hash) {
+    int entry = free;
+    int bucket = hash & buckets.length - 1;
+    free = chain[entry];
+    records[entry] = record;
+    hashes[entry] = hash;
+    chain[entry] = buckets[bucket];
+    buckets[bucket] = entry;
+    append(entry);
+    size++;
+  }
+
+  private void append(int entry) {
+    older[entry] = newest;
+    newer[entry] = NONE;
+    if (newest == NONE) {
+      oldest = entry;
+    } else {
+      newer[newest] = entry;
+    }
+    newest = entry;
+  }
+
+  private void unlink(int entry) {
+    if (older[entry] == NONE) {
+      oldest = newer[entry];
+    } else {
+      newer[older[entry]] = newer[entry];
+    }
+    if (newer[entry] == NONE) {
+      newest = older[entry];
+    } else {
+      older[newer[entry]] = older[entry];
+    }
+  }
+
+  private void removeOldest() {
+    int entry = oldest;
+    int bucket = hashes[entry] & buckets.length - 1;
+    if (buckets[bucket] == entry) {
+      buckets[bucket] = chain[entry];
+    } else {
+      int before = buckets[bucket];
+      while (chain[before] != entry) {
+        before = chain[before];
+      }
+      chain[before] = chain[entry];
+    }
+    unlink(entry);
+    bytes -= records[entry].length + KEY_OVERHEAD_BYTES;
+    checksum -= checksum(records[entry]);
+    records[entry] = NO_RECORD;
+    chain[entry] = free;
+    free = entry;
+    size--;
+    if (size < records.length / 4 && records.length > CAPACITY_MIN) {
+      resize(records.length / 2);
+    }
+  }
+
+  private void resize(int capacity) {
+    byte[][] oldRecords = records;
+    int[] oldHashes = hashes;
+    int[] oldNewer = newer;
+    int first = oldest;
+    records = new byte[capacity][];
+    hashes = new int[capacity];
+    older = new int[capacity];
+    newer = new int[capacity];
+    chain = new int[capacity];
+    buckets = new int[capacity];
+    Arrays.fill(buckets, NONE);
+    Arrays.setAll(chain, entry -> entry + 1 < capacity ? entry + 1 : NONE);
+    free = 0;
+    oldest = NONE;
+    newest = NONE;
+    size = 0;
+    for (int entry = first; entry != NONE; entry = oldNewer[entry]) {
+      add(oldRecords[entry], oldHashes[entry]);
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package io.distric.dsl.window;
+
+import io.distric.dsl.value.Arithmetic;
+import io.distric.dsl.value.Value;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Confined to one thread. The values of a window for one key, computed from a {@link KeyRecord}.
+ */
+final class KeyTotals {
+
+  /** A longer sum is rounded. If it were missing, one tiny amount could switch off a limit. */
+  private static final MathContext SUM_DIGITS =
+      new MathContext(Arithmetic.DIGITS_MAX, RoundingMode.HALF_EVEN);
+
+  private final List<Aggregate> aggregates;
+  private final @Nullable BigDecimal[] numbers;
+
+  /** For {@code avg} the number of numbers, and for {@code distinct} the number of values. */
+  private final long[] counts;
+
+  private final Value[] previous;
+  private long count;
+
+  /**
+   * Adds up the steps of a record.
+   *
+   * @param record null if the key has no messages
+   * @param oldestStep earlier steps have expired
+   */
+  KeyTotals(WindowShape shape, byte @Nullable [] record, long oldestStep) {
+    aggregates = shape.aggregates();
+    numbers = new BigDecimal[aggregates.size()];
+    counts = new long[aggregates.size()];
+    previous = new Value[aggregates.size()];
+    Arrays.fill(previous, Value.Missing.MISSING);
+    if (record != null) {
+      ByteReader in = new ByteReader(record, KeyRecord.STEP_COUNT);
+      long newest = KeyRecord.newestStep(record);
+      for (int left = in.octet(); left > 0; left--) {
+        readStep(in, KeyRecord.step(newest, in.octet()) >= oldestStep);
+      }
+      readSections(in, newest, oldestStep);
+    }
+  }
+
+  static @Nullable BigDecimal combine(
+      Aggregate aggregate, @Nullable BigDecimal left, @Nullable BigDecimal right) {
+    if (left == null || right == null) {
+      return left == null ? right : left;
+    }
+    if (aggregate == Aggregate.MIN) {
+      return left.min(right);
+    }
+    return aggregate == Aggregate.MAX ? left.max(right) : left.add(right);
+  }
+
+  /** Replaces the values of {@code previous} by those before the current message was counted. */
+  void takePrevious(KeyTotals before) {
+    System.arraycopy(before.previous, 0, previous, 0, previous.length);
+  }
+
+  /** Writes the result that {@link WindowCodec#values} reads. */
+  byte[] toBytes(ByteWriter out) {
+    out.reset();
+    out.number(count);
+    for (int i = 0; i < numbers.length; i++) {
+      ValueBytes.write(value(i), out);
+    }
+    return out.toBytes();
+  }
+
+  private void readStep(ByteReader in, boolean held) {
+    long messages = in.number();
+    count += held ? messages : 0;
+    for (int i = 0; i < numbers.length; i++) {
+      Aggregate aggregate = aggregates.get(i);
+      if (aggregate.isNumeric()) {
+        BigDecimal number = in.decimal();
+        long inputs = aggregate == Aggregate.AVG ? in.number() : 0;
+        if (held) {
+          numbers[i] = combine(aggregate, numbers[i], number);
+          counts[i] += inputs;
+        }
+      }
+    }
+  }
+
+  private void readSections(ByteReader in, long newest, long oldestStep) {
+    for (int i = 0; i < numbers.length; i++) {
+      if (aggregates.get(i) == Aggregate.DISTINCT) {
+        for (long left = in.number(); left > 0; left--) {
+          in.skip(Long.BYTES);
+          counts[i] += KeyRecord.step(newest, in.octet()) >= oldestStep ? 1 : 0;
+        }
+      } else if (aggregates.get(i) == Aggregate.PREVIOUS) {
+        boolean held = KeyRecord.step(newest, in.octet()) >= oldestStep;
+        in.number();
+        Value value = ValueBytes.read(in);
+        previous[i] = held ? value : Value.Missing.MISSING;
+      }
+    }
+  }
+
+  private Value value(int i) {
+    BigDecimal number = numbers[i];
+    Value exact = number == null ? Value.Missing.MISSING : new Value.Num(number.round(SUM_DIGITS));
+    return switch (aggregates.get(i)) {
+      case SUM -> number == null ? Value.Num.of(0) : exact;
+      case AVG ->
+          number == null
+              ? exact
+              : new Value.Num(number.divide(BigDecimal.valueOf(counts[i]), MathContext.DECIMAL128));
+      case MIN, MAX -> exact;
+      case DISTINCT -> Value.Num.of(counts[i]);
+      case PREVIOUS -> previous[i];
+    };
+  }
+}

@@ -1,0 +1,39 @@
+package io.distric.dsl.window;
+
+import io.distric.dsl.value.Value;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Confined to one thread. Remembers the live rows that rules read for one message. All rules see
+ * the same row for a key, also if the table changes meanwhile.
+ */
+public final class RecordedRows implements LiveRows {
+
+  private final LiveRows source;
+  private final Map<List<String>, Read> reads = new LinkedHashMap<>();
+
+  /**
+   * A lookup.
+   *
+   * @param row missing if the table had no row for the key
+   */
+  public record Read(String table, String key, Value row) {}
+
+  public RecordedRows(LiveRows source) {
+    this.source = source;
+  }
+
+  @Override
+  public Value row(String table, String key) {
+    return reads
+        .computeIfAbsent(List.of(table, key), _ -> new Read(table, key, source.row(table, key)))
+        .row();
+  }
+
+  /** Returns each lookup once, in the order in which rules made them. */
+  public List<Read> reads() {
+    return List.copyOf(reads.values());
+  }
+}

@@ -1,0 +1,82 @@
+package io.distric.dsl.window;
+
+import io.distric.dsl.value.Value;
+import java.util.LinkedHashMap;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts the values of a message to an access to a window, and the result back to named values.
+ *
+ * @param labels the names of the shape's aggregates, in their order
+ */
+public record WindowCodec(WindowShape shape, WindowPeriod period, List<String> labels) {
+
+  /** The name under which rules read the number of messages. */
+  public static final String COUNT = "count";
+
+  public WindowCodec {
+    labels = List.copyOf(labels);
+  }
+
+  /**
+   * Creates an access.
+   *
+   * @param key the value of each field of the key
+   * @param inputs the message's value for each aggregate, or null if the message is not counted
+   * @return null if the message has no key: a field is missing, null, a list or an object
+   */
+  public @Nullable WindowAccess access(
+      List<Value> key, @Nullable List<Value> inputs, long timeMillis, WindowHasher hasher) {
+    long end = period instanceof WindowPeriod.Calendar calendar ? calendar.end(timeMillis) : 0;
+    byte[] hash = hasher.hash(shape.id(), end, key);
+    if (hash == null) {
+      return null;
+    }
+    long high = ByteReader.word(hash, 0);
+    long low = ByteReader.word(hash, Long.BYTES);
+    return new WindowAccess(
+        shape, high, low, end, inputs == null ? null : encode(inputs, high, hasher));
+  }
+
+  /** Decodes a result of {@link WindowState#apply}. Missing values are left out. */
+  public Value.Fields values(byte[] result) {
+    ByteReader in = new ByteReader(result, 0);
+    LinkedHashMap<String, Value> values = LinkedHashMap.newLinkedHashMap(labels.size() + 1);
+    values.put(COUNT, Value.Num.of(in.number()));
+    for (String label : labels) {
+      Value value = ValueBytes.read(in);
+      if (!(value instanceof Value.Missing)) {
+        values.put(label, value);
+      }
+    }
+    return new Value.Fields(values);
+  }
+
+  private byte[] encode(List<Value> inputs, long key, WindowHasher hasher) {
+    ByteWriter out = new ByteWriter();
+    for (int i = 0; i < inputs.size(); i++) {
+      Value input = inputs.get(i);
+      switch (shape.aggregates().get(i)) {
+        case SUM, AVG, MIN, MAX -> out.decimal(input instanceof Value.Num(var n) ? n : null);
+        case DISTINCT -> {
+          // The key is part of the hash, so that stored data does not show which keys share a
+          // value.
+          List<Value> parts = input instanceof Value.Items(var items) ? items : List.of(input);
+          byte[] hash = hasher.hash(key, 0, parts);
+          out.octet(hash == null ? 0 : 1);
+          if (hash != null) {
+            out.raw(hash, 0, Long.BYTES);
+          }
+        }
+        case PREVIOUS -> {
+          byte[] value = ValueBytes.write(input);
+          boolean kept =
+              !(input instanceof Value.Null) && value.length <= Aggregate.PREVIOUS_BYTES_MAX;
+          out.sized(kept ? value : ValueBytes.write(Value.Missing.MISSING));
+        }
+      }
+    }
+    return out.toBytes();
+  }
+}

@@ -1,0 +1,59 @@
+package io.distric.dsl.window;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The part of a window's definition that its state needs.
+ *
+ * @param id fingerprint of the name and the definition; a window keeps its state while it has the
+ *     same id
+ * @param lengthMillis length of a sliding window, or 0 for a calendar window
+ * @param aggregates the functions besides the count
+ */
+public record WindowShape(long id, String name, long lengthMillis, List<Aggregate> aggregates) {
+
+  /** Number of steps in a sliding window, including the current one. */
+  public static final int STEPS = 60;
+
+  public WindowShape {
+    aggregates = List.copyOf(aggregates);
+  }
+
+  /** Reads the result of {@link #toBytes}. */
+  @SuppressWarnings("EnumOrdinal") // The order of the constants is part of the format.
+  public static WindowShape fromBytes(byte[] bytes) {
+    ByteReader in = new ByteReader(bytes, 0);
+    long id = in.word();
+    String name = new String(in.sized(), StandardCharsets.UTF_8);
+    long length = in.number();
+    List<Aggregate> aggregates = new ArrayList<>();
+    for (long left = in.number(); left > 0; left--) {
+      aggregates.add(Aggregate.values()[in.octet()]);
+    }
+    return new WindowShape(id, name, length, aggregates);
+  }
+
+  /** Returns the stored form. */
+  @SuppressWarnings("EnumOrdinal") // The order of the constants is part of the format.
+  public byte[] toBytes() {
+    ByteWriter out = new ByteWriter();
+    out.word(id);
+    out.sized(name.getBytes(StandardCharsets.UTF_8));
+    out.number(lengthMillis);
+    out.number(aggregates.size());
+    aggregates.forEach(aggregate -> out.octet(aggregate.ordinal()));
+    return out.toBytes();
+  }
+
+  /** Returns the number of a time's step since the epoch. A calendar period is a single step. */
+  long step(long timeMillis) {
+    return lengthMillis == 0 ? 0 : Math.floorDiv(timeMillis * STEPS, lengthMillis);
+  }
+
+  /** Returns the first time at which a sliding window does not hold a step any more. */
+  long end(long step) {
+    return Math.ceilDiv((step + STEPS) * lengthMillis, STEPS);
+  }
+}
