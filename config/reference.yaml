@@ -154,6 +154,9 @@ coordinate:
   # Maximum memory for the failed instances of a partition that can be retried; the oldest ones are
   # removed first. Partitions share a percentage.
   deadLetterBytesMax: 5%
+  # Maximum memory for the signals of a partition that wait for their workflow instance. One client
+  # can use half of it; further messages get status 429. Partitions share a percentage.
+  keptSignalBytesMax: 5%
   # Time without a heartbeat after which a worker is considered lost and its tasks are assigned
   # again; at least twice `execute.heartbeat`.
   leaseDuration: 10s

@@ -50,6 +50,31 @@ public sealed interface Event {
       implements Event {}
 
   /**
+   * The events {@code signal.delivered|kept|unmatched|expired|refused} about a rule's signal.
+   *
+   * @param time engine time
+   * @param messageId id of the message that the rule matched
+   * @param client client that sent the message
+   * @param key business key of the receiver; null if the message has no value for it
+   * @param instance the instance that has got or refused the signal, or null
+   * @param payload JSON; null if the signal was delivered or is kept
+   * @param reason why the signal was refused, or null
+   */
+  record SignalChanged(
+      long time,
+      String messageId,
+      String client,
+      String ruleId,
+      String workflow,
+      String name,
+      @Nullable String key,
+      SignalStatus status,
+      @Nullable UUID instance,
+      byte @Nullable [] payload,
+      @Nullable String reason)
+      implements Event {}
+
+  /**
    * The events {@code instance.pending|started|completed|failed|compensating|compensated} and
    * {@code instance.cancelled}.
    *

@@ -4,8 +4,10 @@ import io.distric.api.Event.ClusterChanged;
 import io.distric.api.Event.InstanceChanged;
 import io.distric.api.Event.MessageAccepted;
 import io.distric.api.Event.RuleEmitted;
+import io.distric.api.Event.SignalChanged;
 import io.distric.api.Event.TaskChanged;
 import io.distric.codec.JsonText;
+import java.util.Objects;
 
 /** Writes events as JSON, for all kinds of streams. */
 public final class EventJson {
@@ -17,6 +19,7 @@ public final class EventJson {
     return switch (event) {
       case MessageAccepted accepted -> "message.accepted";
       case RuleEmitted emitted -> "rule.emitted";
+      case SignalChanged signal -> "signal." + signal.status().word();
       case InstanceChanged changed -> instanceType(changed.status());
       case TaskChanged changed -> taskType(changed.status());
       case ClusterChanged changed -> changed.type();
@@ -28,6 +31,7 @@ public final class EventJson {
     return switch (event) {
       case MessageAccepted accepted -> accepted.messageId();
       case RuleEmitted emitted -> emitted.topic();
+      case SignalChanged signal -> signal.workflow() + "." + signal.name();
       case InstanceChanged changed -> changed.instance().toString();
       case TaskChanged changed -> changed.task().toString();
       case ClusterChanged changed -> changed.subject();
@@ -39,6 +43,7 @@ public final class EventJson {
     switch (event) {
       case MessageAccepted accepted -> fields(out.object(), accepted);
       case RuleEmitted emitted -> fields(out.object(), emitted);
+      case SignalChanged signal -> fields(out.object(), signal);
       case InstanceChanged changed -> fields(out.object(), changed);
       case TaskChanged changed -> fields(out.object(), changed);
       case ClusterChanged changed -> out.raw(changed.data());
@@ -84,6 +89,18 @@ public final class EventJson {
     out.name("rule_id").text(event.ruleId());
     out.name("topic").text(event.topic());
     out.name("data").raw(event.data()).endObject();
+  }
+
+  private static void fields(JsonText out, SignalChanged event) {
+    out.name("message_id").text(event.messageId());
+    out.name("client").text(event.client());
+    out.name("rule_id").text(event.ruleId());
+    out.name("workflow_id").text(event.workflow());
+    out.name("signal").text(event.name());
+    out.name("business_key").text(event.key());
+    out.name("workflow_instance_id").text(Objects.toString(event.instance(), null));
+    out.name("payload").raw(event.payload());
+    out.name("reason").text(event.reason()).endObject();
   }
 
   private static void fields(JsonText out, InstanceChanged event) {

@@ -13,10 +13,11 @@ import java.util.UUID;
  * @param catalogVersion version of the catalog whose rules were evaluated
  * @param matched ids of the matching rules, in evaluation order
  * @param instances ids of the started workflow instances, in the order of the rules and their
- *     actions
+ *     actions, and then of the other instances that got a signal
  * @param partition number of the partition that stores the message
  * @param position text of the {@link Cursor} after the message; empty if no rule matched
  * @param violations how the message violates its schema; usually empty
+ * @param signals the signals that rules have sent
  */
 public record Receipt(
     String messageId,
@@ -27,5 +28,31 @@ public record Receipt(
     List<UUID> instances,
     int partition,
     String position,
-    List<Violation> violations)
-    implements Reply {}
+    List<Violation> violations,
+    List<SignalReceipt> signals)
+    implements Reply {
+
+  /** Creates the receipt of a message without signals. */
+  public Receipt(
+      String messageId,
+      boolean accepted,
+      boolean duplicate,
+      long catalogVersion,
+      List<String> matched,
+      List<UUID> instances,
+      int partition,
+      String position,
+      List<Violation> violations) {
+    this(
+        messageId,
+        accepted,
+        duplicate,
+        catalogVersion,
+        matched,
+        instances,
+        partition,
+        position,
+        violations,
+        List.of());
+  }
+}

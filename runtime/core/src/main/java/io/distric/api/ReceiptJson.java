@@ -3,6 +3,7 @@ package io.distric.api;
 import io.distric.codec.JsonText;
 import io.distric.dsl.match.Violation;
 import java.util.List;
+import java.util.Objects;
 
 /** Writes receipts as JSON. */
 public final class ReceiptJson {
@@ -26,6 +27,22 @@ public final class ReceiptJson {
     out.name("partition").number(receipt.partition());
     out.name("position").text(receipt.position().isEmpty() ? null : receipt.position());
     violations(out, receipt.violations());
+    signals(out, receipt.signals());
+  }
+
+  private static void signals(JsonText out, List<SignalReceipt> signals) {
+    if (!signals.isEmpty()) {
+      out.name("signals").list();
+      for (SignalReceipt signal : signals) {
+        out.object().name("workflow_id").text(signal.workflow());
+        out.name("signal").text(signal.name());
+        out.name("status").text(signal.status().word());
+        out.name("workflow_instance_id")
+            .text(Objects.toString(signal.instance(), null))
+            .endObject();
+      }
+      out.endList();
+    }
   }
 
   /** Writes the field {@code violations}, unless there are none. */

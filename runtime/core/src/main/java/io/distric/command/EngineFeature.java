@@ -181,6 +181,15 @@ public enum EngineFeature {
   /** A signal with an idempotency key has its effect once. */
   SIGNAL_KEYS(6),
 
+  /** Rules send signals, which can be kept until their instance starts. */
+  RULE_SIGNALS(6),
+
+  /** A workflow can declare its business key. */
+  WORKFLOW_KEYS(6),
+
+  /** A wait can have several signals and a condition, and stores the name of its signal. */
+  SIGNAL_CHOICE(6),
+
   /** {@code wait} accepts timestamps and durations as text, which is their form in inputs. */
   WAIT_FOR_TEXT(6),
 

@@ -54,6 +54,10 @@ public final class TaggedFields {
     ERROR_DETAILS(61),
     /** The message of a compensated or cancelled instance as JSON, for its retry. */
     MESSAGE(42),
+    /** The signals that rules send for a message, see {@link MessageSignals}. */
+    SIGNALS(50, true),
+    /** The business key that a child workflow declares. Its outer instance can have another one. */
+    CHILD_KEY(51, true),
     /** Why an open instance has not started, in query results. */
     WAITING_FOR(16),
     /** The business key of an instance. */
@@ -86,11 +90,23 @@ public final class TaggedFields {
 
   /** Returns a field as text, or null if it is absent. */
   public @Nullable String text(Field field) {
+    WireReader in = find(field);
+    return in == null ? null : in.text();
+  }
+
+  /** Returns a field that is not text, or null if it is absent. */
+  public byte @Nullable [] bytes(Field field) {
+    WireReader in = find(field);
+    return in == null ? null : in.bytes();
+  }
+
+  /** Returns a reader at the value of a field, or null if the field is absent. */
+  private @Nullable WireReader find(Field field) {
     WireReader in = new WireReader(encoded);
     while (in.remaining() > 0) {
       int number = number(in.varint());
       if (number == field.number) {
-        return in.text();
+        return in;
       }
       in.skipBytes();
     }
@@ -114,6 +130,11 @@ public final class TaggedFields {
     return with(new TaggedFields(out.toByteArray()));
   }
 
+  /** Returns a copy with a field that is not text. */
+  public TaggedFields withBytes(Field field, byte[] value) {
+    return with(of(Map.of(field.key, value)));
+  }
+
   /** Returns the fields of both objects. If both have a field, uses the value of {@code more}. */
   public TaggedFields with(TaggedFields more) {
     if (encoded.length == 0 || more.encoded.length == 0) {
@@ -126,7 +147,7 @@ public final class TaggedFields {
   }
 
   public TaggedFields without(Field field) {
-    if (text(field) == null) {
+    if (find(field) == null) {
       return this;
     }
     Map<Long, byte[]> all = new TreeMap<>();

@@ -28,6 +28,9 @@ import java.time.Duration;
  *     enough for 9 minutes. Partitions share a percentage
  * @param deadLetterBytesMax maximum memory for the failed instances of a partition that can be
  *     retried; the oldest ones are removed first. Partitions share a percentage
+ * @param keptSignalBytesMax maximum memory for the signals of a partition that wait for their
+ *     workflow instance. One client can use half of it; further messages get status 429. Partitions
+ *     share a percentage
  * @param leaseDuration time without a heartbeat after which a worker is considered lost and its
  *     tasks are assigned again; at least twice {@code execute.heartbeat}
  * @param placement how tasks are distributed among workers: {@code least-loaded}, {@code
@@ -45,6 +48,7 @@ public record CoordinateConfig(
     @Default("24h") Duration dedupWindow,
     @Default("15%") MemorySize dedupBytesMax,
     @Default("5%") MemorySize deadLetterBytesMax,
+    @Default("5%") MemorySize keptSignalBytesMax,
     @Default("10s") Duration leaseDuration,
     @Default("least-loaded") String placement) {
 
@@ -61,6 +65,7 @@ public record CoordinateConfig(
         .positive("dedupWindow", dedupWindow)
         .positive("dedupBytesMax", dedupBytesMax.bytes())
         .positive("deadLetterBytesMax", deadLetterBytesMax.bytes())
+        .positive("keptSignalBytesMax", keptSignalBytesMax.bytes())
         .positive("leaseDuration", leaseDuration)
         .filled("placement", placement)
         .verify();

@@ -2,6 +2,7 @@ package io.distric.storage;
 
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
+import io.distric.api.SignalStatus;
 import io.distric.api.Status;
 import io.distric.command.FieldChanges;
 import io.distric.command.TaggedFields;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class RecordDecoder {
 
   private static final Status[] STATUSES = Status.values();
+  private static final SignalStatus[] SIGNAL_STATUSES = SignalStatus.values();
 
   private RecordDecoder() {}
 
@@ -86,6 +88,7 @@ final class RecordDecoder {
       case RecordEncoder.RULE_EMITTED ->
           new Event.RuleEmitted(
               time, in.readText(), in.readText(), in.readText(), present(in.readBytes()));
+      case RecordEncoder.SIGNAL_CHANGED -> signalChanged(in, time);
       case RecordEncoder.INSTANCE_CHANGED -> instanceChanged(in, time);
       case RecordEncoder.TASK_CHANGED -> taskChanged(in, time);
       case RecordEncoder.CLUSTER_CHANGED ->
@@ -104,6 +107,21 @@ final class RecordDecoder {
         in.readTime(),
         present(in.readBytes()),
         new FieldChanges(texts(in), texts(in)));
+  }
+
+  private static Event signalChanged(RecordReader in, long time) {
+    return new Event.SignalChanged(
+        time,
+        in.readText(),
+        in.readText(),
+        in.readText(),
+        in.readText(),
+        in.readText(),
+        in.readTextOrNull(),
+        SIGNAL_STATUSES[in.readByte()],
+        in.readByte() == 0 ? null : in.readUuid(),
+        in.readBytes(),
+        in.readTextOrNull());
   }
 
   private static Event instanceChanged(RecordReader in, long time) {

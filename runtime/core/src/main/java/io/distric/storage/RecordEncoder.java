@@ -37,6 +37,7 @@ final class RecordEncoder {
   static final int TASK_CHANGED = 4;
   static final int MESSAGE_KEPT = 5;
   static final int CLUSTER_CHANGED = 9;
+  static final int SIGNAL_CHANGED = 10;
 
   private static final int CAPACITY = 1 << 16;
   private static final int CAPACITY_KEPT = 4 << 20;
@@ -134,6 +135,7 @@ final class RecordEncoder {
         text(emitted.topic());
         out.bytesOrNull(emitted.data());
       }
+      case Event.SignalChanged signal -> signal(signal);
       case Event.InstanceChanged changed -> {
         begin(INSTANCE_CHANGED, changed.time());
         out.uuid(changed.instance());
@@ -165,6 +167,25 @@ final class RecordEncoder {
         out.bytesOrNull(changed.data());
       }
     }
+  }
+
+  @SuppressWarnings("EnumOrdinal") // It is part of the stored format, see SignalStatus.
+  private void signal(Event.SignalChanged signal) {
+    begin(SIGNAL_CHANGED, signal.time());
+    text(signal.messageId());
+    text(signal.client());
+    text(signal.ruleId());
+    text(signal.workflow());
+    text(signal.name());
+    text(signal.key());
+    out.u8(signal.status().ordinal());
+    UUID instance = signal.instance();
+    out.flag(instance != null);
+    if (instance != null) {
+      out.uuid(instance);
+    }
+    out.bytesOrNull(signal.payload());
+    text(signal.reason());
   }
 
   private void message(Event.KeptMessage message) {

@@ -78,6 +78,15 @@ public final class Metrics {
   /** Gauge: memory of the failed instances that can be retried, in bytes. */
   public static final String DEAD_LETTER_BYTES = "distric.dead.letters.bytes";
 
+  /** Counter: results of the signals of rules, by tag {@link #STATUS}. */
+  public static final String SIGNALS = "distric.signals";
+
+  /** Gauge: signals that wait for their workflow instance, by tag {@link #PARTITION}. */
+  public static final String SIGNALS_KEPT = "distric.signals.kept";
+
+  /** Gauge: memory of the signals that wait for their workflow instance, in bytes. */
+  public static final String SIGNALS_KEPT_BYTES = "distric.signals.kept.bytes";
+
   /** Gauge: memory of the open workflow instances in bytes, by tag {@link #PARTITION}. */
   public static final String INSTANCES_BYTES = "distric.instances.bytes";
 

@@ -19,9 +19,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Accepts a message, unless its id was accepted before, and starts the workflows of its rules. */
+/**
+ * Accepts a message, unless its id was accepted before. Starts the workflows of its rules, and
+ * sends their signals.
+ */
 final class AcceptMessageProcessor {
 
   private static final String MISSING =
@@ -39,20 +44,43 @@ final class AcceptMessageProcessor {
    * @param position position of the command in its entry
    * @param events number of earlier events of the entry, and so the position of the first event of
    *     this command
+   * @param decide applies the decision of a processor
    */
-  void decide(Decision decision, AcceptMessage message, int position, int events) {
+  Outcome process(
+      AcceptMessage message,
+      int position,
+      int events,
+      Function<Consumer<Decision>, Outcome> decide) {
+    RuleSignals signals = RuleSignals.of(state, message);
+    Outcome outcome =
+        decide.apply(decision -> decide(decision, message, position, events, signals));
+    if (signals == null
+        || !(outcome instanceof Outcome.Accepted accepted)
+        || accepted.duplicate()) {
+      return outcome;
+    }
+    Outcome.Accepted receipt = signals.send(accepted, decide);
+    if (hasId(message, source(message))) {
+      var _ = decide.apply(decision -> remember(decision, message, receipt));
+    }
+    return receipt;
+  }
+
+  private void decide(
+      Decision decision,
+      AcceptMessage message,
+      int position,
+      int events,
+      @Nullable RuleSignals signals) {
     EntryContext context = decision.context;
-    SourceOffset source =
-        context.has(EngineFeature.SOURCE_POSITIONS) ? SourceOffset.of(message.fields()) : null;
+    SourceOffset source = source(message);
     if (source != null && state.sources.contains(source)) {
       decision.outcome =
           new Outcome.Accepted(
               message.catalogVersion(), List.of(), List.of(), state.index, events, true);
       return;
     }
-    // A record of a source without an id gets one from its offset. The dedup window does not need
-    // this id, because state.sources recognizes the record.
-    boolean hasId = source == null || !source.messageId().equals(message.messageId());
+    boolean hasId = hasId(message, source);
     DedupRecord known = hasId ? state.dedup.find(message.client(), message.messageId()) : null;
     if (known != null) {
       decision.outcome = repeated(message, known);
@@ -73,17 +101,12 @@ final class AcceptMessageProcessor {
     }
     List<UUID> ids = ids(context, message, position);
     List<InstanceHeader> headers = headers(context, message, ids, plans);
-    decision.events.add(
-        new Event.MessageAccepted(
-            context.now(),
-            message.messageId(),
-            message.client(),
-            message.catalogVersion(),
-            message.matched(),
-            ids,
-            new Event.KeptMessage(
-                message.type(), message.receivedAt(), message.payload(), message.changes())));
-    emit(decision, message);
+    String noRoom = signals == null ? null : signals.noRoom(decision, headers);
+    if (noRoom != null) {
+      decision.rejected(Outcome.Reason.OVERLOADED, noRoom);
+      return;
+    }
+    publish(decision, message, ids);
     headers.forEach(header -> begin(decision.draft(header)));
     Outcome.Accepted receipt =
         new Outcome.Accepted(
@@ -93,15 +116,46 @@ final class AcceptMessageProcessor {
       decision.change(state.planned, planned);
     }
     state.sources.accept(decision, source);
-    if (hasId) {
-      decision.change(
-          state.dedup,
-          new DedupRecord(
-              message.client(), message.messageId(), message.bodyHash(), context.now(), receipt));
+    // The receipt of a message with signals is not complete yet.
+    if (hasId && signals == null) {
+      remember(decision, message, receipt);
     }
   }
 
-  private static void emit(Decision decision, AcceptMessage message) {
+  private @Nullable SourceOffset source(AcceptMessage message) {
+    return state.has(EngineFeature.SOURCE_POSITIONS) ? SourceOffset.of(message.fields()) : null;
+  }
+
+  /**
+   * A record of a source without an id gets one from its offset. The dedup window does not need
+   * this id, because {@link SourcePositions} recognizes the record.
+   */
+  private static boolean hasId(AcceptMessage message, @Nullable SourceOffset source) {
+    return source == null || !source.messageId().equals(message.messageId());
+  }
+
+  private void remember(Decision decision, AcceptMessage message, Outcome.Accepted receipt) {
+    decision.change(
+        state.dedup,
+        new DedupRecord(
+            message.client(),
+            message.messageId(),
+            message.bodyHash(),
+            decision.context.now(),
+            receipt));
+  }
+
+  private static void publish(Decision decision, AcceptMessage message, List<UUID> ids) {
+    decision.events.add(
+        new Event.MessageAccepted(
+            decision.context.now(),
+            message.messageId(),
+            message.client(),
+            message.catalogVersion(),
+            message.matched(),
+            ids,
+            new Event.KeptMessage(
+                message.type(), message.receivedAt(), message.payload(), message.changes())));
     for (Emit emit : message.emits()) {
       decision.events.add(
           new Event.RuleEmitted(
@@ -244,6 +298,7 @@ final class AcceptMessageProcessor {
             .fields()
             .without(TaggedFields.Field.VIOLATIONS)
             .without(TaggedFields.Field.SOURCE_OFFSET)
+            .without(TaggedFields.Field.SIGNALS)
             .with(run.fields());
     return context.has(EngineFeature.CLIENT_SHARES)
         ? fields.with(TaggedFields.Field.CLIENT, message.client())

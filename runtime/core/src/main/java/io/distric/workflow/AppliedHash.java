@@ -38,6 +38,7 @@ final class AppliedHash {
     return switch (event) {
       case Event.MessageAccepted accepted -> accepted.time() * 31 + accepted.instances().size();
       case Event.RuleEmitted emitted -> emitted.time() * 31 + emitted.data().length;
+      case Event.SignalChanged signal -> signal.time() * 31 + signal.status().ordinal();
       case Event.InstanceChanged changed ->
           bits(changed.instance()) * 31 + changed.status().ordinal();
       case Event.TaskChanged changed ->

@@ -61,6 +61,11 @@ final class BusinessKeys {
 
   /** Adds an instance with a key, or changes its position. */
   void put(@Nullable InstanceState before, InstanceState after) {
+    if (after.phase == InstanceState.Phase.HELD) {
+      // A child workflow that has completed is not open.
+      remove(after);
+      return;
+    }
     instances.put(Position.of(after), after.header);
     // Afterwards, so that other threads always find the instance.
     if (before != null && Stage.of(before.phase) != Stage.of(after.phase)) {
@@ -77,6 +82,11 @@ final class BusinessKeys {
   @Nullable UUID find(String workflow, String key) {
     List<InstanceHeader> open = between(workflow, key, Stage.STARTED, Stage.DELAYED, 1);
     return open.isEmpty() ? null : open.getFirst().id();
+  }
+
+  /** Returns the first open instances with a key, in the order of {@link #find}. */
+  List<InstanceHeader> first(String workflow, String key, int max) {
+    return between(workflow, key, Stage.STARTED, Stage.DELAYED, max);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.distric.workflow;
 
+import io.distric.api.SignalReceipt;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import java.util.List;
@@ -32,6 +33,7 @@ record DedupRecord(
     receipt.matched().forEach(out::text);
     out.varint(receipt.instances().size());
     receipt.instances().forEach(out::uuid);
+    SignalReceipt.write(out, receipt.signals());
   }
 
   static void writeKey(WireWriter out, String client, String messageId) {
@@ -52,7 +54,8 @@ record DedupRecord(
     List<UUID> instances = in.list(16, in::uuid);
     // Only a repeated message gets the stored receipt, so it is a duplicate.
     Outcome.Accepted receipt =
-        new Outcome.Accepted(catalogVersion, matched, instances, index, ordinal, true);
+        new Outcome.Accepted(
+            catalogVersion, matched, instances, index, ordinal, true, SignalReceipt.read(in));
     return new DedupRecord(client, messageId, bodyHash, time, receipt);
   }
 }

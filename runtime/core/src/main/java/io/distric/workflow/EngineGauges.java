@@ -35,6 +35,8 @@ import java.util.SortedSet;
  *     Long#MAX_VALUE}: none
  * @param deadLetters number of failed instances that can be retried
  * @param deadLetterBytes estimated memory of these instances
+ * @param keptSignals number of signals that wait for their instances
+ * @param keptSignalBytes estimated memory of these signals
  * @param level engine level, see {@link PartitionEngine#LEVEL_MAX}
  * @param limits current limits
  * @param entries number of applied entries
@@ -60,6 +62,8 @@ public record EngineGauges(
     long dedupOldest,
     int deadLetters,
     long deadLetterBytes,
+    int keptSignals,
+    long keptSignalBytes,
     int level,
     EngineLimits limits,
     long entries,
@@ -97,7 +101,7 @@ public record EngineGauges(
         state.sessions.running(),
         state.ready.clients.tasks(),
         state.sessions.names(),
-        Math.min(state.timers.next(), held.until()),
+        Math.min(Math.min(state.timers.next(), held.until()), state.keptSignals.nextExpiry()),
         state.taskLimits.all(),
         state.definitions.size(),
         state.dedup.keys(),
@@ -105,6 +109,8 @@ public record EngineGauges(
         state.dedup.oldest(),
         state.deadLetters.size(),
         state.deadLetters.bytes(),
+        state.keptSignals.size(),
+        state.keptSignals.bytes(),
         state.level,
         state.limits,
         state.entries,

@@ -40,6 +40,9 @@ final class EngineState {
   /** Webhooks and other values of the whole cluster. Only the first partition has them. */
   final ClusterValues values = new ClusterValues();
 
+  /** Signals of rules that wait for their instances. */
+  final KeptSignals keptSignals = new KeptSignals();
+
   final RefusedRecords refused = new RefusedRecords();
 
   /** The accepted records of sources. */
@@ -85,6 +88,7 @@ final class EngineState {
           case VALUES -> values;
           case SOURCES -> sources;
           case REFUSED_RECORDS -> refused;
+          case KEPT_SIGNALS -> keptSignals;
           case DEAD_LETTERS -> deadLetters;
         };
     if (part.section() != section) {

@@ -79,7 +79,7 @@ final class EntryProcessor {
   private Outcome process(Command command, int position) {
     return switch (command) {
       case Command.AcceptMessage message ->
-          decide(d -> accept.decide(d, message, position, applier.events()));
+          accept.process(message, position, applier.events(), this::decide);
       case Command.CompleteTask report ->
           report(
               report.task(), withinLimit(report.result()), d -> ReportProcessor.decide(d, report));
@@ -115,6 +115,9 @@ final class EntryProcessor {
 
   /** Applies a decision, and then the changes of other instances that follow from it. */
   private void apply(Decision decision) {
+    if (state.keptSignals.size() > 0) {
+      takeKeptSignals(decision);
+    }
     applier.apply(decision);
     pending.addAll(decision.followUps);
     // The caller already runs the loop below, which processes them.
@@ -133,6 +136,16 @@ final class EntryProcessor {
       }
     }
     processesFollowUps = false;
+  }
+
+  /** Gives the kept signals to instances that open: new ones, and failed ones after a retry. */
+  private void takeKeptSignals(Decision decision) {
+    for (InstanceDraft draft : decision.drafts) {
+      if (state.instances.get(draft.header.high, draft.header.low) == null
+          && state.keptSignals.first(draft.header) != null) {
+        decision.followUps.add(new FollowUp.TakeKept(draft.id()));
+      }
+    }
   }
 
   private Outcome internalError(Throwable fault) {
@@ -222,6 +235,9 @@ final class EntryProcessor {
   }
 
   private Outcome advance() {
+    if (state.keptSignals.nextExpiry() <= state.now) {
+      var _ = decide(d -> state.keptSignals.expire(d, state.limits.timersPerAdvance()));
+    }
     // An instance that pauses has a timer that is due at once, see Starts.startWaiting. Without a
     // limit for follow-ups, this loop would start a long queue of instances in one entry.
     int end = followed + FollowUps.ENTRY_MAX;

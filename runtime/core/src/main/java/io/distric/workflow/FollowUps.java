@@ -1,5 +1,6 @@
 package io.distric.workflow;
 
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Processes the {@link FollowUp}s of a decision, each as a decision of its own. */
@@ -41,6 +42,11 @@ final class FollowUps {
    * @param pauses whether the next elements and waiting instances start with a later log entry
    */
   void decide(Decision decision, InstanceState target, FollowUp followUp, boolean pauses) {
+    if (followUp instanceof FollowUp.TakeKept) {
+      // This changes the target, or one of its nested instances.
+      RuleSignals.handOver(decision, target, state.keptSignals);
+      return;
+    }
     InstanceDraft instance = decision.draft(target);
     switch (followUp) {
       case FollowUp.Start start -> new NestedStarts(state).start(instance, start);
@@ -70,19 +76,21 @@ final class FollowUps {
       }
       case FollowUp.Queue _ -> Starts.startOrWait(instance, state.keys);
       case FollowUp.StartNext _ -> Starts.startWaiting(instance, pauses);
-      case FollowUp.TakeSignal take -> takeSignal(decision, instance, take.ordinal());
+      case FollowUp.TakeSignal take -> takeSignal(instance, target, take.ordinal());
+      case FollowUp.TakeKept _ -> {}
     }
   }
 
   /** Gives a step the first signal that has arrived at its instance or at an outer one. */
-  private void takeSignal(Decision decision, InstanceDraft instance, int ordinal) {
+  private void takeSignal(InstanceDraft instance, InstanceState waiting, int ordinal) {
+    Decision decision = instance.decision;
     decision.currentTask = ordinal;
-    String name = ((PlanNode.Wait) instance.plan.node(ordinal).work()).signal();
-    if (name == null || instance.ended(ordinal)) {
+    if (instance.ended(ordinal)) {
       return;
     }
+    Predicate<Signal> takes = signal -> Waits.takes(decision, waiting, ordinal, signal);
     InstanceDraft receiver = instance;
-    Signal signal = Waits.take(receiver, name);
+    Signal signal = Waits.take(receiver, takes);
     while (signal == null && receiver.header.nesting != null) {
       InstanceState outer = state.instances.get(receiver.header.nesting.outer());
       if (outer == null) {
@@ -90,7 +98,7 @@ final class FollowUps {
       }
       // The outer instance changes only if it has the signal.
       receiver = new InstanceDraft(decision, outer);
-      signal = Waits.take(receiver, name);
+      signal = Waits.take(receiver, takes);
       if (signal != null) {
         decision.drafts.add(receiver);
       }

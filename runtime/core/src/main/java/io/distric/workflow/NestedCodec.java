@@ -56,14 +56,28 @@ final class NestedCodec {
   static void write(WireWriter out, List<Signal> signals) {
     out.varint(signals.size());
     for (Signal signal : signals) {
-      out.text(signal.name());
-      out.bytes(signal.payload());
-      out.text(signal.sender());
+      write(out, signal);
     }
   }
 
+  /** The roles follow the sender in the same text. No client or role has a line break. */
+  static void write(WireWriter out, Signal signal) {
+    out.text(signal.name());
+    out.bytes(signal.payload());
+    StringBuilder sender = new StringBuilder(signal.sender());
+    signal.roles().forEach(role -> sender.append('\n').append(role));
+    out.text(sender.toString());
+  }
+
+  static Signal readSignal(WireReader in) {
+    String name = in.text();
+    byte[] payload = in.bytes();
+    List<String> sender = List.of(in.text().split("\n", -1));
+    return new Signal(name, payload, sender.getFirst(), sender.subList(1, sender.size()));
+  }
+
   static List<Signal> readSignals(WireReader in) {
-    return in.list(3, () -> new Signal(in.text(), in.bytes(), in.text()));
+    return in.list(3, () -> readSignal(in));
   }
 
   static void writeAttempts(WireWriter out, List<PastAttempt> attempts) {

@@ -1,5 +1,6 @@
 package io.distric.workflow;
 
+import io.distric.api.SignalReceipt;
 import java.util.List;
 import java.util.UUID;
 
@@ -11,11 +12,12 @@ public sealed interface Outcome {
    *
    * @param catalogVersion version of the catalog whose rules were evaluated
    * @param matched ids of the rules that matched
-   * @param instances ids of the workflow instances that were started
+   * @param instances ids of the workflow instances that were started, or got a signal
    * @param index log index of the entry that contains the message
    * @param ordinal position of the event {@code message.accepted} among the events of the entry
    * @param duplicate whether a message with this id and body was accepted before; the other values
    *     then describe the earlier message
+   * @param signals the signals that rules have sent
    */
   record Accepted(
       long catalogVersion,
@@ -23,8 +25,21 @@ public sealed interface Outcome {
       List<UUID> instances,
       long index,
       int ordinal,
-      boolean duplicate)
-      implements Outcome {}
+      boolean duplicate,
+      List<SignalReceipt> signals)
+      implements Outcome {
+
+    /** Creates the result for a message without signals. */
+    public Accepted(
+        long catalogVersion,
+        List<String> matched,
+        List<UUID> instances,
+        long index,
+        int ordinal,
+        boolean duplicate) {
+      this(catalogVersion, matched, instances, index, ordinal, duplicate, List.of());
+    }
+  }
 
   /** The command was processed, and the result has no details. */
   enum Done implements Outcome {

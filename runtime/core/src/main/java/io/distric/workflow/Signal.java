@@ -1,12 +1,15 @@
 package io.distric.workflow;
 
+import java.util.List;
+
 /**
  * A signal to an instance. If no step waits for it, the instance keeps it for a later step.
  *
  * @param payload JSON
  * @param sender name of the client that has sent it
+ * @param roles roles of this client
  */
-record Signal(String name, byte[] payload, String sender) {
+record Signal(String name, byte[] payload, String sender, List<String> roles) {
 
   private static final long OVERHEAD = 100;
 

@@ -36,7 +36,10 @@ final class SignalProcessor {
           "cannot signal instance '" + command.instance() + "': no open instance has this id");
       return;
     }
-    deliver(decision, receiver, new Signal(command.name(), command.payload(), command.sender()));
+    deliver(
+        decision,
+        receiver,
+        new Signal(command.name(), command.payload(), command.sender(), List.of()));
     if (decision.outcome == Outcome.Done.DONE) {
       ids.forEach(id -> decision.change(state.dedup, record(decision.context, command, id)));
     }
@@ -90,25 +93,34 @@ final class SignalProcessor {
         new Outcome.Accepted(0, List.of(), List.of(command.instance()), context.index(), 0, false));
   }
 
-  private void deliver(Decision decision, InstanceState receiver, Signal signal) {
-    Waits.Waiting waiting = Waits.find(receiver, signal.name(), state.instances);
+  /**
+   * Gives a signal of any origin to an instance. If the instance does not accept it, rejects the
+   * command and changes nothing.
+   */
+  static void deliver(Decision decision, InstanceState receiver, Signal signal) {
+    Waits.Waiting waiting = Waits.find(decision, receiver, signal);
     if (waiting != null) {
       InstanceDraft instance = decision.draft(waiting.instance());
       decision.currentTask = waiting.ordinal();
       Waits.complete(instance, waiting.ordinal(), signal);
-      return;
+    } else if (hasRoom(receiver, signal)) {
+      decision.draft(receiver).keep(signal);
+    } else {
+      decision.rejected(Outcome.Reason.OVERLOADED, noRoom(receiver));
     }
+  }
+
+  /** Returns whether an instance can keep a signal for a later step. */
+  static boolean hasRoom(InstanceState receiver, Signal signal) {
     long bytes = signal.bytes() + receiver.signals.stream().mapToLong(Signal::bytes).sum();
-    if (receiver.signals.size() >= Waits.KEPT_MAX || bytes > Waits.KEPT_BYTES_MAX) {
-      decision.rejected(
-          Outcome.Reason.OVERLOADED,
-          "instance '"
-              + receiver.header.id()
-              + "' already keeps "
-              + receiver.signals.size()
-              + " signals that no step has used; send this one later");
-      return;
-    }
-    decision.draft(receiver).keep(signal);
+    return receiver.signals.size() < Waits.KEPT_MAX && bytes <= Waits.KEPT_BYTES_MAX;
+  }
+
+  static String noRoom(InstanceState receiver) {
+    return "instance '"
+        + receiver.header.id()
+        + "' already keeps "
+        + receiver.signals.size()
+        + " signals that no step has used; send this one later";
   }
 }

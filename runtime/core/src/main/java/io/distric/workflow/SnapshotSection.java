@@ -23,6 +23,7 @@ enum SnapshotSection {
   VALUES(2 * 16 + 1, EngineFeature.TAGGED_FIELDS),
   SOURCES(2 * 24 + 1, EngineFeature.TAGGED_FIELDS),
   REFUSED_RECORDS(2 * 25 + 1, EngineFeature.TAGGED_FIELDS),
+  KEPT_SIGNALS(2 * 30 + 1, EngineFeature.RULE_SIGNALS),
   DEAD_LETTERS(2 * 4 + 1, EngineFeature.TAGGED_FIELDS);
 
   /** The sections that follow the header. The header ends with the numbers of their elements. */

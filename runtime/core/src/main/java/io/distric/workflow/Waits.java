@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -104,36 +105,41 @@ final class Waits {
   record Waiting(InstanceState instance, int ordinal, long since) {}
 
   /** Finds the step that has waited longest for a signal, in an instance and its nested ones. */
-  static @Nullable Waiting find(InstanceState instance, String signal, InstanceTable instances) {
+  static @Nullable Waiting find(Decision decision, InstanceState instance, Signal signal) {
     List<Waiting> found = new ArrayList<>();
-    addWaiting(instance, signal, instances, found);
+    addWaiting(decision, instance, signal, found);
     return found.stream().min(Comparator.comparingLong(Waiting::since)).orElse(null);
   }
 
   private static void addWaiting(
-      InstanceState instance, String signal, InstanceTable instances, List<Waiting> found) {
+      Decision decision, InstanceState instance, Signal signal, List<Waiting> found) {
     for (PlanNode node : instance.header.plan.nodes) {
       TaskState task = instance.tasks[node.ordinal()];
       if (task == null) {
         continue;
       }
       if (task.stage() == TaskState.Stage.PAUSED
-          && node.work() instanceof PlanNode.Wait wait
-          && signal.equals(wait.signal())) {
+          && takes(decision, instance, node.ordinal(), signal)) {
         found.add(new Waiting(instance, node.ordinal(), task.startedAt()));
       }
       if (task.stage() == TaskState.Stage.NESTED && task.runs() != null) {
         task.runs().open().stream()
-            .flatMap(id -> Stream.ofNullable(instances.get(id)))
-            .forEach(nested -> addWaiting(nested, signal, instances, found));
+            .flatMap(id -> Stream.ofNullable(decision.instances.get(id)))
+            .forEach(nested -> addWaiting(decision, nested, signal, found));
       }
     }
   }
 
-  /** Removes and returns the first signal with a name, or returns null. */
-  static @Nullable Signal take(InstanceDraft instance, String name) {
+  /** Returns whether a waiting step takes a signal. */
+  static boolean takes(Decision decision, InstanceState instance, int ordinal, Signal signal) {
+    return instance.header.plan.node(ordinal).work() instanceof PlanNode.Wait wait
+        && signal.name().equals(wait.signal());
+  }
+
+  /** Removes and returns the first signal that a step takes, or returns null. */
+  static @Nullable Signal take(InstanceDraft instance, Predicate<Signal> takes) {
     for (Signal signal : instance.signals) {
-      if (signal.name().equals(name)) {
+      if (takes.test(signal)) {
         List<Signal> rest = new ArrayList<>(instance.signals);
         rest.remove(signal);
         instance.signals = List.copyOf(rest);

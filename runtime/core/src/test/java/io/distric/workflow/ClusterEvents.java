@@ -48,7 +48,7 @@ final class ClusterEvents {
       }
       case Event.InstanceChanged changed -> read(changed);
       case Event.TaskChanged changed -> read(changed);
-      case Event.RuleEmitted _, Event.ClusterChanged _ -> {}
+      case Event.RuleEmitted _, Event.SignalChanged _, Event.ClusterChanged _ -> {}
     }
   }
 

@@ -227,6 +227,7 @@ final class EngineRig {
     return switch (event) {
       case Event.MessageAccepted _ -> "accepted";
       case Event.RuleEmitted emitted -> "emitted " + emitted.topic();
+      case Event.SignalChanged signal -> signal.name() + " " + signal.status().word();
       case Event.ClusterChanged changed -> changed.type() + " " + changed.subject();
       case Event.InstanceChanged changed ->
           changed.status() == Status.RUNNING ? "started" : changed.status().word();

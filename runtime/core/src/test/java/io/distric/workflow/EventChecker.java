@@ -61,7 +61,10 @@ final class EventChecker {
     switch (event) {
       case Event.InstanceChanged changed -> read(changed);
       case Event.TaskChanged changed -> read(changed);
-      case Event.MessageAccepted _, Event.RuleEmitted _, Event.ClusterChanged _ -> {}
+      case Event.MessageAccepted _,
+          Event.RuleEmitted _,
+          Event.SignalChanged _,
+          Event.ClusterChanged _ -> {}
     }
   }
 

@@ -6,8 +6,10 @@ import static io.distric.workflow.FlowSketch.flow;
 import static io.distric.workflow.TaskSketch.task;
 
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.FieldChanges;
+import io.distric.command.MessageSignals;
 import io.distric.command.PlannedTime;
 import io.distric.command.RefusedRecord;
 import io.distric.command.SourceOffset;
@@ -50,6 +52,11 @@ final class FilledState {
         new Command.MoveInstance(open, next.version(), List.of(next)),
         new Command.MoveInstance(failed, next.version(), List.of(next)));
     var _ = startAndFail();
+    if (EngineFeature.RULE_SIGNALS.isIn(rig.engine.gauges().level())) {
+      var early = new MessageSignals.RuleSignal("rule", "f", "go", "key", bytes("{}"), 1000);
+      MessageSignals signals = new MessageSignals(List.of(early), List.of("finance"), 1 << 20);
+      rig.apply(message("s" + round, signals.addTo(TaggedFields.NONE)));
+    }
   }
 
   private UUID startAndFail() {
@@ -59,6 +66,10 @@ final class FilledState {
   }
 
   private static Command message(String id, Field field, String value) {
+    return message(id, TaggedFields.NONE.with(field, value));
+  }
+
+  private static Command message(String id, TaggedFields fields) {
     Command.Run run = new Command.Run("rule", "f", 1, bytes("{}"), Options.NONE, TaggedFields.NONE);
     return new Command.AcceptMessage(
         "client",
@@ -73,6 +84,6 @@ final class FilledState {
         FieldChanges.NONE,
         List.of(run),
         List.of(),
-        TaggedFields.NONE.with(field, value));
+        fields);
   }
 }

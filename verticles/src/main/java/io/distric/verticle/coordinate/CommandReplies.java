@@ -220,7 +220,8 @@ final class CommandReplies {
               accepted.instances(),
               partition,
               cursors.after(partition, accepted.index(), accepted.ordinal()),
-              message.violations());
+              message.violations(),
+              accepted.signals());
       case Outcome.Rejection rejection -> problem(rejection);
       case Outcome.Done _ ->
           ProblemCode.INTERNAL.problem(

@@ -1,6 +1,8 @@
 package io.distric.verticle.coordinate;
 
+import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
+import io.distric.api.SignalStatus;
 import io.distric.api.Status;
 import io.distric.partition.PartitionMachine;
 import io.distric.telemetry.InstanceSpan;
@@ -14,6 +16,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -58,6 +61,7 @@ final class CoordinateMeters {
     durations = registry.timer(Metrics.INSTANCE_DURATION);
     // Prometheus sees the first failure as an increase only if the counter already exists.
     ENDS.forEach(this::ended);
+    Arrays.stream(SignalStatus.values()).forEach(this::signals);
   }
 
   void registerGauges(PartitionLeader leader) {
@@ -71,6 +75,8 @@ final class CoordinateMeters {
   void registerGauges(PartitionMachine machine, InstantSource clock) {
     gauge(Metrics.DEAD_LETTERS, machine, it -> it.gauges().deadLetters());
     gauge(Metrics.DEAD_LETTER_BYTES, machine, it -> it.gauges().deadLetterBytes());
+    gauge(Metrics.SIGNALS_KEPT, machine, it -> it.gauges().keptSignals());
+    gauge(Metrics.SIGNALS_KEPT_BYTES, machine, it -> it.gauges().keptSignalBytes());
     gauge(Metrics.DEDUP_BYTES, machine, it -> it.gauges().dedupBytes());
     gauge(
         Metrics.DEDUP_OLDEST,
@@ -135,6 +141,19 @@ final class CoordinateMeters {
             millis);
       }
     }
+  }
+
+  /** Counts the results of signals. */
+  void published(List<Event> events) {
+    for (Event event : events) {
+      if (event instanceof Event.SignalChanged signal) {
+        signals(signal.status()).increment();
+      }
+    }
+  }
+
+  private Counter signals(SignalStatus status) {
+    return registry.counter(Metrics.SIGNALS, Metrics.STATUS, status.word());
   }
 
   private Counter ended(Status status) {

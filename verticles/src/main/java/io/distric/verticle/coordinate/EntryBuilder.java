@@ -6,6 +6,7 @@ import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
 import io.distric.command.EntryEncoder;
+import io.distric.command.MessageSignals;
 import io.distric.config.CoordinateConfig;
 import io.distric.telemetry.CommitSpan;
 import io.distric.workflow.EngineGauges;
@@ -268,7 +269,9 @@ final class EntryBuilder {
 
   private static int tasksMadeReady(Command command) {
     return switch (command) {
-      case Command.AcceptMessage message -> READY_PER_COMMAND * message.runs().size();
+      case Command.AcceptMessage message ->
+          READY_PER_COMMAND
+              * (message.runs().size() + MessageSignals.of(message.fields()).signals().size());
       case Command.CompleteTask _, Command.FailTask _ -> READY_PER_COMMAND;
       case Command.CancelInstance _, Command.SendSignal _ -> READY_PER_COMMAND;
       case Command.RetryInstance _, Command.MoveInstance _ -> READY_PER_COMMAND;

@@ -210,6 +210,7 @@ final class PartitionLeader {
     if (leads) {
       // Before the replies, so that a client that has its result also finds it in the metrics.
       meters.ended(applied.finished(), clock::toWall);
+      meters.published(applied.events());
     }
     ProposedEntry entry = inflight.removeApplied(seed);
     if (entry != null) {

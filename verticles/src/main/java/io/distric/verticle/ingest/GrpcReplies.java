@@ -3,10 +3,12 @@ package io.distric.verticle.ingest;
 import io.distric.api.Problem;
 import io.distric.api.Receipt;
 import io.distric.api.Reply;
+import io.distric.api.SignalReceipt;
 import io.distric.grpc.v1.MessageError;
 import io.distric.grpc.v1.MessageReceipt;
 import io.distric.grpc.v1.SendResponse;
 import io.distric.verticle.GrpcResponses;
+import java.util.Objects;
 import java.util.UUID;
 
 /** Encodes replies for gRPC. */
@@ -51,6 +53,16 @@ final class GrpcReplies {
                             .setReason(violation.reason())
                             .build())
                 .toList())
+        .addAllSignals(receipt.signals().stream().map(GrpcReplies::encodeSignal).toList())
+        .build();
+  }
+
+  private static MessageReceipt.Signal encodeSignal(SignalReceipt signal) {
+    return MessageReceipt.Signal.newBuilder()
+        .setWorkflow(signal.workflow())
+        .setName(signal.name())
+        .setStatus(signal.status().word())
+        .setInstance(Objects.toString(signal.instance(), ""))
         .build();
   }
 }

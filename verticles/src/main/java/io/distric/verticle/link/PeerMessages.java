@@ -5,6 +5,9 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.api.Receipt;
 import io.distric.api.Reply;
+import io.distric.api.SignalReceipt;
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
@@ -107,6 +110,11 @@ final class PeerMessages {
       encoded.addViolations(violation.pointer()).addViolations(violation.reason());
     }
     receipt.instances().forEach(id -> encoded.addInstances(WorkerMessages.encode(id)));
+    if (!receipt.signals().isEmpty()) {
+      WireWriter signals = new WireWriter(64);
+      SignalReceipt.write(signals, receipt.signals());
+      encoded.setSignals(UnsafeByteOperations.unsafeWrap(signals.toByteArray()));
+    }
     return encoded.build();
   }
 
@@ -126,7 +134,8 @@ final class PeerMessages {
           receipt.getInstancesList().stream().map(WorkerMessages::id).toList(),
           partition,
           receipt.getPosition(),
-          List.copyOf(violations));
+          List.copyOf(violations),
+          SignalReceipt.read(new WireReader(receipt.getSignals().toByteArray())));
     }
     return decode(reply.getProblem());
   }

@@ -49,6 +49,7 @@ record EventClients(Map<UUID, TaggedFields> stored) {
     }
     return switch (events.get(cause)) {
       case Event.MessageAccepted accepted -> client.equals(accepted.client());
+      case Event.SignalChanged signal -> client.equals(signal.client());
       case Event.InstanceChanged changed -> owns(client, changed.instance(), changed.fields());
       case Event.TaskChanged changed -> owns(client, changed.instance(), changed.fields());
       case Event.RuleEmitted _, Event.ClusterChanged _ -> false;

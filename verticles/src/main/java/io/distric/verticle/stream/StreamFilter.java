@@ -82,6 +82,7 @@ record StreamFilter(
     return switch (event) {
       case InstanceChanged changed -> changed.workflow();
       case TaskChanged changed -> changed.workflow();
+      case Event.SignalChanged signal -> signal.workflow();
       case MessageAccepted accepted -> null;
       case RuleEmitted emitted -> null;
       case ClusterChanged changed -> null;

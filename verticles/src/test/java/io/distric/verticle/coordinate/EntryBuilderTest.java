@@ -173,6 +173,8 @@ final class EntryBuilderTest {
         Long.MAX_VALUE,
         0,
         0,
+        0,
+        0,
         level,
         EngineLimits.INITIAL,
         1,

@@ -31,9 +31,16 @@ public record Receipt(JsonMap json) implements View {
     return json.texts("matched");
   }
 
-  /** The ids of the workflow instances that the message started. */
+  /**
+   * The ids of the workflow instances that the message started, and of those that got its signals.
+   */
   public List<String> instances() {
     return json.texts("instances");
+  }
+
+  /** The signals that rules sent for the message. */
+  public List<SignalReceipt> signals() {
+    return json.objects("signals", SignalReceipt::new);
   }
 
   /** The position of the message in its replicated log; empty if it was not stored. */

@@ -1,0 +1,32 @@
+package io.distric.client.model;
+
+import io.distric.client.json.JsonMap;
+import java.util.Optional;
+
+/**
+ * The result of a signal that a rule sent.
+ *
+ * @param json the object as the node sent it
+ */
+public record SignalReceipt(JsonMap json) implements View {
+
+  /** The id of the workflow. */
+  public String workflow() {
+    return json.text("workflow_id");
+  }
+
+  /** The name of the signal. */
+  public String name() {
+    return json.text("signal");
+  }
+
+  /** One of {@code delivered}, {@code kept}, {@code unmatched} and {@code refused}. */
+  public String status() {
+    return json.text("status");
+  }
+
+  /** The id of the instance that got or refused the signal. */
+  public Optional<String> instance() {
+    return json.findText("workflow_instance_id");
+  }
+}

@@ -1,0 +1,22 @@
+package io.distric.api;
+
+import java.util.Locale;
+
+/** The result of a rule's signal. Ordinals are part of stored formats: only append. */
+public enum SignalStatus {
+  /** An instance has got the signal. */
+  DELIVERED,
+  /** The signal is stored until an instance with its business key starts. */
+  KEPT,
+  /** No open instance has the business key, and the signal is not kept. */
+  UNMATCHED,
+  /** No instance with the business key has started while the signal was kept. */
+  EXPIRED,
+  /** The instance does not accept the signal. */
+  REFUSED;
+
+  /** Returns the lower-case name, which the API uses. */
+  public String word() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,80 @@
+package io.distric.command;
+
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The signals that rules send for one message. They are a field of {@link Command.AcceptMessage}.
+ *
+ * @param signals in the order of the rules
+ * @param roles roles of the message's sender
+ * @param keptBytesMax memory that the kept signals of the partition may take. It is in the command,
+ *     so that replicas with other settings decide alike
+ */
+public record MessageSignals(List<RuleSignal> signals, List<String> roles, long keptBytesMax) {
+
+  /** For a message whose rules send no signals. */
+  public static final MessageSignals NONE = new MessageSignals(List.of(), List.of(), 0);
+
+  public MessageSignals {
+    signals = List.copyOf(signals);
+    roles = List.copyOf(roles);
+  }
+
+  /**
+   * A signal to the instance of a workflow with a business key.
+   *
+   * @param key the business key; null if the message has no value for it
+   * @param payload a JSON object
+   * @param keepMillis how long the signal waits for its instance; 0: it does not wait
+   */
+  public record RuleSignal(
+      String ruleId,
+      String workflow,
+      String name,
+      @Nullable String key,
+      byte[] payload,
+      long keepMillis) {}
+
+  /** Reads the signals from the fields of a message. */
+  public static MessageSignals of(TaggedFields fields) {
+    byte[] bytes = fields.bytes(TaggedFields.Field.SIGNALS);
+    if (bytes == null) {
+      return NONE;
+    }
+    WireReader in = new WireReader(bytes);
+    return new MessageSignals(in.list(6, () -> read(in)), in.list(1, in::text), in.varint());
+  }
+
+  private static RuleSignal read(WireReader in) {
+    return new RuleSignal(
+        in.text(), in.text(), in.text(), in.textOrNull(), in.bytes(), in.varint());
+  }
+
+  public boolean isEmpty() {
+    return signals.isEmpty();
+  }
+
+  /** Returns the fields of a message with these signals. */
+  public TaggedFields addTo(TaggedFields fields) {
+    if (isEmpty()) {
+      return fields;
+    }
+    WireWriter out = new WireWriter(128);
+    out.varint(signals.size());
+    for (RuleSignal signal : signals) {
+      out.text(signal.ruleId);
+      out.text(signal.workflow);
+      out.text(signal.name);
+      out.textOrNull(signal.key);
+      out.bytes(signal.payload);
+      out.varint(signal.keepMillis);
+    }
+    out.varint(roles.size());
+    roles.forEach(out::text);
+    out.varint(keptBytesMax);
+    return fields.withBytes(TaggedFields.Field.SIGNALS, out.toByteArray());
+  }
+}

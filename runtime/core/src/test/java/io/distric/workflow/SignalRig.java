@@ -1,0 +1,71 @@
+package io.distric.workflow;
+
+import io.distric.command.Command;
+import io.distric.command.FieldChanges;
+import io.distric.command.MessageSignals;
+import io.distric.command.MessageSignals.RuleSignal;
+import io.distric.command.TaggedFields;
+import io.distric.command.TaggedFields.Field;
+import io.distric.dsl.ast.Options;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Sends messages with signals to the workflow {@code main} of a {@link TestWorld}. */
+final class SignalRig {
+
+  final TestWorld world;
+  String client = "client";
+  long keptBytesMax = 1 << 20;
+  private int messages;
+
+  SignalRig(String workflows) {
+    this.world = new TestWorld(workflows);
+  }
+
+  static RuleSignal signal(String name, @Nullable String key, String payload, long keepMillis) {
+    return new RuleSignal("rule", "main", name, key, TestWorld.json(payload), keepMillis);
+  }
+
+  static Command.Run run(String key) {
+    TaggedFields fields = TaggedFields.NONE.with(Field.BUSINESS_KEY, key);
+    return new Command.Run("rule", "main", 1, TestWorld.json("{}"), Options.NONE, fields);
+  }
+
+  Applied start(String key) {
+    return world.run(message(List.of(run(key))));
+  }
+
+  Applied send(RuleSignal... signals) {
+    return world.run(message(List.of(), signals));
+  }
+
+  Command.AcceptMessage message(List<Command.Run> runs, RuleSignal... signals) {
+    return new Command.AcceptMessage(
+        client,
+        "m" + messages++,
+        1,
+        null,
+        null,
+        EngineRig.START,
+        1,
+        List.of("rule"),
+        TestWorld.json("{}"),
+        FieldChanges.NONE,
+        runs,
+        List.of(),
+        new MessageSignals(List.of(signals), List.of("finance"), keptBytesMax)
+            .addTo(TaggedFields.NONE));
+  }
+
+  int kept() {
+    return world.rig.engine.gauges().keptSignals();
+  }
+
+  static Outcome.Accepted receipt(Applied applied) {
+    return (Outcome.Accepted) applied.outcomes().getFirst();
+  }
+
+  static List<String> statuses(Applied applied) {
+    return receipt(applied).signals().stream().map(signal -> signal.status().word()).toList();
+  }
+}
