@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param rules new and changed rules
  * @param readers rules whose field names have to be checked: all rules if a rule that sets a field
  *     has changed, otherwise {@code rules}
- * @param setters all rules of the model that set a field
+ * @param setters all rules of the model that set a field or add to a score
  */
 record ChangedRules(List<Rule> rules, List<Rule> readers, List<Rule> setters) {
 
@@ -64,6 +64,7 @@ record ChangedRules(List<Rule> rules, List<Rule> readers, List<Rule> setters) {
   }
 
   private static boolean sets(Rule rule) {
-    return rule.effects().stream().anyMatch(Effect.SetField.class::isInstance);
+    return rule.effects().stream()
+        .anyMatch(it -> it instanceof Effect.SetField || it instanceof Effect.Add);
   }
 }

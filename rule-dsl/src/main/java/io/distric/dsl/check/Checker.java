@@ -6,6 +6,7 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.ast.Scores;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.Expansion;
@@ -55,6 +56,7 @@ public final class Checker {
   }
 
   private void check(Model model, ChangedRules fresh) {
+    declared.setScores(Scores.of(fresh.setters()));
     Duplicates.check(model, sources, diagnostics);
     model.tables().forEach(t -> TableChecker.check(t, diagnosticsOf(Sources.Part.TABLE, t.name())));
     // The following checks need to know which macros have errors.
@@ -97,6 +99,7 @@ public final class Checker {
     if (!fresh.setters().isEmpty() || !declared.schemaNames().isEmpty()) {
       List<Rule> readers = Expansion.of(model.withRules(fresh.readers())).rules();
       SetOrder.check(readers, fresh.setters(), declared, this::diagnosticsOf);
+      ScoreChecker.checkOrder(readers, fresh.setters(), this::diagnosticsOf);
       UndeclaredFieldChecker.check(readers, fresh.setters(), declared, this::diagnosticsOf);
     }
     List<Rule> setters =

@@ -34,6 +34,7 @@ final class DeclaredNames {
 
   private final Set<String> compensated = new HashSet<>();
   private final Dialects dialects;
+  private Set<String> scores = Set.of();
 
   DeclaredNames(Model model, Dialects dialects) {
     this.dialects = dialects;
@@ -76,15 +77,24 @@ final class DeclaredNames {
     return Optional.ofNullable(tables.get(name));
   }
 
+  void setScores(Set<String> names) {
+    scores = names;
+  }
+
+  boolean isScore(String name) {
+    return scores.contains(name);
+  }
+
   Macros macros() {
     return macros;
   }
 
-  /** The paths in a rule that read the message, and not a let, constant, list or table. */
+  /** The paths in a rule that read the message, and not a let, score, constant, list or table. */
   List<Expr.Path> messagePaths(Rule rule) {
     Set<String> lets = rule.lets().stream().map(Expr.Entry::key).collect(Collectors.toSet());
     return ReadPaths.of(rule).stream()
         .filter(path -> !lets.contains(path.head()) && !constants.containsKey(path.head()))
+        .filter(path -> !isScore(path.head()))
         .toList();
   }
 

@@ -80,7 +80,8 @@ record RuleChecker(DeclaredNames declared) {
         signal.key().ifPresent(expressions::kind);
       }
       case Effect.Reply reply -> expressions.entries(reply.fields());
-      case Effect.Add add -> expressions.kind(add.points());
+      case Effect.Add add ->
+          ScoreChecker.check(add, expressions.kind(add.points()), declared, diagnostics);
       case Effect.Run run -> {
         checkRun(run, expressions, diagnostics);
         new StartOptionsChecker(options, diagnostics).check(run.options());

@@ -11,7 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The names that a rule can use: lets, constants, lists, tables, and the fields of the message.
+ * The names that a rule can use: lets, scores, constants, lists, tables, and the fields of the
+ * message.
  *
  * @param lets types of the lets that were checked so far
  * @param evaluatedByMatcher false for options, which the workflow engine evaluates
@@ -42,7 +43,7 @@ record RuleScope(
   @Override
   public Kind kind(Expr.Path path) {
     String head = path.head();
-    Optional<Kind> named = Optional.ofNullable(lets.get(head)).or(() -> declared.constant(head));
+    Optional<Kind> named = named(head);
     if (named.isPresent()) {
       return path.segments().size() == 1 ? named.get() : Kind.ANY;
     }
@@ -60,7 +61,7 @@ record RuleScope(
   @Override
   public Optional<Schema.Type> type(Expr.Path path) {
     String head = path.head();
-    if (lets.containsKey(head) || declared.constant(head).isPresent()) {
+    if (named(head).isPresent()) {
       return Optional.empty();
     }
     return schema.flatMap(s -> FieldPaths.type(s.fields(), path.field()));
@@ -68,8 +69,14 @@ record RuleScope(
 
   @Override
   public boolean isDeclared(Expr.Path path) {
-    String head = path.head();
-    return lets.containsKey(head) || declared.constant(head).isPresent() || type(path).isPresent();
+    return named(path.head()).isPresent() || type(path).isPresent();
+  }
+
+  /** The type of a name that is not a field of the message. */
+  private Optional<Kind> named(String name) {
+    return Optional.ofNullable(lets.get(name))
+        .or(() -> declared.constant(name))
+        .or(() -> declared.isScore(name) ? Optional.of(Kind.NUMBER) : Optional.empty());
   }
 
   /**

@@ -2,6 +2,7 @@ package io.distric.dsl.compile;
 
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Scores;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.match.rule.ChainMembers;
@@ -29,7 +30,8 @@ final class EditCompiler {
     CodeBasis basis = before.withModel(model);
     List<Rule> changed = changed(model, change, before, basis);
     if (LayerPolicy.isLarge(previous, changed.size())
-        || LayerPolicy.isOverdue(previous, changed.size())) {
+        || LayerPolicy.isOverdue(previous, changed.size())
+        || changesScores(model, changed, before)) {
       return null;
     }
     Set<String> replaced = new HashSet<>(change.removed());
@@ -53,6 +55,12 @@ final class EditCompiler {
     return LayerPolicy.hasTooManyLayers(matcher)
         ? matcher.with(slots, matcher.changed(), basis.withSlots(slots))
         : matcher;
+  }
+
+  /** Whether a score is new or gone. Its name then means something else in all rules. */
+  private static boolean changesScores(Model model, List<Rule> changed, CodeBasis before) {
+    Set<String> known = before.slots().scores().keySet();
+    return !known.equals(Scores.of(known.isEmpty() ? changed : model.rules()));
   }
 
   /** Returns the changed rules, and those that use other changed declarations. */

@@ -3,6 +3,7 @@ package io.distric.dsl.compile;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Scores;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.match.Matcher;
@@ -61,6 +62,7 @@ public final class MatcherCompiler {
     Model expanded = Expansion.of(model);
     Environment environment = new Environment(model, dialects, validates);
     SlotTable slots = new SlotTable();
+    Scores.of(model.rules()).forEach(slots::addScore);
     List<Rule> enabled = expanded.rules().stream().filter(Rule::enabled).toList();
     List<PlannedRule> rules = RuleCompiler.compile(enabled, environment, slots);
     boolean needed = enabled.stream().anyMatch(rule -> rule.on().isPresent());

@@ -14,6 +14,7 @@ import io.distric.dsl.value.Value;
 import java.lang.constant.MethodTypeDesc;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param lets names of the visible variables; later ones hide earlier ones
  * @param letMethods methods that compute the variables
  * @param used receives the slots that the rule reads
+ * @param scores the slots of the scores, which hide fields with the same names
  */
 record RuleNameWriter(
     Environment environment,
@@ -33,18 +35,31 @@ record RuleNameWriter(
     Optional<String> schema,
     List<String> lets,
     List<String> letMethods,
-    BitSet used)
+    BitSet used,
+    Map<String, Integer> scores)
     implements NameWriter, FieldResolver {
 
   private static final MethodTypeDesc SLOT_VALUE = MethodTypeDesc.of(VALUE, INT);
   private static final MethodTypeDesc LET_VALUE = MethodTypeDesc.of(VALUE, SLOTS);
+
+  /** Resolves names outside of rules, where there are no scores. */
+  RuleNameWriter(
+      Environment environment,
+      SlotTable slots,
+      Optional<String> schema,
+      List<String> lets,
+      List<String> letMethods,
+      BitSet used) {
+    this(environment, slots, schema, lets, letMethods, used, Map.of());
+  }
 
   /** A slot, and the segments from its value to the field. */
   private record SlotPath(int slot, List<Expr.Segment> rest) {}
 
   /** Returns the names that are visible to a variable: only those before it. */
   RuleNameWriter before(int let) {
-    return new RuleNameWriter(environment, slots, schema, lets.subList(0, let), letMethods, used);
+    return new RuleNameWriter(
+        environment, slots, schema, lets.subList(0, let), letMethods, used, scores);
   }
 
   private @Nullable Value constant(Expr.Path path) {
@@ -131,6 +146,11 @@ record RuleNameWriter(
 
   /** Finds the slot of a field, and registers that the rule reads it. */
   private SlotPath slotPath(Expr.Path path) {
+    Integer score = scores.get(path.head());
+    if (score != null) {
+      used.set(score);
+      return new SlotPath(score, path.segments().subList(1, path.segments().size()));
+    }
     List<Expr.Segment> field = path.field();
     List<Object> steps = List.of(FieldPaths.steps(field));
     // For a path with [*], only the list has a slot. The rest is read from its value.

@@ -29,6 +29,7 @@ import java.lang.constant.MethodTypeDesc;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -50,7 +51,8 @@ final class RuleWriter {
     this.slots = slots;
     List<String> letNames = rule.lets().stream().map(Expr.Entry::key).toList();
     this.names =
-        new RuleNameWriter(environment, slots, rule.on(), letNames, new ArrayList<>(), used);
+        new RuleNameWriter(
+            environment, slots, rule.on(), letNames, new ArrayList<>(), used, slots.scores());
   }
 
   /** Generates the methods of the rule. The result completes the rule with the loaded class. */
@@ -137,8 +139,9 @@ final class RuleWriter {
       case Effect.Emit(var topic, var data, _) -> new RuleEffect.Emit(topic, body(data));
       case Effect.Signal _ -> throw new IllegalArgumentException("signal cannot be compiled");
       case Effect.Stop _ -> RuleEffect.Stop.STOP;
-      case Effect.Reply _, Effect.Add _ ->
-          throw new IllegalArgumentException("reply and add cannot be compiled");
+      case Effect.Reply(var fields, _) ->
+          new RuleEffect.Reply(fields.stream().map(it -> Map.entry(it.key(), part(it))).toList());
+      case Effect.Add(var score, var points, _) -> new RuleEffect.Add(score, expression(points));
     };
   }
 

@@ -7,6 +7,7 @@ import io.distric.dsl.ast.Expr.BinaryOperator;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.ast.Scores;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.expand.TableRows;
 import io.distric.dsl.explain.Explanation.Outcome;
@@ -129,6 +130,9 @@ public final class Explainer {
     RuleVariables names =
         new RuleVariables(shared, message, time, view.violations().isEmpty(), mvel).from(endpoint);
     String schema = schema(names, type);
+    for (String score : matches.scores().keySet()) {
+      names = names.withScore(score, Scores.START);
+    }
     chains.begin();
     Set<String> matched =
         IntStream.range(0, matches.size()).mapToObj(matches::ruleId).collect(Collectors.toSet());
@@ -207,7 +211,11 @@ public final class Explainer {
       String reason = held == 0 ? "the rule has no condition" : "all conditions hold";
       reason += rule.shadow() ? "" : missingResults(rule, inRule(rule, names));
       List<Explanation.Seen> values = rule.when().map(wording::values).orElse(List.of());
-      return new Explanation(rule.id(), Outcome.MATCHED, "", reason, values, held, 0, rule.span());
+      List<Explanation.Share> shares =
+          rule.shadow() ? List.of() : shares(rule, inRule(rule, names));
+      reason += shares.stream().map(share -> "; " + share.sentence()).collect(Collectors.joining());
+      return new Explanation(
+          rule.id(), Outcome.MATCHED, "", reason, values, held, 0, rule.span(), shares);
     }
     boolean isExcept = failed.isEmpty();
     Expr decisive = isExcept ? hit.getFirst().when() : failed.getFirst();
@@ -220,6 +228,20 @@ public final class Explainer {
         held,
         failed.size() + hit.size(),
         decisive.span());
+  }
+
+  private static List<Explanation.Share> shares(Rule rule, RuleVariables before) {
+    List<Explanation.Share> shares = new ArrayList<>();
+    RuleVariables names = before;
+    for (Effect effect : rule.effects()) {
+      RuleVariables after = names.after(List.of(effect));
+      if (effect instanceof Effect.Add(var score, var points, _)) {
+        shares.add(
+            new Explanation.Share(score, new Evaluator(names).value(points), after.score(score)));
+      }
+      names = after;
+    }
+    return shares;
   }
 
   /** Names the fields that a rule was to set, but for which it computed a missing value. */

@@ -1,6 +1,7 @@
 package io.distric.dsl.explain;
 
 import io.distric.dsl.source.Span;
+import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import java.util.List;
 
@@ -15,6 +16,7 @@ import java.util.List;
  * @param held number of conditions that were true
  * @param failed number of conditions that were not true
  * @param span position of the condition, or of the rule
+ * @param shares what the rule has added to scores
  */
 public record Explanation(
     String ruleId,
@@ -24,10 +26,25 @@ public record Explanation(
     List<Seen> values,
     int held,
     int failed,
-    Span span) {
+    Span span,
+    List<Share> shares) {
 
   public Explanation {
     values = List.copyOf(values);
+    shares = List.copyOf(shares);
+  }
+
+  /** Explains a rule that has added to no score. */
+  public Explanation(
+      String ruleId,
+      Outcome outcome,
+      String condition,
+      String reason,
+      List<Seen> values,
+      int held,
+      int failed,
+      Span span) {
+    this(ruleId, outcome, condition, reason, values, held, failed, span, List.of());
   }
 
   public boolean matched() {
@@ -63,4 +80,21 @@ public record Explanation(
    * @param value the value, or missing
    */
   public record Seen(String name, Value value) {}
+
+  /**
+   * The points that one action has added to a score.
+   *
+   * @param points ignored if they are not a number
+   * @param total the score after the action
+   */
+  public record Share(String score, Value points, Value total) {
+
+    String sentence() {
+      if (points instanceof Value.Num) {
+        return "adds %s to %s (total %s)".formatted(Json.text(points), score, Json.text(total));
+      }
+      return "adds nothing to %s, because the points are %s"
+          .formatted(score, points instanceof Value.Missing ? "missing" : "not a number");
+    }
+  }
 }

@@ -62,12 +62,24 @@ public final class ExplanationJson {
     if (!missing.isEmpty()) {
       fields.put("missing", new Items(missing));
     }
+    if (!explanation.shares().isEmpty()) {
+      fields.put(
+          "shares", new Items(explanation.shares().stream().map(ExplanationJson::of).toList()));
+    }
     fields.put("conditions_held", Num.of(explanation.held()));
     fields.put("conditions_failed", Num.of(explanation.failed()));
     if (explanation.span().line() > 0) {
       fields.put("line", Num.of(explanation.span().line()));
       fields.put("column", Num.of(explanation.span().column()));
     }
+    return new Fields(fields);
+  }
+
+  private static Value of(Explanation.Share share) {
+    LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
+    fields.put("score", new Text(share.score()));
+    fields.put("points", share.points() instanceof Num ? share.points() : Num.of(0));
+    fields.put("total", share.total());
     return new Fields(fields);
   }
 

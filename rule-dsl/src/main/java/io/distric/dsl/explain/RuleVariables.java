@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.Segment;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.ast.Scores;
 import io.distric.dsl.expand.FieldPaths;
 import io.distric.dsl.match.rule.MessageEdits;
 import io.distric.dsl.value.Functions;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param valid whether the message has the types of its schema
  * @param endpoint the endpoint that has received the message, or null
  * @param mvel whether MVEL expressions are allowed; otherwise they are missing
+ * @param scores the totals of the scores so far
  */
 record RuleVariables(
     Map<String, Value> shared,
@@ -37,23 +39,33 @@ record RuleVariables(
     Value now,
     Value valid,
     @Nullable String endpoint,
-    boolean mvel) {
+    boolean mvel,
+    Map<String, Value> scores) {
 
   /** The names outside of rules. */
   RuleVariables(Map<String, Value> shared, Fields message, Value now, boolean valid, boolean mvel) {
-    this(shared, Map.of(), message, Optional.empty(), now, Value.Bool.of(valid), null, mvel);
+    this(
+        shared,
+        Map.of(),
+        message,
+        Optional.empty(),
+        now,
+        Value.Bool.of(valid),
+        null,
+        mvel,
+        Map.of());
   }
 
   /** Returns the names for a message of an endpoint. */
   RuleVariables from(@Nullable String name) {
-    return new RuleVariables(shared, lets, message, fields, now, valid, name, mvel);
+    return new RuleVariables(shared, lets, message, fields, now, valid, name, mvel, scores);
   }
 
   /** Returns the names in a rule. Each of its variables can use those above it. */
   RuleVariables with(List<Expr.Entry> added, Optional<Schema> schema) {
     Map<String, Value> computed = new HashMap<>();
     RuleVariables names =
-        new RuleVariables(shared, computed, message, schema, now, valid, endpoint, mvel);
+        new RuleVariables(shared, computed, message, schema, now, valid, endpoint, mvel, scores);
     added.forEach(let -> computed.put(let.key(), new Evaluator(names).value(let.value())));
     return names;
   }
@@ -67,21 +79,29 @@ record RuleVariables(
             case Effect.SetField(var path, var value, _) ->
                 names.edited(path, new Evaluator(names).value(value));
             case Effect.RemoveField(var path, _) -> names.edited(path, Value.Missing.MISSING);
-            case Effect.Run _,
-                Effect.Emit _,
-                Effect.Signal _,
-                Effect.Reply _,
-                Effect.Add _,
-                Effect.Stop _ ->
+            case Effect.Add(var score, var points, _) ->
+                names.withScore(
+                    score, Scores.plus(names.score(score), new Evaluator(names).value(points)));
+            case Effect.Run _, Effect.Emit _, Effect.Signal _, Effect.Reply _, Effect.Stop _ ->
                 names;
           };
     }
     return names;
   }
 
+  RuleVariables withScore(String score, Value total) {
+    Map<String, Value> totals = new HashMap<>(scores);
+    totals.put(score, total);
+    return new RuleVariables(shared, lets, message, fields, now, valid, endpoint, mvel, totals);
+  }
+
+  Value score(String name) {
+    return scores.getOrDefault(name, Scores.START);
+  }
+
   private RuleVariables edited(Expr.Path path, Value value) {
     Fields changed = MessageEdits.applied(message, Effect.target(path), value);
-    return new RuleVariables(shared, lets, changed, fields, now, valid, endpoint, mvel);
+    return new RuleVariables(shared, lets, changed, fields, now, valid, endpoint, mvel, scores);
   }
 
   /** The value of a path without {@code [*]}. */
@@ -128,7 +148,7 @@ record RuleVariables(
   private @Nullable Value named(Expr.Path path) {
     String head = path.head();
     Value let = lets.get(head);
-    return let == null ? shared.get(head) : let;
+    return let == null ? shared.getOrDefault(head, scores.get(head)) : let;
   }
 
   /** The part of a path after a variable, constant, list or table, or after {@code msg}. */

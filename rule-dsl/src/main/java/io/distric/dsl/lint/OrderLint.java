@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Scores;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Finds rules that are never evaluated, that conflict with another rule, or that repeat it. */
 final class OrderLint {
@@ -54,12 +56,16 @@ final class OrderLint {
       for (Expr.Path path : changedFields(rule)) {
         settersByField.computeIfAbsent(topField(path), _ -> new ArrayList<>()).add(rank);
       }
+      for (String score : Scores.of(List.of(rule))) {
+        settersByField.computeIfAbsent(score, _ -> new ArrayList<>()).add(rank);
+      }
     }
   }
 
   void check() {
     findUnreachable();
     findConflicts();
+    findConflictingReplies();
     findTwins();
     if (exhausted) {
       findings.hint(
@@ -171,6 +177,48 @@ final class OrderLint {
         }
       }
     }
+  }
+
+  /** Finds rules of equal priority that give the same field of the reply. */
+  private void findConflictingReplies() {
+    Map<String, List<Ranked>> byField = new HashMap<>();
+    for (Ranked ranked : order) {
+      for (String field :
+          ranked.rule().shadow() ? Set.<String>of() : repliedFields(ranked.rule())) {
+        List<Ranked> earlier =
+            byField.computeIfAbsent(ranked.rule().priority() + " " + field, _ -> new ArrayList<>());
+        earlier.stream()
+            .takeWhile(_ -> spend())
+            .filter(
+                it ->
+                    it.rule().canSeeSameMessageAs(ranked.rule())
+                        && !it.when().excludes(ranked.when()))
+            .findFirst()
+            .ifPresent(it -> reportReplies(it.rule(), ranked.rule(), field));
+        earlier.add(ranked);
+      }
+    }
+  }
+
+  private static Set<String> repliedFields(Rule rule) {
+    Set<String> fields = new TreeSet<>();
+    for (Effect effect : rule.effects()) {
+      if (effect instanceof Effect.Reply reply) {
+        reply.fields().forEach(field -> fields.add(field.key()));
+      }
+    }
+    return fields;
+  }
+
+  private void reportReplies(Rule first, Rule second, String field) {
+    findings.add(
+        second,
+        DiagnosticCode.OVERLAPPING,
+        second.span(),
+        "rules '%s' and '%s' have priority %d, can match together, and both reply with '%s'"
+            .formatted(first.id(), second.id(), first.priority(), field),
+        "give them different priorities; otherwise '%s' wins, because its id comes first"
+            .formatted(first.id()));
   }
 
   /** Finds rules with the same conditions and actions. */

@@ -4,6 +4,8 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.value.Value;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The matching rules of a message and their effects, in evaluation order. Confined to one thread;
@@ -41,6 +43,16 @@ public interface Matches {
 
   /** Returns an event to publish. */
   Emit emit(int position);
+
+  /** Returns the reply as a JSON object in UTF-8; null if no matching rule has replied. */
+  default byte @Nullable [] reply() {
+    return null;
+  }
+
+  /** Returns the totals of all scores of the catalog, sorted by their names. */
+  default Map<String, Value> scores() {
+    return Map.of();
+  }
 
   /** Whether a matching rule has changed the message. */
   boolean rewritten();

@@ -75,6 +75,8 @@ public enum DiagnosticCode {
   BOTH_DAYS("R335", "a cron expression has two kinds of days"),
 
   SET_CAN_REMOVE("R336", "a missing value makes 'set' remove the field"),
+  BAD_SCORE("R337", "invalid name or points of a score"),
+  READ_BEFORE_ADD("R338", "a rule reads a score before another one adds to it"),
   DUPLICATE_STEP("R401", "two tasks have the same id"),
   UNKNOWN_AFTER("R402", "'after' names an unknown task"),
   WORKFLOW_CYCLE("R403", "tasks wait for each other in a cycle"),

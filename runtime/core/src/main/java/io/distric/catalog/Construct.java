@@ -43,6 +43,8 @@ record Construct(
           step(EngineFeature.ALL_STEPS, "wait", Step.Wait.class::isInstance),
           step(EngineFeature.ALL_STEPS, "a child workflow", Step.Child.class::isInstance),
           step(EngineFeature.OPTIONAL_STEPS, "the option 'optional'", Step::optional),
+          action(EngineFeature.REPLIES, "reply", Effect.Reply.class),
+          action(EngineFeature.REPLIES, "add", Effect.Add.class),
           runOption(EngineFeature.BUSINESS_KEYS, StartOptions.KEY),
           runOption(EngineFeature.BUSINESS_KEYS, StartOptions.ON_RUNNING),
           runOption(EngineFeature.BUSINESS_KEYS, StartOptions.PARALLEL),
@@ -69,6 +71,12 @@ record Construct(
   /** A kind or part of steps, at any depth of a workflow. */
   private static Construct step(EngineFeature feature, String name, Predicate<Step> uses) {
     return item(feature, name, Workflow.class, it -> it.allSteps().stream().anyMatch(uses));
+  }
+
+  /** A kind of action in a rule. */
+  private static Construct action(
+      EngineFeature feature, String name, Class<? extends Effect> type) {
+    return item(feature, name, Rule.class, it -> it.effects().stream().anyMatch(type::isInstance));
   }
 
   /** An option of {@code run} in a rule. */

@@ -178,6 +178,9 @@ public enum EngineFeature {
   /** The error of a task keeps the fields that its worker reports, such as an HTTP status. */
   ERROR_DETAILS(6),
 
+  /** Rules can add to scores and reply. The engine stores the reply with the message id. */
+  REPLIES(6),
+
   /** A signal with an idempotency key has its effect once. */
   SIGNAL_KEYS(6),
 

@@ -20,17 +20,19 @@ public final class PathTrie {
   private final Object[][] paths;
 
   private final Map<String, Integer> schemas;
+  private final Map<String, Integer> scores;
   private final Node root = new Node();
   private final int nodeCount;
   private final Map<String, int[]> byFirstName = new HashMap<>();
 
-  PathTrie(List<Object[]> paths, Map<String, Integer> schemas) {
+  PathTrie(List<Object[]> paths, Map<String, Integer> scores, Map<String, Integer> schemas) {
     this.paths = paths.toArray(Object[][]::new);
+    this.scores = Map.copyOf(scores);
     this.schemas = Map.copyOf(schemas);
     Map<String, List<Integer>> first = new HashMap<>();
     for (int slot = 0; slot < this.paths.length; slot++) {
       Object[] steps = this.paths[slot];
-      // The slots SCHEMA and VALID have no path.
+      // Slots that are no fields have no path.
       if (steps.length > 0) {
         root.add(steps, slot);
         first.computeIfAbsent((String) steps[0], _ -> new ArrayList<>()).add(slot);
@@ -55,6 +57,11 @@ public final class PathTrie {
 
   public int schemas() {
     return schemas.size();
+  }
+
+  /** The slots of the scores, by their names. */
+  public Map<String, Integer> scores() {
+    return scores;
   }
 
   public Object[] steps(int slot) {

@@ -1,6 +1,7 @@
 package io.distric.dsl.match.message;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ public final class SlotTable {
   private final Map<List<Object>, Integer> slots;
   private final List<Object[]> paths;
   private final Map<String, Integer> schemas;
+  private final Map<String, Integer> scores = new HashMap<>();
 
   public SlotTable() {
     slots = new HashMap<>();
@@ -44,6 +46,7 @@ public final class SlotTable {
     slots = new HashMap<>(other.slots);
     paths = new ArrayList<>(other.paths);
     schemas = new HashMap<>(other.schemas);
+    scores.putAll(other.scores);
   }
 
   /**
@@ -75,6 +78,17 @@ public final class SlotTable {
     return schemas.computeIfAbsent(name, _ -> schemas.size());
   }
 
+  /** Assigns a slot to the total of a score. It is no field of the message. */
+  public void addScore(String name) {
+    scores.put(name, paths.size());
+    paths.add(new Object[0]);
+  }
+
+  /** The slots of the scores, by their names. */
+  public Map<String, Integer> scores() {
+    return Collections.unmodifiableMap(scores);
+  }
+
   /** Number of slots. */
   public int size() {
     return paths.size();
@@ -86,6 +100,6 @@ public final class SlotTable {
 
   /** Returns an immutable copy for decoders. */
   public PathTrie snapshot() {
-    return new PathTrie(paths, schemas);
+    return new PathTrie(paths, scores, schemas);
   }
 }

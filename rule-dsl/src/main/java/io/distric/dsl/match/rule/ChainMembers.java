@@ -43,12 +43,17 @@ public final class ChainMembers {
         id,
         _ -> {
           Rule rule = rules.find(id);
-          // In mode FIRST, a match that starts a workflow or publishes an event ends the chain.
+          // In mode FIRST, a match that starts a workflow, publishes an event or replies ends the
+          // chain.
           boolean ends =
               chain.mode() == Chain.Mode.FIRST
                   && rule != null
                   && rule.effects().stream()
-                      .anyMatch(e -> e instanceof Effect.Run || e instanceof Effect.Emit);
+                      .anyMatch(
+                          e ->
+                              e instanceof Effect.Run
+                                  || e instanceof Effect.Emit
+                                  || e instanceof Effect.Reply);
           return new Member(byRule.size(), number, chain.id(), id, new ArrayList<>(), ends);
         });
   }

@@ -220,6 +220,7 @@ public final class CompiledMatcher implements Matcher {
     }
     found.begin(view);
     schemas.select(view);
+    view.beginScores();
     findCandidates(view);
     boolean noChains = chains.members() == 0;
     if (noChains && layers.length == 1 && layers[0].segment().isPlain()) {
@@ -315,7 +316,10 @@ public final class CompiledMatcher implements Matcher {
       case RuleEffect.Set(var path, var expression) ->
           view.edit(path, rule.value(expression, view.slots()));
       case RuleEffect.Remove(var path) -> view.edit(path, Value.Missing.MISSING);
-      case RuleEffect.Run _, RuleEffect.Emit _ -> found.computeBodies(effect, rule, view.slots());
+      case RuleEffect.Add(var score, var points) ->
+          view.add(score, rule.value(points, view.slots()));
+      case RuleEffect.Run _, RuleEffect.Reply _, RuleEffect.Emit _ ->
+          found.computeBodies(effect, rule, view.slots());
       case RuleEffect.Stop _ -> {
         // The caller checks this after all effects.
       }

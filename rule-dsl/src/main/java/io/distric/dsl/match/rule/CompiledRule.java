@@ -53,10 +53,19 @@ public final class CompiledRule implements Comparable<CompiledRule> {
     this.slots = slots;
     this.edits =
         effects.stream()
-            .anyMatch(e -> e instanceof RuleEffect.Set || e instanceof RuleEffect.Remove);
+            .anyMatch(
+                e ->
+                    e instanceof RuleEffect.Set
+                        || e instanceof RuleEffect.Remove
+                        || e instanceof RuleEffect.Add);
     this.stop = effects.contains(RuleEffect.Stop.STOP);
     this.startsOrEmits =
-        effects.stream().anyMatch(e -> e instanceof RuleEffect.Run || e instanceof RuleEffect.Emit);
+        effects.stream()
+            .anyMatch(
+                e ->
+                    e instanceof RuleEffect.Run
+                        || e instanceof RuleEffect.Emit
+                        || e instanceof RuleEffect.Reply);
   }
 
   /** The rule's id, which is unique in a catalog. */

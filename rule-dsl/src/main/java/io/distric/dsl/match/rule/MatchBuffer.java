@@ -8,8 +8,12 @@ import io.distric.dsl.source.Span;
 import io.distric.dsl.value.JsonWriter;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +26,12 @@ final class MatchBuffer implements Matches {
   private final List<Run> runs = new ArrayList<>();
   private final List<Emit> emits = new ArrayList<>();
   private final JsonWriter writer = new JsonWriter();
+  private final JsonWriter reply = new JsonWriter();
+
+  /** The names of the fields in {@link #reply}. */
+  private final Set<String> replied = new HashSet<>();
+
+  private boolean hasReply;
   private final List<CompiledRule> rules = new ArrayList<>();
 
   /** Number of rules whose bodies were computed. */
@@ -47,6 +57,7 @@ final class MatchBuffer implements Matches {
     runs.clear();
     emits.clear();
     shadows.clear();
+    hasReply = false;
   }
 
   void add(CompiledRule rule) {
@@ -88,8 +99,24 @@ final class MatchBuffer implements Matches {
       }
       case RuleEffect.Emit(var topic, var data) ->
           emits.add(new Emit(rule.id(), topic, json(data, rule, slots)));
-      case RuleEffect.Set _, RuleEffect.Remove _, RuleEffect.Stop _ -> {
+      case RuleEffect.Reply(var fields) -> addToReply(fields, rule, slots);
+      case RuleEffect.Set _, RuleEffect.Remove _, RuleEffect.Add _, RuleEffect.Stop _ -> {
         // The matcher applies these.
+      }
+    }
+  }
+
+  private void addToReply(
+      List<Map.Entry<String, RuleEffect.Part>> fields, CompiledRule rule, MessageSlots slots) {
+    if (!hasReply) {
+      hasReply = true;
+      replied.clear();
+      reply.reset();
+      reply.raw('{');
+    }
+    for (Map.Entry<String, RuleEffect.Part> field : fields) {
+      if (!replied.contains(field.getKey()) && write(field.getValue(), rule, slots, reply)) {
+        replied.add(field.getKey());
       }
     }
   }
@@ -131,7 +158,7 @@ final class MatchBuffer implements Matches {
         writer.reset();
         writer.raw('{');
         for (int i = 0; i < parts.size(); i++) {
-          write(parts.get(i), rule, slots);
+          var _ = write(parts.get(i), rule, slots, writer);
         }
         // This also removes the last comma.
         writer.close('}');
@@ -140,29 +167,32 @@ final class MatchBuffer implements Matches {
     };
   }
 
-  private void write(RuleEffect.Part part, CompiledRule rule, MessageSlots slots) {
+  /** Writes a field and a comma. Returns false if the value is missing, so that it is left out. */
+  private static boolean write(
+      RuleEffect.Part part, CompiledRule rule, MessageSlots slots, JsonWriter writer) {
     switch (part.source()) {
       case RuleEffect.Source.Fixed(var json) -> {
         writer.raw(part.key());
         writer.raw(json);
-        writer.raw(',');
       }
       case RuleEffect.Source.Field(var slot) -> {
-        if (slots.kind(slot) != MessageSlots.MISSING) {
-          writer.raw(part.key());
-          slots.write(slot, writer);
-          writer.raw(',');
+        if (slots.kind(slot) == MessageSlots.MISSING) {
+          return false;
         }
+        writer.raw(part.key());
+        slots.write(slot, writer);
       }
       case RuleEffect.Source.Expression(var number) -> {
         Value value = rule.value(number, slots);
-        if (!(value instanceof Value.Missing)) {
-          writer.raw(part.key());
-          writer.value(value);
-          writer.raw(',');
+        if (value instanceof Value.Missing) {
+          return false;
         }
+        writer.raw(part.key());
+        writer.value(value);
       }
     }
+    writer.raw(',');
+    return true;
   }
 
   @Override
@@ -207,6 +237,24 @@ final class MatchBuffer implements Matches {
   public Emit emit(int position) {
     computeBodies();
     return emits.get(position);
+  }
+
+  @Override
+  public byte @Nullable [] reply() {
+    computeBodies();
+    if (!hasReply) {
+      return null;
+    }
+    // The closing brace replaces the last comma.
+    byte[] open = reply.toByteArray();
+    byte[] json = replied.isEmpty() ? Arrays.copyOf(open, 2) : open;
+    json[json.length - 1] = '}';
+    return json;
+  }
+
+  @Override
+  public Map<String, Value> scores() {
+    return view == null ? Map.of() : view.scores();
   }
 
   @Override

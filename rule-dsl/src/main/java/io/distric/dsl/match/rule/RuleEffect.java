@@ -2,6 +2,7 @@ package io.distric.dsl.match.rule;
 
 import io.distric.dsl.ast.Options;
 import java.util.List;
+import java.util.Map;
 
 /**
  * An effect of a compiled rule. An expression is represented by the number with which {@link
@@ -58,6 +59,16 @@ public sealed interface RuleEffect {
 
   /** Publishes an event. */
   record Emit(String topic, Body data) implements RuleEffect {}
+
+  /** Gives the fields of the reply that no earlier action has given. */
+  record Reply(List<Map.Entry<String, Part>> fields) implements RuleEffect {}
+
+  /**
+   * Adds to a score.
+   *
+   * @param expression computes the points
+   */
+  record Add(String score, int expression) implements RuleEffect {}
 
   /** Skips all later rules. */
   enum Stop implements RuleEffect {

@@ -1,5 +1,6 @@
 package io.distric.dsl.match.rule;
 
+import io.distric.dsl.ast.Scores;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
@@ -14,6 +15,9 @@ import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +37,7 @@ final class SlotView implements MessageView {
 
   private final IndexScratch[] scratches;
   private final int[] next;
+  private final int[] scoreSlots;
   private boolean stale;
   private final MessageEdits edits = new MessageEdits();
   private @Nullable String type;
@@ -46,6 +51,7 @@ final class SlotView implements MessageView {
     this.reads = reads;
     this.scratches = scratches;
     this.next = new int[scratches.length];
+    this.scoreSlots = trie.scores().values().stream().mapToInt(slot -> slot).toArray();
     this.slots = new MessageSlots(trie.size());
     this.decoder = new JsonDecoder(limits, trie, slots);
   }
@@ -144,6 +150,26 @@ final class SlotView implements MessageView {
       slots.set(slot, below(root, trie.steps(slot)));
       stale |= reads.get(slot);
     }
+  }
+
+  void beginScores() {
+    for (int slot : scoreSlots) {
+      slots.set(slot, Scores.START);
+    }
+  }
+
+  /** Adds points to a score. Later rules see the new total. */
+  void add(String score, Value points) {
+    int slot = Objects.requireNonNull(trie.scores().get(score));
+    slots.set(slot, Scores.plus(slots.value(slot), points));
+    stale |= reads.get(slot);
+  }
+
+  /** The totals of all scores, by their names. */
+  Map<String, Value> scores() {
+    Map<String, Value> totals = new TreeMap<>();
+    trie.scores().forEach((name, slot) -> totals.put(name, slots.value(slot)));
+    return totals;
   }
 
   /** Returns the value of a path. {@code root} is the value of its first step. */

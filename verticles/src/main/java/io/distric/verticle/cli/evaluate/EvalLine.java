@@ -31,6 +31,13 @@ final class EvalLine {
       json.text(matches.ruleId(i));
     }
     json.endList();
+    byte[] reply = matches.reply();
+    if (reply != null) {
+      json.name("reply").raw(reply);
+    }
+    if (!matches.scores().isEmpty()) {
+      json.name("scores").raw(Json.write(new Value.Fields(new LinkedHashMap<>(matches.scores()))));
+    }
     edits(matches);
     json.name("runs").list();
     for (int i = 0; i < matches.runs(); i++) {
@@ -63,6 +70,10 @@ final class EvalLine {
     text.append(messageId == null ? "-" : messageId).append(' ');
     for (int i = 0; i < matches.size(); i++) {
       text.append(' ').append(matches.ruleId(i));
+    }
+    byte[] reply = matches.reply();
+    if (reply != null) {
+      text.append("  ").append(new String(reply, StandardCharsets.UTF_8));
     }
     return text.toString();
   }
