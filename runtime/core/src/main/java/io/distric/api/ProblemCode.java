@@ -35,6 +35,12 @@ public enum ProblemCode implements ProblemKind {
       "Message too large",
       "The message is longer than ingest.messageBytesMax, or a part of it exceeds a limit of the"
           + " parser."),
+  REPLY_TOO_LARGE(
+      1060,
+      422,
+      "Reply too large",
+      "The reply of the rules to this message has more than 16 KiB. Let the rules reply with fewer"
+          + " or shorter values."),
   MESSAGE_ID(
       1008,
       422,

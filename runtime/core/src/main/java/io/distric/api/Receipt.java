@@ -3,6 +3,7 @@ package io.distric.api;
 import io.distric.dsl.match.Violation;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The reply to a valid message. An accepted message is stored in the replicated log.
@@ -18,6 +19,7 @@ import java.util.UUID;
  * @param position text of the {@link Cursor} after the message; empty if no rule matched
  * @param violations how the message violates its schema; usually empty
  * @param signals the signals that rules have sent
+ * @param reply the values of {@code reply} actions as a JSON object; null if no rule has replied
  */
 public record Receipt(
     String messageId,
@@ -29,10 +31,11 @@ public record Receipt(
     int partition,
     String position,
     List<Violation> violations,
-    List<SignalReceipt> signals)
+    List<SignalReceipt> signals,
+    @Nullable String reply)
     implements Reply {
 
-  /** Creates the receipt of a message without signals. */
+  /** Creates the receipt of a message without signals and reply. */
   public Receipt(
       String messageId,
       boolean accepted,
@@ -53,6 +56,15 @@ public record Receipt(
         partition,
         position,
         violations,
-        List.of());
+        List.of(),
+        null);
+  }
+
+  /** Returns {@code accepted}, {@code replied} or {@code unmatched}. */
+  public String status() {
+    if (accepted) {
+      return "accepted";
+    }
+    return reply == null ? "unmatched" : "replied";
   }
 }

@@ -2,6 +2,7 @@ package io.distric.api;
 
 import io.distric.codec.JsonText;
 import io.distric.dsl.match.Violation;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 
@@ -19,10 +20,13 @@ public final class ReceiptJson {
   /** Writes the fields of a receipt into an object that the caller opens and closes. */
   public static void fields(JsonText out, Receipt receipt) {
     out.name("message_id").text(receipt.messageId());
-    out.name("status").text(receipt.accepted() ? "accepted" : "unmatched");
+    out.name("status").text(receipt.status());
     out.name("duplicate").bool(receipt.duplicate());
     out.name("catalog_version").number(receipt.catalogVersion());
     out.name("matched").texts(receipt.matched());
+    if (receipt.reply() != null) {
+      out.name("reply").raw(receipt.reply().getBytes(StandardCharsets.UTF_8));
+    }
     out.name("instances").ids(receipt.instances());
     out.name("partition").number(receipt.partition());
     out.name("position").text(receipt.position().isEmpty() ? null : receipt.position());

@@ -54,6 +54,8 @@ public final class TaggedFields {
     ERROR_DETAILS(61),
     /** The message of a compensated or cancelled instance as JSON, for its retry. */
     MESSAGE(42),
+    /** The reply of the rules to a message, as JSON. */
+    REPLY(70, true),
     /** The signals that rules send for a message, see {@link MessageSignals}. */
     SIGNALS(50, true),
     /** The business key that a child workflow declares. Its outer instance can have another one. */

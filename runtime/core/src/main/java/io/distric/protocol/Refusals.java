@@ -5,11 +5,25 @@ import io.distric.api.ProblemCode;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Violation;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Converts errors of the message parser to replies for the client. */
 public final class Refusals {
 
+  /** The reply of a stored message stays in memory as long as its id. */
+  private static final int REPLY_BYTES_MAX = 16 << 10;
+
   private Refusals() {}
+
+  /** Returns why the reply of rules cannot be sent; null if it can, or if there is none. */
+  public static @Nullable Problem ofReply(byte @Nullable [] reply) {
+    if (reply == null || reply.length <= REPLY_BYTES_MAX) {
+      return null;
+    }
+    return ProblemCode.REPLY_TOO_LARGE.problem(
+        "the reply of the rules has %d bytes, but %d are allowed; let the rules reply with fewer or shorter values"
+            .formatted(reply.length, REPLY_BYTES_MAX));
+  }
 
   /** Returns the reply to an invalid message in JSON. */
   public static Problem of(MalformedMessage error) {

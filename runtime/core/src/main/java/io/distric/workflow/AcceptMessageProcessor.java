@@ -108,9 +108,7 @@ final class AcceptMessageProcessor {
     }
     publish(decision, message, ids);
     headers.forEach(header -> begin(decision.draft(header)));
-    Outcome.Accepted receipt =
-        new Outcome.Accepted(
-            message.catalogVersion(), message.matched(), ids, context.index(), events, false);
+    Outcome.Accepted receipt = receipt(context, message, ids, events);
     decision.outcome = receipt;
     if (planned != null) {
       decision.change(state.planned, planned);
@@ -120,6 +118,21 @@ final class AcceptMessageProcessor {
     if (hasId && signals == null) {
       remember(decision, message, receipt);
     }
+  }
+
+  private static Outcome.Accepted receipt(
+      EntryContext context, AcceptMessage message, List<UUID> ids, int events) {
+    String reply =
+        context.has(EngineFeature.REPLIES) ? message.fields().text(TaggedFields.Field.REPLY) : null;
+    return new Outcome.Accepted(
+        message.catalogVersion(),
+        message.matched(),
+        ids,
+        context.index(),
+        events,
+        false,
+        List.of(),
+        reply);
   }
 
   private @Nullable SourceOffset source(AcceptMessage message) {
@@ -299,6 +312,7 @@ final class AcceptMessageProcessor {
             .without(TaggedFields.Field.VIOLATIONS)
             .without(TaggedFields.Field.SOURCE_OFFSET)
             .without(TaggedFields.Field.SIGNALS)
+            .without(TaggedFields.Field.REPLY)
             .with(run.fields());
     return context.has(EngineFeature.CLIENT_SHARES)
         ? fields.with(TaggedFields.Field.CLIENT, message.client())

@@ -34,6 +34,13 @@ record DedupRecord(
     out.varint(receipt.instances().size());
     receipt.instances().forEach(out::uuid);
     SignalReceipt.write(out, receipt.signals());
+    if (receipt.reply() != null) {
+      // Before a reply, an empty list of signals cannot be left out.
+      if (receipt.signals().isEmpty()) {
+        out.varint(0);
+      }
+      out.text(receipt.reply());
+    }
   }
 
   static void writeKey(WireWriter out, String client, String messageId) {
@@ -55,7 +62,14 @@ record DedupRecord(
     // Only a repeated message gets the stored receipt, so it is a duplicate.
     Outcome.Accepted receipt =
         new Outcome.Accepted(
-            catalogVersion, matched, instances, index, ordinal, true, SignalReceipt.read(in));
+            catalogVersion,
+            matched,
+            instances,
+            index,
+            ordinal,
+            true,
+            SignalReceipt.read(in),
+            in.remaining() == 0 ? null : in.text());
     return new DedupRecord(client, messageId, bodyHash, time, receipt);
   }
 }

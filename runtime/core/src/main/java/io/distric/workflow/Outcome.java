@@ -3,6 +3,7 @@ package io.distric.workflow;
 import io.distric.api.SignalReceipt;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** The result of a command. */
 public sealed interface Outcome {
@@ -18,6 +19,7 @@ public sealed interface Outcome {
    * @param duplicate whether a message with this id and body was accepted before; the other values
    *     then describe the earlier message
    * @param signals the signals that rules have sent
+   * @param reply the reply of the rules as JSON, or null
    */
   record Accepted(
       long catalogVersion,
@@ -26,10 +28,11 @@ public sealed interface Outcome {
       long index,
       int ordinal,
       boolean duplicate,
-      List<SignalReceipt> signals)
+      List<SignalReceipt> signals,
+      @Nullable String reply)
       implements Outcome {
 
-    /** Creates the result for a message without signals. */
+    /** Creates the result for a message without signals and reply. */
     public Accepted(
         long catalogVersion,
         List<String> matched,
@@ -37,7 +40,7 @@ public sealed interface Outcome {
         long index,
         int ordinal,
         boolean duplicate) {
-      this(catalogVersion, matched, instances, index, ordinal, duplicate, List.of());
+      this(catalogVersion, matched, instances, index, ordinal, duplicate, List.of(), null);
     }
   }
 

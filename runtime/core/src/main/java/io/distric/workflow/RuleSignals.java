@@ -124,7 +124,8 @@ final class RuleSignals {
         accepted.index(),
         accepted.ordinal(),
         false,
-        List.copyOf(receipts));
+        List.copyOf(receipts),
+        accepted.reply());
   }
 
   private SignalReceipt route(Decision decision, RoutedSignal routed) {

@@ -16,6 +16,7 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.verticle.service.MessageTrial;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -58,6 +59,11 @@ final class TrialJson {
     out.name("shadows")
         .texts(IntStream.range(0, matches.shadows()).mapToObj(matches::shadowId).toList());
     refusal();
+    byte[] reply = matches.reply();
+    if (reply != null && trial.refusal() == null) {
+      out.name("reply").raw(reply);
+    }
+    out.name("scores").raw(Json.write(new Value.Fields(new LinkedHashMap<>(matches.scores()))));
     byte[] payload = matches.payload();
     out.name("message").raw(payload);
     Value changed = Json.trusted(payload);

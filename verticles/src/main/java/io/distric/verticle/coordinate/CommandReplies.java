@@ -221,7 +221,8 @@ final class CommandReplies {
               partition,
               cursors.after(partition, accepted.index(), accepted.ordinal()),
               message.violations(),
-              accepted.signals());
+              accepted.signals(),
+              accepted.reply());
       case Outcome.Rejection rejection -> problem(rejection);
       case Outcome.Done _ ->
           ProblemCode.INTERNAL.problem(

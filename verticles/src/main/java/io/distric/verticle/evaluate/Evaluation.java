@@ -10,6 +10,7 @@ import io.distric.catalog.runs.InvalidStartException;
 import io.distric.catalog.runs.MatchedRuns;
 import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.command.Command;
+import io.distric.command.TaggedFields;
 import io.distric.config.IngestConfig;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matches;
@@ -261,6 +262,11 @@ final class Evaluation {
       reply(sent, Refusals.of(view.violations()));
       return;
     }
+    Problem tooLarge = Refusals.ofReply(matches.reply());
+    if (tooLarge != null) {
+      reply(sent, tooLarge);
+      return;
+    }
     matched += matches.size();
     if (span.isRecording()) {
       MessageSpan.matched(span, catalog.version(), results.ruleIds());
@@ -274,19 +280,23 @@ final class Evaluation {
       if (settings.unmatched().accepts(now)) {
         settings.unmatched().add(unmatched(message, id, now));
       }
-      reply(
-          message,
-          new Receipt(
-              id,
-              false,
-              false,
-              catalog.version(),
-              results.ruleIds(),
-              List.of(),
-              0,
-              "",
-              view.violations()));
+      reply(message, notStored(id));
     }
+  }
+
+  private Receipt notStored(String id) {
+    return new Receipt(
+        id,
+        false,
+        false,
+        catalog.version(),
+        results.ruleIds(),
+        List.of(),
+        0,
+        "",
+        view.violations(),
+        List.of(),
+        results.reply());
   }
 
   private void start(InboundMessage message, String workflow, long now) {
@@ -333,6 +343,7 @@ final class Evaluation {
             runs,
             results.emits(),
             Command.AcceptMessage.fields(message.sender(), view.violations())
+                .with(TaggedFields.Field.REPLY, results.reply())
                 .with(message.start()));
     keep(partition, command);
   }

@@ -6,9 +6,11 @@ import io.distric.dsl.match.Matches;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.protocol.InboundMessage;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Copies the results of the last match, which the next one overwrites. Confined to the evaluator's
@@ -42,6 +44,12 @@ final class MatchResults {
     }
     Value sent = Json.trusted(message.bytes(), message.offset(), message.length());
     return FieldChanges.of((Value.Fields) sent, matches.edits());
+  }
+
+  /** Returns the reply as JSON, or null. */
+  @Nullable String reply() {
+    byte[] json = matches.reply();
+    return json == null ? null : new String(json, StandardCharsets.UTF_8);
   }
 
   List<String> ruleIds() {

@@ -53,6 +53,7 @@ final class GrpcReplies {
                             .setReason(violation.reason())
                             .build())
                 .toList())
+        .setReply(Objects.requireNonNullElse(receipt.reply(), ""))
         .addAllSignals(receipt.signals().stream().map(GrpcReplies::encodeSignal).toList())
         .build();
   }

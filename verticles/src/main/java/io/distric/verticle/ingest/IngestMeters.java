@@ -21,6 +21,7 @@ final class IngestMeters {
   private final Counter received;
   private final Counter bytes;
   private final Counter accepted;
+  private final Counter replied;
   private final Counter unmatched;
   private final Counter refused;
   private final Counter invalid;
@@ -31,6 +32,7 @@ final class IngestMeters {
     received = registry.counter(Metrics.MESSAGES_RECEIVED);
     bytes = registry.counter(Metrics.MESSAGES_BYTES);
     accepted = registry.counter(Metrics.MESSAGES_ANSWERED, Metrics.STATUS, "accepted");
+    replied = registry.counter(Metrics.MESSAGES_ANSWERED, Metrics.STATUS, "replied");
     unmatched = registry.counter(Metrics.MESSAGES_ANSWERED, Metrics.STATUS, "unmatched");
     refused = registry.counter(Metrics.MESSAGES_ANSWERED, Metrics.STATUS, "refused");
     invalid = registry.counter(Metrics.MESSAGES_INVALID);
@@ -58,12 +60,14 @@ final class IngestMeters {
   /** Counts replies. Records one latency for all of them. */
   void answered(List<Reply> replies, long nanos) {
     int stored = 0;
+    int onlyReply = 0;
     int rejected = 0;
     int violating = 0;
     for (Reply reply : replies) {
       switch (reply) {
         case Receipt receipt -> {
           stored += receipt.accepted() ? 1 : 0;
+          onlyReply += !receipt.accepted() && receipt.reply() != null ? 1 : 0;
           violating += receipt.violations().isEmpty() ? 0 : 1;
         }
         case Problem problem -> {
@@ -72,9 +76,12 @@ final class IngestMeters {
         }
       }
     }
-    int withoutEffect = replies.size() - stored - rejected;
+    int withoutEffect = replies.size() - stored - onlyReply - rejected;
     if (stored > 0) {
       accepted.increment(stored);
+    }
+    if (onlyReply > 0) {
+      replied.increment(onlyReply);
     }
     if (rejected > 0) {
       refused.increment(rejected);

@@ -110,6 +110,9 @@ final class PeerMessages {
       encoded.addViolations(violation.pointer()).addViolations(violation.reason());
     }
     receipt.instances().forEach(id -> encoded.addInstances(WorkerMessages.encode(id)));
+    if (receipt.reply() != null) {
+      encoded.setReply(receipt.reply());
+    }
     if (!receipt.signals().isEmpty()) {
       WireWriter signals = new WireWriter(64);
       SignalReceipt.write(signals, receipt.signals());
@@ -135,7 +138,8 @@ final class PeerMessages {
           partition,
           receipt.getPosition(),
           List.copyOf(violations),
-          SignalReceipt.read(new WireReader(receipt.getSignals().toByteArray())));
+          SignalReceipt.read(new WireReader(receipt.getSignals().toByteArray())),
+          receipt.getReply().isEmpty() ? null : receipt.getReply());
     }
     return decode(reply.getProblem());
   }

@@ -142,8 +142,11 @@ public final class MessageTrials {
     List<Violation> violations = List.copyOf(view.violations());
     List<Command.Run> runs = List.of();
     Problem refusal = null;
+    Problem tooLarge = Refusals.ofReply(matches.reply());
     if (config.validation().equals("strict") && !violations.isEmpty()) {
       refusal = Refusals.of(violations);
+    } else if (tooLarge != null) {
+      refusal = tooLarge;
     } else {
       try {
         runs = MatchedRuns.of(matches, catalog, now);

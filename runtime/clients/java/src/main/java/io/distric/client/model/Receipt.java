@@ -38,6 +38,11 @@ public record Receipt(JsonMap json) implements View {
     return json.texts("instances");
   }
 
+  /** The values of the {@code reply} actions; empty if no matching rule has one. */
+  public Optional<JsonMap> reply() {
+    return json.findObject("reply");
+  }
+
   /** The signals that rules sent for the message. */
   public List<SignalReceipt> signals() {
     return json.objects("signals", SignalReceipt::new);
@@ -68,7 +73,10 @@ public record Receipt(JsonMap json) implements View {
     return json.findObject("error").map(Problem::new);
   }
 
-  /** Whether the message is stored. Otherwise it was refused, or no rule had a use for it. */
+  /**
+   * Whether the message is stored. Otherwise it was refused, only got a reply, or no rule had a use
+   * for it.
+   */
   public boolean isAccepted() {
     return json.text("status").equals("accepted");
   }
