@@ -69,7 +69,7 @@ ingest:
   # Number of event loops that receive messages.
   instances: 1
   # Which messages are stored in the replicated log. `matched`: messages for which a rule starts a
-  # workflow or emits an event; `all`: all messages.
+  # workflow, sends a signal or emits an event; `all`: all messages.
   journal: matched
   # Maximum number of messages without a reply, for each event loop. Further ones get status 429; a
   # batch with more messages gets 413.

@@ -31,7 +31,7 @@ public record Chain(
 
   /** When a chain ends. */
   public enum Mode {
-    /** After the first matching rule that starts a workflow or publishes an event. */
+    /** After the first matching rule that starts a workflow, signals, emits or replies. */
     FIRST,
     /** After all reachable rules. */
     ALL

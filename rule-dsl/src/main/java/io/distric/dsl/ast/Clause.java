@@ -84,7 +84,8 @@ public enum Clause {
       Parent.CHAIN,
       "mode",
       "mode",
-      "`first` ends the chain after the first match with a `run` or `emit`. `all` continues."),
+      "`first` ends the chain after the first match with a `run`, `signal`, `emit` or `reply`."
+          + " `all` continues."),
   EDGE_IF(Parent.EDGE, "if", "if", "`a -> b if unmatched` evaluates `b` if `a` did not match."),
 
   INPUT(Parent.WORKFLOW, "input", "input", "Parameters that the `run` clause of a rule provides."),

@@ -75,10 +75,8 @@ record RuleChecker(DeclaredNames declared) {
         // The reader has checked them.
       }
       case Effect.Emit emit -> expressions.entries(emit.data());
-      case Effect.Signal signal -> {
-        expressions.entries(signal.payload());
-        signal.key().ifPresent(expressions::kind);
-      }
+      case Effect.Signal signal ->
+          new SignalChecker(declared, expressions, diagnostics).check(signal);
       case Effect.Reply reply -> expressions.entries(reply.fields());
       case Effect.Add add ->
           ScoreChecker.check(add, expressions.kind(add.points()), declared, diagnostics);

@@ -26,6 +26,7 @@ import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.Label;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -137,7 +138,13 @@ final class RuleWriter {
               key(options.affinity()),
               computed(options));
       case Effect.Emit(var topic, var data, _) -> new RuleEffect.Emit(topic, body(data));
-      case Effect.Signal _ -> throw new IllegalArgumentException("signal cannot be compiled");
+      case Effect.Signal(var workflow, var name, var payload, var key, var keep, var span) ->
+          new RuleEffect.Signal(
+              workflow,
+              name,
+              body(payload),
+              expression(key.orElse(new Expr.Literal(Value.Null.NULL, span))),
+              keep.orElse(Duration.ZERO));
       case Effect.Stop _ -> RuleEffect.Stop.STOP;
       case Effect.Reply(var fields, _) ->
           new RuleEffect.Reply(fields.stream().map(it -> Map.entry(it.key(), part(it))).toList());

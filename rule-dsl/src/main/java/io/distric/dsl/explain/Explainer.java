@@ -209,7 +209,7 @@ public final class Explainer {
         rule.excepts().stream().filter(e -> evaluator.truth(e.when()) == Truth.TRUE).toList();
     if (failed.isEmpty() && hit.isEmpty()) {
       String reason = held == 0 ? "the rule has no condition" : "all conditions hold";
-      reason += rule.shadow() ? "" : missingResults(rule, inRule(rule, names));
+      reason += rule.shadow() ? "" : results(rule, inRule(rule, names));
       List<Explanation.Seen> values = rule.when().map(wording::values).orElse(List.of());
       List<Explanation.Share> shares =
           rule.shadow() ? List.of() : shares(rule, inRule(rule, names));
@@ -244,8 +244,8 @@ public final class Explainer {
     return shares;
   }
 
-  /** Names the fields that a rule was to set, but for which it computed a missing value. */
-  private static String missingResults(Rule rule, RuleVariables before) {
+  /** Names the receivers of signals, and the fields that a rule sets to a missing value. */
+  private static String results(Rule rule, RuleVariables before) {
     StringBuilder text = new StringBuilder();
     RuleVariables names = before;
     for (Effect effect : rule.effects()) {
@@ -258,9 +258,26 @@ public final class Explainer {
             .append(", because ")
             .append(new ReasonText(evaluator, rule.lets()).whyMissing(value));
       }
+      if (effect instanceof Effect.Signal signal && signal.key().isPresent()) {
+        text.append(receiver(signal, evaluator, new ReasonText(evaluator, rule.lets())));
+      }
       names = names.after(List.of(effect));
     }
     return text.toString();
+  }
+
+  /** Names the receiver of a signal that has a key. */
+  private static String receiver(Effect.Signal signal, Evaluator evaluator, ReasonText wording) {
+    Expr key = signal.key().orElseThrow();
+    String none = "; the signal '" + signal.name() + "' reaches no instance, because ";
+    return switch (evaluator.value(key)) {
+      case Value.Missing _ -> none + wording.whyMissing(key);
+      case Value.Null _, Value.Items _, Value.Fields _ ->
+          none + ReasonText.shown(key) + " is neither a text nor a number";
+      case Value value ->
+          "; the signal '%s' goes to the instance of '%s' with the key %s"
+              .formatted(signal.name(), signal.workflow(), Json.text(value));
+    };
   }
 
   private static String holds(Rule.Except except) {

@@ -3,6 +3,7 @@ package io.distric.dsl.match;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.value.Value;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,11 @@ public interface Matches {
 
   /** Returns an event to publish. */
   Emit emit(int position);
+
+  /** Returns the signals to send. The order is that of the rules, then of their actions. */
+  default List<Signal> signals() {
+    return List.of();
+  }
 
   /** Returns the reply as a JSON object in UTF-8; null if no matching rule has replied. */
   default byte @Nullable [] reply() {
@@ -93,4 +99,15 @@ public interface Matches {
    * @param data JSON object in UTF-8
    */
   record Emit(String ruleId, String topic, byte[] data) {}
+
+  /**
+   * A signal to the instance of a workflow with a business key.
+   *
+   * @param ruleId rule that sends the signal
+   * @param key value of the business key for this message; can be missing
+   * @param payload JSON object in UTF-8
+   * @param keep how long the signal waits for its instance; can be zero
+   */
+  record Signal(
+      String ruleId, String workflow, String name, Value key, byte[] payload, Duration keep) {}
 }

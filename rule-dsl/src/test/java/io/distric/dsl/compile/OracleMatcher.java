@@ -86,7 +86,12 @@ final class OracleMatcher {
 
   private void endChains(Rule rule) {
     boolean acts =
-        rule.effects().stream().anyMatch(e -> e instanceof Effect.Run || e instanceof Effect.Emit);
+        rule.effects().stream()
+            .anyMatch(
+                e ->
+                    e instanceof Effect.Run
+                        || e instanceof Effect.Emit
+                        || e instanceof Effect.Signal);
     for (Chain chain : model.chains()) {
       if (acts && isMember(rule, chain) && chain.mode() == Chain.Mode.FIRST) {
         ended.add(chain.id());

@@ -20,6 +20,8 @@ enum CatalogFault {
   ROLLED_BACK(DiagnosticCode.ROLLED_BACK, Severity.WARNING),
   /** A file of a watched folder is empty. */
   EMPTY_FILE(DiagnosticCode.EMPTY_FILE, Severity.WARNING),
+  /** A rule sends a signal in a cluster with several partitions. */
+  SIGNAL_PER_PARTITION(DiagnosticCode.SIGNAL_PER_PARTITION, Severity.WARNING),
   /** A rule limits the instances of a business key in a cluster with several partitions. */
   LIMIT_PER_PARTITION(DiagnosticCode.LIMIT_PER_PARTITION, Severity.WARNING);
 

@@ -45,6 +45,7 @@ record Construct(
           step(EngineFeature.OPTIONAL_STEPS, "the option 'optional'", Step::optional),
           action(EngineFeature.REPLIES, "reply", Effect.Reply.class),
           action(EngineFeature.REPLIES, "add", Effect.Add.class),
+          item(EngineFeature.RULE_SIGNALS, "signal", Rule.class, Construct::sendsSignal),
           runOption(EngineFeature.BUSINESS_KEYS, StartOptions.KEY),
           runOption(EngineFeature.BUSINESS_KEYS, StartOptions.ON_RUNNING),
           runOption(EngineFeature.BUSINESS_KEYS, StartOptions.PARALLEL),
@@ -83,6 +84,10 @@ record Construct(
   private static Construct runOption(EngineFeature feature, String option) {
     return item(
         feature, "the option '" + option + "'", Rule.class, rule -> hasRunOption(rule, option));
+  }
+
+  static boolean sendsSignal(Rule rule) {
+    return rule.effects().stream().anyMatch(Effect.Signal.class::isInstance);
   }
 
   /** Returns whether a rule starts a workflow with an option. */

@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds rules that limit the instances of a business key. Each partition enforces such a limit only
- * for its own instances.
+ * Finds rules that limit or signal the instances of a business key. Each partition does so only for
+ * its own instances.
  */
 final class KeyLimits {
 
   private KeyLimits() {}
 
-  /** Returns the number of such rules. */
+  /** Returns the number of rules with a limit. */
   static long count(Model model) {
     return model.rules().stream().filter(KeyLimits::hasLimit).count();
   }
@@ -36,6 +36,16 @@ final class KeyLimits {
                 "%s limits the instances of a business key, but each of the %d partitions counts only its own"
                     .formatted(key, partitions),
                 "send all messages of a business key with the same header Message-Key"));
+      }
+      if (plan.edits().containsKey(key) && Construct.sendsSignal(rule)) {
+        warnings.add(
+            CatalogFault.SIGNAL_PER_PARTITION.at(
+                plan.files().getOrDefault(key, "catalog"),
+                rule.span(),
+                "%s sends a signal, which finds an instance only in its message's partition, one of %d"
+                    .formatted(key, partitions),
+                "send this message and the one that starts the instance with the same header"
+                    + " Message-Key"));
       }
     }
     return warnings;

@@ -16,7 +16,8 @@ final class References {
   private References() {}
 
   /**
-   * Returns the rules, workflows and schedules that start a workflow, or the rules for a schema.
+   * Returns the rules, workflows and schedules that start or signal a workflow, or the rules for a
+   * schema.
    */
   static List<ItemKey> to(ItemKey key, Model model) {
     return switch (key.kind()) {
@@ -39,7 +40,8 @@ final class References {
   }
 
   private static List<ItemKey> toWorkflow(ItemKey key, Model model) {
-    List<ItemKey> users = new ArrayList<>(rules(model, rule -> starts(rule, key.id())));
+    List<ItemKey> users =
+        new ArrayList<>(rules(model, rule -> starts(rule, key.id()) || signals(rule, key.id())));
     for (Workflow workflow : model.workflows()) {
       if (!workflow.id().equals(key.id()) && calls(workflow, key.id())) {
         users.add(new ItemKey(ItemKind.WORKFLOW, workflow.id()));
@@ -61,6 +63,12 @@ final class References {
   static boolean starts(Rule rule, String workflow) {
     return rule.effects().stream()
         .anyMatch(effect -> effect instanceof Effect.Run run && run.workflow().equals(workflow));
+  }
+
+  private static boolean signals(Rule rule, String workflow) {
+    return rule.effects().stream()
+        .anyMatch(
+            effect -> effect instanceof Effect.Signal signal && signal.workflow().equals(workflow));
   }
 
   private static boolean calls(Workflow workflow, String other) {

@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param instances number of event loops that receive messages
  * @param journal which messages are stored in the replicated log. {@code matched}: messages for
- *     which a rule starts a workflow or emits an event; {@code all}: all messages
+ *     which a rule starts a workflow, sends a signal or emits an event; {@code all}: all messages
  * @param inflightMax maximum number of messages without a reply, for each event loop. Further ones
  *     get status 429; a batch with more messages gets 413
  * @param inflightBytesMax maximum size of all messages without a reply and of bodies that are being

@@ -4,6 +4,7 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemJson;
 import io.distric.codec.JsonText;
 import io.distric.command.Command;
+import io.distric.command.KeyText;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.explain.Explainer;
@@ -74,6 +75,7 @@ final class TrialJson {
     list("workflows", trial.runs(), run -> run(run, workflows.contains(run.workflow())));
     int emits = trial.refusal() == null ? matches.emits() : 0;
     list("events", IntStream.range(0, emits).mapToObj(matches::emit).toList(), this::event);
+    list("signals", trial.refusal() == null ? matches.signals() : List.of(), this::signal);
     list("violations", trial.violations(), this::violation);
     List<Diagnostic> warnings = trial.warnings().stream().limit(WARNINGS_MAX).toList();
     truncated |= warnings.size() < trial.warnings().size();
@@ -136,6 +138,13 @@ final class TrialJson {
   private void event(Matches.Emit emit) {
     out.object().name("rule_id").text(emit.ruleId()).name("topic").text(emit.topic());
     out.name("data").raw(emit.data()).endObject();
+  }
+
+  private void signal(Matches.Signal signal) {
+    out.object().name("rule_id").text(signal.ruleId()).name("workflow_id").text(signal.workflow());
+    out.name("signal").text(signal.name()).name("business_key").text(KeyText.of(signal.key()));
+    out.name("keep_millis").number(signal.keep().toMillis());
+    out.name("payload").raw(signal.payload()).endObject();
   }
 
   private void violation(Violation violation) {

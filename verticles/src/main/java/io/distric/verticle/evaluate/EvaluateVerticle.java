@@ -141,6 +141,7 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
             unmatched,
             new PartitionSlots(config.coordinate().partitions()),
             config.coordinate().partitions(),
+            config.coordinate().keptSignalBytesMax().each(config.coordinate().partitions()),
             accepted,
             tracing);
     this.sliceNanos = config.evaluate().slice().toNanos();

@@ -8,6 +8,7 @@ import io.distric.api.Reply;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.runs.InvalidStartException;
 import io.distric.catalog.runs.MatchedRuns;
+import io.distric.catalog.runs.MatchedSignals;
 import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.command.Command;
 import io.distric.command.TaggedFields;
@@ -98,6 +99,7 @@ final class Evaluation {
    * @param unmatched stores messages without an effect, so that users can ask why
    * @param slots maps message keys to partitions
    * @param partitions number of partitions
+   * @param keptSignalBytesMax memory that the kept signals of a partition may take
    * @param accepted finds messages that were accepted before
    * @param tracing creates the spans of messages
    */
@@ -108,6 +110,7 @@ final class Evaluation {
       UnmatchedMessages unmatched,
       PartitionSlots slots,
       int partitions,
+      long keptSignalBytesMax,
       AcceptedIds accepted,
       Tracing tracing) {}
 
@@ -273,7 +276,7 @@ final class Evaluation {
     }
     String sentId = sentId(message);
     String id = sentId == null ? ids.next().toString() : sentId;
-    boolean effect = matches.runs() > 0 || matches.emits() > 0;
+    boolean effect = matches.runs() > 0 || matches.emits() > 0 || !matches.signals().isEmpty();
     if (effect || settings.keepAll() || (sentId != null && isRepeated(message, sentId))) {
       keep(message, id, now);
     } else {
@@ -328,6 +331,10 @@ final class Evaluation {
       reply(message, ProblemCode.BAD_START.problem(String.valueOf(e.getMessage())));
       return;
     }
+    TaggedFields fields =
+        Command.AcceptMessage.fields(message.sender(), view.violations())
+            .with(TaggedFields.Field.REPLY, results.reply())
+            .with(message.start());
     Command.AcceptMessage command =
         new Command.AcceptMessage(
             message.client(),
@@ -342,9 +349,7 @@ final class Evaluation {
             results.changes(message),
             runs,
             results.emits(),
-            Command.AcceptMessage.fields(message.sender(), view.violations())
-                .with(TaggedFields.Field.REPLY, results.reply())
-                .with(message.start()));
+            MatchedSignals.of(matches, settings.keptSignalBytesMax()).addTo(fields));
     keep(partition, command);
   }
 

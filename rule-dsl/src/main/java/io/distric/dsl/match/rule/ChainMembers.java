@@ -43,7 +43,7 @@ public final class ChainMembers {
         id,
         _ -> {
           Rule rule = rules.find(id);
-          // In mode FIRST, a match that starts a workflow, publishes an event or replies ends the
+          // In mode FIRST, a match that starts a workflow, signals, emits or replies ends the
           // chain.
           boolean ends =
               chain.mode() == Chain.Mode.FIRST
@@ -53,6 +53,7 @@ public final class ChainMembers {
                           e ->
                               e instanceof Effect.Run
                                   || e instanceof Effect.Emit
+                                  || e instanceof Effect.Signal
                                   || e instanceof Effect.Reply);
           return new Member(byRule.size(), number, chain.id(), id, new ArrayList<>(), ends);
         });

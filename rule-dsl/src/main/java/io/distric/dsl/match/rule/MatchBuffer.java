@@ -25,6 +25,7 @@ final class MatchBuffer implements Matches {
   private final ChainProgress chains;
   private final List<Run> runs = new ArrayList<>();
   private final List<Emit> emits = new ArrayList<>();
+  private final List<Signal> signals = new ArrayList<>();
   private final JsonWriter writer = new JsonWriter();
   private final JsonWriter reply = new JsonWriter();
 
@@ -56,6 +57,7 @@ final class MatchBuffer implements Matches {
     computed = 0;
     runs.clear();
     emits.clear();
+    signals.clear();
     shadows.clear();
     hasReply = false;
   }
@@ -97,6 +99,15 @@ final class MatchBuffer implements Matches {
         byte[] input = json(run.input(), rule, slots);
         runs.add(new Run(rule.id(), run.workflow(), input, options(run, rule, slots)));
       }
+      case RuleEffect.Signal(var workflow, var name, var payload, int key, var keep) ->
+          signals.add(
+              new Signal(
+                  rule.id(),
+                  workflow,
+                  name,
+                  rule.value(key, slots),
+                  json(payload, rule, slots),
+                  keep));
       case RuleEffect.Emit(var topic, var data) ->
           emits.add(new Emit(rule.id(), topic, json(data, rule, slots)));
       case RuleEffect.Reply(var fields) -> addToReply(fields, rule, slots);
@@ -255,6 +266,12 @@ final class MatchBuffer implements Matches {
   @Override
   public Map<String, Value> scores() {
     return view == null ? Map.of() : view.scores();
+  }
+
+  @Override
+  public List<Signal> signals() {
+    computeBodies();
+    return signals.isEmpty() ? List.of() : List.copyOf(signals);
   }
 
   @Override

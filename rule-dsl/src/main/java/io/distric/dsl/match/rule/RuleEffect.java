@@ -1,6 +1,7 @@
 package io.distric.dsl.match.rule;
 
 import io.distric.dsl.ast.Options;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -69,6 +70,14 @@ public sealed interface RuleEffect {
    * @param expression computes the points
    */
   record Add(String score, int expression) implements RuleEffect {}
+
+  /**
+   * Sends a signal.
+   *
+   * @param key expression of the business key
+   */
+  record Signal(String workflow, String name, Body payload, int key, Duration keep)
+      implements RuleEffect {}
 
   /** Skips all later rules. */
   enum Stop implements RuleEffect {

@@ -2,6 +2,7 @@ package io.distric.verticle.cli.evaluate;
 
 import io.distric.api.Problem;
 import io.distric.codec.JsonText;
+import io.distric.command.KeyText;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
@@ -51,7 +52,17 @@ final class EvalLine {
       json.object().name("rule_id").text(emit.ruleId()).name("topic").text(emit.topic());
       json.name("data").raw(emit.data()).endObject();
     }
+    if (!matches.signals().isEmpty()) {
+      json.endList().name("signals").list();
+      matches.signals().forEach(this::signal);
+    }
     return json.endList().endObject().toBytes();
+  }
+
+  private void signal(Matches.Signal signal) {
+    json.object().name("rule_id").text(signal.ruleId()).name("workflow").text(signal.workflow());
+    json.name("signal").text(signal.name()).name("key").text(KeyText.of(signal.key()));
+    json.name("payload").raw(signal.payload()).endObject();
   }
 
   byte[] refused(long number, Problem problem) {

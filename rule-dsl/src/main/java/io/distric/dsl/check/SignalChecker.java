@@ -1,0 +1,96 @@
+package io.distric.dsl.check;
+
+import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Span;
+import io.distric.dsl.source.Suggestion;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Checks the action {@code signal} of a rule. */
+record SignalChecker(
+    DeclaredNames declared, ExpressionChecker expressions, ItemDiagnostics diagnostics) {
+
+  private static final Duration KEEP_MAX = Duration.ofDays(365);
+
+  void check(Effect.Signal signal) {
+    expressions.entries(signal.payload());
+    checkReceiver(signal.workflow(), signal.name(), signal.span());
+    signal
+        .key()
+        .ifPresentOrElse(
+            this::checkKey,
+            () ->
+                diagnostics.error(
+                    DiagnosticCode.SIGNAL_WITHOUT_KEY,
+                    signal.span(),
+                    "the signal '%s' has no key, which selects an instance of '%s'"
+                        .formatted(signal.name(), signal.workflow()),
+                    "add the business key, as in with { key: order_id }"));
+    if (signal.keep().filter(keep -> keep.compareTo(KEEP_MAX) > 0).isPresent()) {
+      diagnostics.error(
+          DiagnosticCode.BAD_VALUE,
+          signal.span(),
+          "keep can be at most 365d",
+          "write the longest time by which the signal can precede its instance, such as keep: 1h");
+    }
+  }
+
+  /** Checks that an expression can be a business key. */
+  void checkKey(Expr key) {
+    Kind kind = expressions.kind(key);
+    if (kind != Kind.ANY && kind != Kind.TEMPORAL && !kind.isOneOf(Kind.TEXT, Kind.NUMBER)) {
+      diagnostics.error(
+          DiagnosticCode.BAD_VALUE,
+          key.span(),
+          "key cannot be " + kind.words(),
+          "use a text or a number");
+    }
+  }
+
+  /** Only warns, because open instances of an earlier version can wait for the signal. */
+  void checkReceiver(String id, String name, Span span) {
+    Optional<Workflow> workflow = declared.workflow(id);
+    if (workflow.isEmpty()) {
+      diagnostics.warning(
+          DiagnosticCode.UNKNOWN_WORKFLOW,
+          span,
+          "there is no workflow '" + id + "'",
+          declared.workflowHint(id));
+      return;
+    }
+    Set<String> awaited = awaited(workflow.get());
+    if (!awaited.contains(name)) {
+      diagnostics.warning(
+          DiagnosticCode.UNKNOWN_SIGNAL,
+          span,
+          "workflow '%s' never waits for the signal '%s'".formatted(id, name),
+          awaited.isEmpty()
+              ? "add a step such as wait answer: signal(\"" + name + "\")"
+              : Suggestion.hint(name, awaited));
+    }
+  }
+
+  /** Returns the signals for which a workflow or one of its child workflows waits. */
+  private Set<String> awaited(Workflow workflow) {
+    Set<String> names = new TreeSet<>();
+    Stream<Workflow> children =
+        WorkflowCalls.reachable(workflow, declared::workflow).stream()
+            .flatMap(id -> declared.workflow(id).stream());
+    Stream.concat(Stream.of(workflow), children)
+        .flatMap(each -> each.allSteps().stream())
+        .forEach(
+            step -> {
+              if (step instanceof Step.Wait pause) {
+                pause.signal().ifPresent(names::add);
+              }
+            });
+    return names;
+  }
+}

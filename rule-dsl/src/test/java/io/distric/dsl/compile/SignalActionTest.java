@@ -1,0 +1,121 @@
+package io.distric.dsl.compile;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.distric.dsl.ast.Dialects;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.explain.Explainer;
+import io.distric.dsl.match.DecoderLimits;
+import io.distric.dsl.match.MalformedMessage;
+import io.distric.dsl.match.Matcher;
+import io.distric.dsl.match.Matches;
+import io.distric.dsl.match.MessageView;
+import io.distric.dsl.read.ReadResult;
+import io.distric.dsl.read.SourceReader;
+import io.distric.dsl.source.SourceText;
+import io.distric.dsl.value.Json;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class SignalActionTest {
+
+  @Test
+  void shouldComputeKeyAndPayloadInTheOrderOfTheActions() throws MalformedMessage {
+    // given
+    Model model =
+        read(
+            """
+            rule first { priority 3  let n = id + 1  signal order.a { x: x } with { key: n, keep: 1h } }
+            rule second {
+              priority 2
+              signal order.b { x: x } with { key: id }
+              set x = 2
+              set id = "other"
+              signal shop.order.c { x: x, y: y } with { key: id }
+            }
+            rule tried { priority 1  shadow true  signal order.d with { key: id } }
+            """);
+
+    // when
+    List<String> signals = signals(model, "{\"id\": 7, \"x\": 1}");
+
+    // then
+    assertEquals(
+        List.of(
+            "order a 8 {\"x\":1} PT1H",
+            "order b 7 {\"x\":1} PT0S",
+            "shop.order c \"other\" {\"x\":2} PT0S"),
+        signals);
+  }
+
+  @Test
+  void shouldEndAChainWithASignal() throws MalformedMessage {
+    // given
+    Model model =
+        read(
+            """
+            rule first { priority 2  signal order.a with { key: id } }
+            rule second { priority 1  signal order.b with { key: id } }
+            chain both { mode first  first -> second }
+            """);
+
+    // when
+    List<String> signals = signals(model, "{\"id\": 7}");
+
+    // then
+    assertEquals(List.of("order a 7 {} PT0S"), signals);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {"id": "o1"} | goes to the instance of 'order' with the key "o1"
+          {}           | reaches no instance, because id is missing
+          {"id": [1]}  | reaches no instance, because id is neither a text nor a number
+          """)
+  void shouldExplainTheReceiver(String message, String expected) throws MalformedMessage {
+    // given
+    Model model = read("rule r { signal order.paid with { key: id } }");
+    Explainer explainer =
+        new Explainer(
+            model, new MatcherCompiler(DecoderLimits.STANDARD).compile(model, 1), Dialects.NONE);
+
+    // when
+    String reason = explainer.all(message.getBytes(UTF_8), 0, null).getFirst().reason();
+
+    // then
+    assertEquals("the rule has no condition; the signal 'paid' " + expected, reason);
+  }
+
+  private static Model read(String text) {
+    ReadResult read = new SourceReader().read(new SourceText("rules.distric", text));
+    assertEquals(List.of(), read.diagnostics());
+    return read.model();
+  }
+
+  private static List<String> signals(Model model, String message) throws MalformedMessage {
+    Matcher matcher = new MatcherCompiler(DecoderLimits.STANDARD).compile(model, 1);
+    MessageView view = matcher.newView();
+    byte[] json = message.getBytes(UTF_8);
+    view.readJson(json, 0, json.length, 0, null);
+    Matches matches = matcher.newMatches();
+    matcher.match(view, matches);
+    return matches.signals().stream()
+        .map(
+            it ->
+                String.join(
+                    " ",
+                    it.workflow(),
+                    it.name(),
+                    Json.text(it.key()),
+                    new String(it.payload(), UTF_8),
+                    it.keep().toString()))
+        .toList();
+  }
+}
