@@ -163,6 +163,10 @@ coordinate:
   # How tasks are distributed among workers: `least-loaded`, `round-robin`, or the name of a
   # strategy from a plugin.
   placement: least-loaded
+  # Task types, separated by commas, whose built-in task runs although a worker or a workflow of an
+  # older release has used the name for other code. A connected worker with its own code still
+  # replaces the built-in task.
+  builtInTasks: ""
 
 # Running tasks.
 execute:

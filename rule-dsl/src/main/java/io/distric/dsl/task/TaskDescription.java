@@ -30,8 +30,17 @@ public record TaskDescription(
     RESERVED,
     /** Built in, but a user's task type with the same name replaces it. */
     HIDEABLE,
-    /** A plugin in an optional package. Users can have a task type with the same name. */
-    PACKAGE
+    /** Like {@link #HIDEABLE}, and coordinators run it instead of workers. */
+    COORDINATOR,
+    /** Part of an optional package. A user's task type with the same name replaces it. */
+    PACKAGE,
+    /** An ordinary plugin in an optional package. */
+    PLUGIN;
+
+    /** Returns whether a user's task type with the same name replaces the task. */
+    public boolean isHideable() {
+      return this != RESERVED && this != PLUGIN;
+    }
   }
 
   /** The kind of value that a parameter needs. */

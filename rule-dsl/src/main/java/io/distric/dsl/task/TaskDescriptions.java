@@ -16,9 +16,15 @@ import java.util.stream.Stream;
 /** The descriptions of all task types that come with DistriC. */
 public final class TaskDescriptions {
 
+  /**
+   * Key in the input of the tasks that coordinators run: the number of sent messages that have led
+   * to the instance, as text.
+   */
+  public static final String DEPTH = "$depth";
+
   /** All descriptions, ordered by type. */
   public static final List<TaskDescription> ALL =
-      Stream.of(core(), HttpDescriptions.all())
+      Stream.of(core(), HttpDescriptions.all(), MessageDescriptions.all())
           .flatMap(List::stream)
           .sorted(Comparator.comparing(TaskDescription::type))
           .toList();
@@ -36,6 +42,12 @@ public final class TaskDescriptions {
   /** Returns the sorted names of the task types with an origin. */
   public static List<String> types(TaskDescription.Origin origin) {
     return ALL.stream().filter(task -> task.origin() == origin).map(TaskDescription::type).toList();
+  }
+
+  /** Returns whether coordinators run the built-in task of a type. */
+  public static boolean runsOnCoordinators(String type) {
+    TaskDescription task = BY_TYPE.get(type);
+    return task != null && task.origin() == TaskDescription.Origin.COORDINATOR;
   }
 
   private static List<TaskDescription> core() {

@@ -83,22 +83,28 @@ public final class TaskChecker {
         .filter(known -> describes(known, plugin))
         .ifPresent(known -> checkNames(type, known, params, span));
     if (plugin == null) {
-      if (onNode ? !types.isOffered(type) : BUILT_IN.stream().anyMatch(type::startsWith)) {
+      if (!TaskDescriptions.runsOnCoordinators(type)
+          && (onNode ? !types.isOffered(type) : BUILT_IN.stream().anyMatch(type::startsWith))) {
         unknown(type, span);
       }
       return;
     }
     // A worker can have a type of its own with this name, and with other parameters.
-    boolean certain = onNode && !(plugin instanceof HideableTask);
+    boolean certain = onNode && !(plugin instanceof HideableTask) && !isPackaged(type);
     Severity severity = certain ? Severity.ERROR : Severity.WARNING;
     for (String fault : faults(plugin, ConstantParams.of(params))) {
       report(DiagnosticCode.BAD_PARAMETERS, severity, span, type + ": " + fault, "");
     }
   }
 
+  private static boolean isPackaged(String type) {
+    return TaskDescriptions.types(TaskDescription.Origin.PACKAGE).contains(type);
+  }
+
   /** Returns false if a plugin of the user has taken the name of a built-in task. */
   private static boolean describes(TaskDescription known, @Nullable TaskPlugin plugin) {
-    return known.origin() != TaskDescription.Origin.HIDEABLE
+    return !known.origin().isHideable()
+        || isPackaged(known.type())
         || plugin == null
         || plugin instanceof HideableTask;
   }

@@ -180,6 +180,8 @@ public enum EngineFeature {
 
   /** Rules can add to scores and reply. The engine stores the reply with the message id. */
   REPLIES(6),
+  /** The built-in tasks of {@link TaskOwners#TYPES} run, unless their names belong to users. */
+  TASK_OWNERS(6),
 
   /** A signal with an idempotency key has its effect once. */
   SIGNAL_KEYS(6),

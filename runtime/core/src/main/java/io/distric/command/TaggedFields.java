@@ -52,6 +52,8 @@ public final class TaggedFields {
     SIGNAL_KEY(41),
     /** More fields of the error of a failed attempt, as a JSON object. */
     ERROR_DETAILS(61),
+    /** Number of tasks {@code message.send} that have led to a message. */
+    CHAIN_DEPTH(62),
     /** The message of a compensated or cancelled instance as JSON, for its retry. */
     MESSAGE(42),
     /** The reply of the rules to a message, as JSON. */

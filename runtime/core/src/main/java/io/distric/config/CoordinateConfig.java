@@ -1,6 +1,7 @@
 package io.distric.config;
 
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Partitions of the workflow engine and their limits. Section {@code coordinate}.
@@ -35,6 +36,9 @@ import java.time.Duration;
  *     tasks are assigned again; at least twice {@code execute.heartbeat}
  * @param placement how tasks are distributed among workers: {@code least-loaded}, {@code
  *     round-robin}, or the name of a strategy from a plugin
+ * @param builtInTasks task types, separated by commas, whose built-in task runs although a worker
+ *     or a workflow of an older release has used the name for other code. A connected worker with
+ *     its own code still replaces the built-in task
  */
 public record CoordinateConfig(
     @Default("1") int partitions,
@@ -50,7 +54,8 @@ public record CoordinateConfig(
     @Default("5%") MemorySize deadLetterBytesMax,
     @Default("5%") MemorySize keptSignalBytesMax,
     @Default("10s") Duration leaseDuration,
-    @Default("least-loaded") String placement) {
+    @Default("least-loaded") String placement,
+    @Default("") String builtInTasks) {
 
   public CoordinateConfig {
     new Constraints()
@@ -69,5 +74,10 @@ public record CoordinateConfig(
         .positive("leaseDuration", leaseDuration)
         .filled("placement", placement)
         .verify();
+  }
+
+  /** Returns the names in {@code builtInTasks}. */
+  public List<String> builtInTaskTypes() {
+    return ValueParser.list(builtInTasks);
   }
 }

@@ -2,6 +2,7 @@ package io.distric.placement;
 
 import io.distric.api.TaskDemand;
 import io.distric.command.Entry;
+import io.distric.protocol.WorkerHello;
 import io.distric.task.api.PlacementStrategy;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -134,7 +135,11 @@ final class DemandReservations {
   private List<WorkerSession> candidates(TaskDemand demand) {
     List<WorkerSession> able =
         sessions.values().stream()
-            .filter(session -> session.offers(demand.type()) && demand.allows(session.labels))
+            .filter(
+                session ->
+                    session.offers(demand.type())
+                        && (WorkerHello.isCoordinator(session.worker)
+                            || demand.allows(session.labels)))
             .toList();
     List<WorkerSession> others =
         able.stream()

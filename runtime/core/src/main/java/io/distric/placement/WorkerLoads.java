@@ -79,6 +79,21 @@ public final class WorkerLoads {
     return more;
   }
 
+  /** Returns the names of built-in types that workers have offered as types of their own. */
+  public Set<String> replacedTypes() {
+    return hidden.replaced();
+  }
+
+  /** Gives no tasks to the built-in types with these names, until the next call. */
+  public void withhold(Set<String> types) {
+    hidden.withhold(types, sessions.values());
+  }
+
+  /** Lets a built-in type run again, unless a connected worker replaces it. */
+  public void forgetReplacement(String type) {
+    hidden.forget(type, sessions.values());
+  }
+
   /** Removes a session that has ended. */
   public void leave(String session) {
     sessions.remove(session);

@@ -11,6 +11,9 @@ public final class Addresses {
   /** Receives {@link WorkerHello}s. */
   public static final String WORKERS = "distric.workers";
 
+  /** Receives the {@link WorkerHello}s for the tasks that this coordinator runs itself. */
+  public static final String COORDINATOR_TASKS = "distric.workers.coordinator";
+
   /** Publishes the {@link EventBatch}es of all partitions when this node has applied them. */
   public static final String EVENTS = "distric.events";
 

@@ -93,6 +93,17 @@ public record WorkerHello(
   }
 
   private static final char SEPARATOR = '/';
+  private static final String COORDINATOR = "+coordinator";
+
+  /** Returns the worker id under which a coordinator runs tasks such as {@code message.send}. */
+  public static String coordinator(String node) {
+    return node + COORDINATOR;
+  }
+
+  /** Returns whether a worker id is one that {@link #coordinator} has returned. */
+  public static boolean isCoordinator(String worker) {
+    return worker.endsWith(COORDINATOR);
+  }
 
   /** Returns the session id for one run of a worker process. */
   public static String session(String worker, String run) {

@@ -79,6 +79,13 @@ public final class TaskRegistry {
     return registry;
   }
 
+  /** Returns a registry with only these task types, which coordinators run themselves. */
+  public static TaskRegistry of(List<? extends HideableTask> tasks) {
+    TaskRegistry registry = new TaskRegistry();
+    tasks.forEach(task -> registry.add(task, "DistriC"));
+    return registry;
+  }
+
   /** Returns the secrets of this process. */
   public Secrets secrets() {
     return secrets;

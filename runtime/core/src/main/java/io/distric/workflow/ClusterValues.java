@@ -23,6 +23,7 @@ final class ClusterValues implements StatePart<Command.SetValue> {
   private static final int BYTES_MAX = 64 << 10;
 
   private final ConcurrentSkipListMap<String, byte[]> values = new ConcurrentSkipListMap<>();
+  private final SortedMap<String, byte[]> view = Collections.unmodifiableSortedMap(values);
 
   /** Changes nothing and publishes no event if the value is the same as before. */
   void decide(Decision decision, Command.SetValue set) {
@@ -78,7 +79,7 @@ final class ClusterValues implements StatePart<Command.SetValue> {
 
   /** Returns a view, which changes with later values. */
   SortedMap<String, byte[]> all() {
-    return Collections.unmodifiableSortedMap(values);
+    return view;
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
@@ -86,6 +87,29 @@ final class DefinitionTable implements StatePart<DefinitionTable.Use> {
 
   int size() {
     return uses.size();
+  }
+
+  /** Returns the task types that the valid definitions use. */
+  Set<String> taskTypes() {
+    Set<String> types = new TreeSet<>();
+    for (Use use : uses.values()) {
+      if (use.plan != null) {
+        addTaskTypes(use.plan, types);
+      }
+    }
+    return types;
+  }
+
+  private static void addTaskTypes(WorkflowPlan plan, Set<String> types) {
+    for (PlanNode node : plan.nodes) {
+      if (node.work() instanceof PlanNode.RunTask task) {
+        types.add(task.type());
+      } else if (node.work() instanceof PlanNode.Foreach loop) {
+        addTaskTypes(loop.body(), types);
+      } else if (node.work() instanceof PlanNode.Repeat loop) {
+        addTaskTypes(loop.body(), types);
+      }
+    }
   }
 
   @Nullable Use get(String workflow, long version) {

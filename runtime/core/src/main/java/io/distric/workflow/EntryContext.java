@@ -2,6 +2,8 @@ package io.distric.workflow;
 
 import io.distric.command.EngineFeature;
 import io.distric.command.EngineLimits;
+import io.distric.command.TaskOwners;
+import java.util.Map;
 
 /**
  * Properties of a log entry and of the engine while the commands of the entry are processed.
@@ -12,6 +14,7 @@ import io.distric.command.EngineLimits;
  * @param level engine level: version of the processing rules, raised after an upgrade
  * @param limits current limits
  * @param language compiles expressions, and reads and writes JSON
+ * @param values the small values of the partition
  */
 record EntryContext(
     int partition,
@@ -20,7 +23,8 @@ record EntryContext(
     long seed,
     int level,
     EngineLimits limits,
-    WorkflowLanguage language) {
+    WorkflowLanguage language,
+    Map<String, byte[]> values) {
 
   EntryContext {
     if (EngineFeature.DEEP_VALUES.isIn(level)) {
@@ -31,5 +35,10 @@ record EntryContext(
   /** Returns whether the engine level has a feature. */
   boolean has(EngineFeature feature) {
     return feature.isIn(level);
+  }
+
+  /** Returns whether a task type means the built-in task, and not a user's type with its name. */
+  boolean isBuiltIn(String type) {
+    return !TaskOwners.TYPES.contains(type) || TaskOwners.allowsBuiltIn(type, level, values);
   }
 }

@@ -386,7 +386,14 @@ final class EntryProcessor {
   private Decision newDecision() {
     EntryContext context =
         new EntryContext(
-            partition, state.index, state.now, entry.seed(), state.level, state.limits, language);
+            partition,
+            state.index,
+            state.now,
+            entry.seed(),
+            state.level,
+            state.limits,
+            language,
+            state.values.all());
     return new Decision(context, state.instances, state.nextPosition);
   }
 

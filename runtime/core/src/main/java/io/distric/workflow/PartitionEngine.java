@@ -138,7 +138,14 @@ public final class PartitionEngine {
 
   private EntryContext queryContext() {
     return new EntryContext(
-        partition, state.index, state.now, 0, state.level, state.limits, language);
+        partition,
+        state.index,
+        state.now,
+        0,
+        state.level,
+        state.limits,
+        language,
+        state.values.all());
   }
 
   private void requireKnownLevel(Entry entry) {

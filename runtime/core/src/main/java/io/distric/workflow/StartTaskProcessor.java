@@ -48,7 +48,8 @@ final class StartTaskProcessor {
         worker.session(),
         deadline(instance, node, state.mark()),
         IdempotencyKeys.of(instance, node),
-        UrlTemplate.input(work, instance.context).bind(instance.scope()),
+        ChainDepth.addTo(
+            UrlTemplate.input(work, instance.context).bind(instance.scope()), instance, worker),
         instance.header.policy(ordinal).exclusive(),
         Attempts.startsOnce(instance, ordinal),
         TraceContext.ofTasks(

@@ -6,10 +6,12 @@ import io.distric.codec.WireWriter;
 import io.distric.command.EngineFeature;
 import io.distric.command.EngineLimits;
 import io.distric.command.TaggedFields;
+import io.distric.command.TaskOwners;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -63,6 +65,22 @@ final class StateHeader implements StatePart<StateHeader.Change> {
       }
     }
     decision.change(this, new LevelRaised(level, List.copyOf(plans.values()), instances));
+    if (EngineFeature.TASK_OWNERS.isIn(level) && !state.has(EngineFeature.TASK_OWNERS)) {
+      markOwnTaskTypes(decision);
+    }
+  }
+
+  /** Workflows of older releases cannot mean the built-in tasks that begin with this level. */
+  private void markOwnTaskTypes(Decision decision) {
+    if (state.level == EngineFeature.LEVEL_MIN && state.definitions.size() == 0) {
+      // The partition is new.
+      return;
+    }
+    Set<String> used = state.definitions.taskTypes();
+    TaskOwners.TYPES.stream()
+        .filter(used::contains)
+        .forEach(type -> decision.change(state.values, TaskOwners.mark(type, true)));
+    decision.change(state.values, TaskOwners.undecided(true));
   }
 
   @Override

@@ -29,7 +29,16 @@ record UrlTemplate(List<CompiledExpression> parts, List<Kind> kinds) {
   private static final String PARAMETER = "url";
   private static final String REQUEST = "http.request";
   private static final List<String> TYPES =
-      List.of("http.get", "http.post", REQUEST, "notify.webhook");
+      List.of(
+          "http.get",
+          "http.post",
+          REQUEST,
+          "notify.webhook",
+          "http.put",
+          "http.patch",
+          "http.delete",
+          "http.head",
+          "http.options");
 
   /** Servers also resolve encoded dots, and some ignore parameters after a semicolon. */
   private static final Pattern DOT_SEGMENT =
@@ -124,7 +133,7 @@ record UrlTemplate(List<CompiledExpression> parts, List<Kind> kinds) {
         task.type().equals(REQUEST)
             ? EngineFeature.URL_ENCODING_OF_REQUESTS
             : EngineFeature.URL_ENCODING;
-    if (template == null || !context.has(encoding)) {
+    if (template == null || !context.has(encoding) || !context.isBuiltIn(task.type())) {
       return task.input();
     }
     boolean protects = context.has(EngineFeature.URL_PATH_PROTECTION);
@@ -133,8 +142,11 @@ record UrlTemplate(List<CompiledExpression> parts, List<Kind> kinds) {
 
   /** Fails a task that has become ready if a value adds a dot segment or an empty one. */
   static void check(InstanceDraft instance, int ordinal) {
-    UrlTemplate template = instance.plan.node(ordinal).task().url();
-    if (template == null || !instance.context.has(EngineFeature.URL_PATH_PROTECTION)) {
+    PlanNode.RunTask task = instance.plan.node(ordinal).task();
+    UrlTemplate template = task.url();
+    if (template == null
+        || !instance.context.isBuiltIn(task.type())
+        || !instance.context.has(EngineFeature.URL_PATH_PROTECTION)) {
       return;
     }
     Url url = template.join(instance.scope(), true);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.catalog.TaskChecker;
+import io.distric.command.TaskOwners;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.ast.Workflow;
@@ -67,6 +68,13 @@ final class TaskReferenceTest {
           registry.isHideable(type) ? Origin.HIDEABLE : Origin.RESERVED,
           TaskDescriptions.of(type).orElseThrow().origin(),
           type);
+    }
+  }
+
+  @Test
+  void shouldRememberTheOwnerOfEveryNameThatUsersCanHave() {
+    for (TaskDescription task : TaskDescriptions.ALL) {
+      assertEquals(task.origin().isHideable(), TaskOwners.TYPES.contains(task.type()), task.type());
     }
   }
 

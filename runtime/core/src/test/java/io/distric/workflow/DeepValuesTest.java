@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.distric.command.EngineLimits;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class DeepValuesTest {
@@ -29,6 +30,8 @@ final class DeepValuesTest {
   }
 
   private Value parse(byte[] json, int level) {
-    return new EntryContext(0, 1, 0, 0, level, EngineLimits.INITIAL, cache).language().parse(json);
+    return new EntryContext(0, 1, 0, 0, level, EngineLimits.INITIAL, cache, Map.of())
+        .language()
+        .parse(json);
   }
 }

@@ -161,6 +161,11 @@ public final class CoordinateVerticle extends VerticleBase {
             queue,
             builder,
             workers,
+            new OwnTaskTypes(
+                workers,
+                () -> machine.engine().values(),
+                catalogs,
+                config.coordinate().builtInTaskTypes()),
             clock,
             replies,
             new Outbox(bus, partition, workers, clock),
@@ -185,6 +190,8 @@ public final class CoordinateVerticle extends VerticleBase {
   private void listen(EventBus bus, EngineClock clock) {
     bus.localConsumer(Addresses.coordinate(partition), this::onWork).completion();
     bus.<WorkerHello>localConsumer(Addresses.WORKERS, message -> onHeartbeat(message.body()));
+    bus.<WorkerHello>localConsumer(
+        Addresses.COORDINATOR_TASKS, message -> onHeartbeat(message.body()));
     bus.<String>localConsumer(
         Addresses.LOST_WORKERS, message -> leader.onDisconnected(message.body()));
     bus.<WorkerContacts>localConsumer(

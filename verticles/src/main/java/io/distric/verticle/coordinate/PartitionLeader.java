@@ -2,6 +2,7 @@ package io.distric.verticle.coordinate;
 
 import io.distric.api.Problem;
 import io.distric.command.Command;
+import io.distric.command.TaskOwners;
 import io.distric.config.NodeConfig;
 import io.distric.partition.PartitionMachine;
 import io.distric.protocol.ReportBatch;
@@ -51,6 +52,7 @@ final class PartitionLeader {
   private final EntryBuilder builder;
   private final InflightEntries inflight;
   private final Workers workers;
+  private final OwnTaskTypes ownTypes;
   private final EngineClock clock;
   private final EngineTimer timer;
   private final CommandReplies replies;
@@ -77,6 +79,7 @@ final class PartitionLeader {
       CommandQueue queue,
       EntryBuilder builder,
       Workers workers,
+      OwnTaskTypes ownTypes,
       EngineClock clock,
       CommandReplies replies,
       Outbox outbox,
@@ -92,6 +95,7 @@ final class PartitionLeader {
     this.builder = builder;
     this.inflight = new InflightEntries(context, log, problems, this::onEntryFailed);
     this.workers = workers;
+    this.ownTypes = ownTypes;
     this.clock = clock;
     this.timer = new EngineTimer(vertx, clock, this::onTimer);
     this.replies = replies;
@@ -156,6 +160,8 @@ final class PartitionLeader {
     }
     endSessions(replaced);
     if (connected) {
+      ownTypes.changes(state.level()).forEach(this::addOwn);
+      submitQueued();
       // Orders that were sent over an earlier connection may be lost.
       outbox.sendRunning(List.of(heartbeat.session()), machine, term);
     }
@@ -196,6 +202,7 @@ final class PartitionLeader {
     boolean onlyMember = log.status().members().size() == 1;
     clock.restart(state.now(), onlyMember);
     endSessions(workers.beginLeadership(state.runningSessions(), System.nanoTime()));
+    var _ = ownTypes.withhold(state);
     updateSettings();
     timer.schedule(state.nextTimer());
     outbox.publishReplayed(state.index());
@@ -212,9 +219,16 @@ final class PartitionLeader {
       meters.ended(applied.finished(), clock::toWall);
       meters.published(applied.events());
     }
+    boolean gainedSlots = leads && ownTypes.withhold(state);
+    if (leads && queue.isEmpty() && TaskOwners.isUndecided(machine.engine().values())) {
+      ownTypes.changes(state.level()).forEach(this::addOwn);
+    }
     ProposedEntry entry = inflight.removeApplied(seed);
     if (entry != null) {
       onProposedApplied(entry, applied);
+    }
+    if (gainedSlots) {
+      assignPause.end();
     }
     if (leads) {
       outbox.sendOrders(applied, term);
@@ -290,6 +304,7 @@ final class PartitionLeader {
   private void updateSettings() {
     settingsCheckedAt = System.nanoTime();
     EngineSettings.changes(config, state, engineLevel.getAsInt()).forEach(this::addOwn);
+    ownTypes.changes(state.level()).forEach(this::addOwn);
   }
 
   /** Commands of the leader may have been in an entry that failed. */

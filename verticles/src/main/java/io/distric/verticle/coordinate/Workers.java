@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -77,6 +78,21 @@ final class Workers {
       leadsSince = nanos;
     }
     held = nowHeld;
+  }
+
+  /** Returns the names of built-in types that workers have offered as types of their own. */
+  Set<String> replacedTypes() {
+    return loads.replacedTypes();
+  }
+
+  /** Gives no tasks to the built-in types with these names, until the next call. */
+  void withhold(Set<String> types) {
+    loads.withhold(types);
+  }
+
+  /** Lets a built-in type run again, unless a connected worker replaces it. */
+  void forgetReplacement(String type) {
+    loads.forgetReplacement(type);
   }
 
   /** Takes over what this node knows about the workers of all coordinators. */

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -86,6 +87,22 @@ public final class SourceIngest extends VerticleBase {
     return done;
   }
 
+  /**
+   * Processes one message. Any thread.
+   *
+   * @param message creates the message for a correlation number
+   */
+  CompletableFuture<Reply> submit(int bytes, LongFunction<InboundMessage> message) {
+    CompletableFuture<Reply> done = new CompletableFuture<>();
+    CollectedReplies replies = new CollectedReplies(1, all -> done.complete(all[0]));
+    context.runOnContext(
+        event -> {
+          meters.received(1, bytes);
+          evaluate(List.of(message.apply(pending.add(replies, 0, bytes, System.nanoTime()))));
+        });
+    return done;
+  }
+
   private void send(List<SourceRecord> records, PendingTable.Answer replies) {
     long nanos = System.nanoTime();
     List<InboundMessage> messages = new ArrayList<>(records.size());
@@ -108,13 +125,13 @@ public final class SourceIngest extends VerticleBase {
       }
     }
     if (!messages.isEmpty()) {
-      vertx
-          .eventBus()
-          .send(
-              Addresses.EVALUATE,
-              new MessageBatch(address, InstantSource.system().millis(), messages),
-              Delivery.LOCAL);
+      evaluate(messages);
     }
+  }
+
+  private void evaluate(List<InboundMessage> messages) {
+    MessageBatch batch = new MessageBatch(address, InstantSource.system().millis(), messages);
+    vertx.eventBus().send(Addresses.EVALUATE, batch, Delivery.LOCAL);
   }
 
   private MessageBody read(SourceRecord record) throws Refused {

@@ -352,6 +352,7 @@ public final class Node implements RunningNode {
       cluster.addPartition(coordinator::pausedWorkers);
       health.register("partition-" + p, () -> GroupHealth.of(coordinator));
     }
+    new CoordinatorTasks(config, loops, resources, registry, tracing).start(identity.nodeId());
     if (config.execute().capacity() > 0) {
       ExecuteVerticle worker =
           new ExecuteVerticle(

@@ -1,0 +1,30 @@
+package io.distric.dsl.task;
+
+import static io.distric.dsl.task.TaskDescription.Origin.COORDINATOR;
+import static io.distric.dsl.task.TaskDescription.Shape.ANY;
+import static io.distric.dsl.task.TaskDescription.Shape.MAP;
+import static io.distric.dsl.task.TaskDescription.Shape.TEXT;
+
+import java.util.List;
+
+/** Describes the tasks that send messages. */
+final class MessageDescriptions {
+
+  private MessageDescriptions() {}
+
+  static List<TaskDescription> all() {
+    return List.of(
+        TaskDescription.of(
+                "message.send",
+                COORDINATOR,
+                "Sends a message to this cluster, whose rules evaluate it like that of a client.")
+            .required("message", MAP, "the fields of the message")
+            .optional("type", TEXT, "none", "declared type of the message: the name of a schema")
+            .optional("key", ANY, "the message id", "partition key, a text or a number")
+            .result("message_id", "id of the message: the idempotency key of the task")
+            .result("accepted", "`false` if the message had no effect, and was not stored")
+            .result("duplicate", "`true` if the cluster already had the message")
+            .result("rules", "ids of the rules that matched")
+            .result("instances", "ids of the workflow instances that the message started"));
+  }
+}

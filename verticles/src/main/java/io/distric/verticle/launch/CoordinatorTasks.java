@@ -1,0 +1,34 @@
+package io.distric.verticle.launch;
+
+import io.distric.config.NodeConfig;
+import io.distric.task.HideableTask;
+import io.distric.tracing.Tracing;
+import io.distric.verticle.execute.CoordinatorTaskVerticle;
+import io.distric.verticle.ingest.MessageSendTask;
+import io.distric.verticle.ingest.SourceIngest;
+import io.distric.verticle.process.EventLoops;
+import io.distric.verticle.process.OpenResources;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+
+/** Starts the task types that a coordinator runs itself, because they change the cluster. */
+record CoordinatorTasks(
+    NodeConfig config,
+    EventLoops loops,
+    OpenResources resources,
+    MeterRegistry registry,
+    Tracing tracing) {
+
+  void start(String node) throws IOException, InterruptedException {
+    SourceIngest ingest =
+        new SourceIngest(config, "workflows", MessageSendTask.CLIENT, true, registry);
+    resources.add("ingest of workflows", loops.deploy(ingest));
+    List<HideableTask> tasks = List.of(new MessageSendTask(ingest));
+    resources.add(
+        "tasks of the coordinator",
+        loops.deploy(
+            new CoordinatorTaskVerticle(config, node, tasks, InstantSource.system(), tracing)));
+  }
+}
