@@ -98,7 +98,7 @@ block: LEFT_BRACE step* RIGHT_BRACE;
 
 testClause
   : AT expr                                                                 # testAt
-  | GIVEN id? map                                                           # testGiven
+  | GIVEN id? sender? map                                                   # testGiven
   | MOCK qualified ANSWER (FAULT plainText | expr)                          # testMock
   | EXPECT MATCH plainId (COMMA plainId)*                                   # expectMatch
   | EXPECT NO MATCH (plainId (COMMA plainId)*)?                             # expectNoMatch
@@ -107,6 +107,8 @@ testClause
   | EXPECT WORKFLOW plainName NAME with?                                    # expectEnded
   | EXPECT expr                                                             # expectHolds
   ;
+
+sender: FROM id;
 
 expr: disjunction (QUESTION expr COLON expr)?;
 disjunction: conjunction (OR conjunction)*;

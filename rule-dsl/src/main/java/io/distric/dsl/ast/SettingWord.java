@@ -11,9 +11,27 @@ import java.util.Optional;
  * Readers, printers, editors, the JSON Schema and the reference take them from here.
  */
 public enum SettingWord {
-  VERIFY(Kind.ENDPOINT, Form.EXPRESSION, "How the signature of a request is checked."),
-  ID(Kind.ENDPOINT, Form.EXPRESSION, "The message id, by which a repeated request is recognized."),
-  ENDPOINT_KEY(Kind.ENDPOINT, "key", Form.EXPRESSION, "The partition key of the message."),
+  VERIFY(
+      Kind.ENDPOINT,
+      Form.EXPRESSION,
+      "Checks the signature of each request: `stripe(secret(\"name\"))`, `github(…)`,"
+          + " `standard_webhooks(…)` or `hmac_sha256(…, header: \"X-Signature\")`."),
+  TOLERANCE(
+      Kind.ENDPOINT, Form.EXPRESSION, "Maximum age of a signature with a time. Default: `5m`."),
+  ID(
+      Kind.ENDPOINT,
+      Form.EXPRESSION,
+      "The message id, by which a repeated request is recognized: a field, or `header(\"Name\")`."),
+  ENDPOINT_KEY(
+      Kind.ENDPOINT,
+      "key",
+      Form.EXPRESSION,
+      "The partition key of the message: a field, or `header(\"Name\")`."),
+  ENDPOINT_HEADERS(
+      Kind.ENDPOINT,
+      "headers",
+      Form.VALUE,
+      "Names of the headers that rules can read in `message_headers`."),
 
   URL(Kind.CONNECTION, Form.VALUE, "The beginning of the URL of each request."),
   AUTH(Kind.CONNECTION, Form.EXPRESSION, "How requests are authenticated."),

@@ -52,9 +52,17 @@ public record Test(
    * A message.
    *
    * @param schema its schema; empty to find it by the content
+   * @param endpoint the endpoint for which {@code from_endpoint} is true; empty for other senders
    * @param message its fields
    */
-  public record Given(Optional<String> schema, Expr.MapOf message, Span span) {}
+  public record Given(
+      Optional<String> schema, Optional<String> endpoint, Expr.MapOf message, Span span) {
+
+    /** A message that is not from an endpoint. */
+    public Given(Optional<String> schema, Expr.MapOf message, Span span) {
+      this(schema, Optional.empty(), message, span);
+    }
+  }
 
   /**
    * A result that replaces a run of a task.

@@ -1,5 +1,6 @@
 package io.distric.dsl.check;
 
+import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Model;
@@ -67,6 +68,9 @@ public final class Checker {
             macro -> diagnosticsOf(Sources.Part.MACRO, macro.name()));
     ConstantChecker.check(model, declared, this::diagnosticsOf);
     model.schemas().forEach(this::checkSchema);
+    for (Configured endpoint : model.endpoints()) {
+      new EndpointChecker(endpoint, diagnosticsOf(Sources.Part.ENDPOINT, endpoint.name())).check();
+    }
     RuleChecker rules = new RuleChecker(declared);
     fresh.rules().forEach(rule -> rules.check(rule, diagnosticsOf(rule)));
     MistakenNames.check(fresh.rules(), declared, this::diagnosticsOf);

@@ -29,6 +29,7 @@ final class DeclaredNames {
   private final Set<String> lists = new TreeSet<>();
   private final Map<String, List<String>> tables = new HashMap<>();
   private final Macros macros;
+  private final Set<String> endpoints = new TreeSet<>();
   private final Map<String, Schema> schemas = new TreeMap<>();
   private final Map<String, Workflow> workflows = new TreeMap<>();
 
@@ -48,6 +49,7 @@ final class DeclaredNames {
     model.tables().forEach(table -> tables.put(table.name(), columns(table)));
     tables.keySet().forEach(name -> constants.put(name, Kind.MAP));
     macros = new Macros(model.macros());
+    model.endpoints().forEach(endpoint -> endpoints.add(endpoint.name()));
     model.schemas().forEach(s -> schemas.put(s.name(), s));
     model.workflows().forEach(w -> workflows.put(w.id(), w));
     for (Workflow workflow : model.workflows()) {
@@ -104,6 +106,10 @@ final class DeclaredNames {
 
   Set<String> constantNames() {
     return constants.keySet();
+  }
+
+  Set<String> endpointNames() {
+    return endpoints;
   }
 
   Set<String> listNames() {

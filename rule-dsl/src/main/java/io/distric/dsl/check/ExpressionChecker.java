@@ -247,6 +247,10 @@ final class ExpressionChecker {
       return Kind.ANY;
     }
     arity(call, found.get());
+    if (found.get() == Builtin.FROM_ENDPOINT) {
+      EndpointChecker.checkCall(call, scope, diagnostics);
+      return Kind.BOOLEAN;
+    }
     Kind expected = Kind.argumentOf(found.get());
     for (int i = 0; i < arguments.size(); i++) {
       if (expected != Kind.ANY && arguments.get(i) != Kind.ANY && arguments.get(i) != expected) {

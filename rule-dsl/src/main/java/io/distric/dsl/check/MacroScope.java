@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +79,11 @@ final class MacroScope implements Scope {
   @Override
   public Optional<String> meantList(Expr.Path path) {
     return kinds.containsKey(path.head()) ? Optional.empty() : around.meantList(path);
+  }
+
+  @Override
+  public Optional<Set<String>> endpoints() {
+    return caller.endpoints();
   }
 
   @Override

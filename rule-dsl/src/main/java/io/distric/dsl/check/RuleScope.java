@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The names that a rule can use: lets, scores, constants, lists, tables, and the fields of the
@@ -92,6 +93,11 @@ record RuleScope(
             || name.equals(name.toUpperCase(Locale.ROOT))
         ? Optional.empty()
         : Suggestion.nearest(name, declared.listNames());
+  }
+
+  @Override
+  public Optional<Set<String>> endpoints() {
+    return evaluatedByMatcher ? Optional.of(declared.endpointNames()) : Optional.empty();
   }
 
   @Override

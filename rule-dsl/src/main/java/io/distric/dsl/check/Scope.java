@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Schema;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The names that an expression can use. */
 interface Scope {
@@ -30,6 +31,11 @@ interface Scope {
    */
   default MvelChecker.Permission mvel() {
     return MvelChecker.Permission.NOT_HERE;
+  }
+
+  /** The names that {@code from_endpoint} accepts; empty if the expression cannot call it. */
+  default Optional<Set<String>> endpoints() {
+    return Optional.empty();
   }
 
   /** The macros that the expression can call. */

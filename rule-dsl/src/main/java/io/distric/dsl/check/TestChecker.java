@@ -19,6 +19,12 @@ record TestChecker(DeclaredNames declared, Set<String> rules, ItemDiagnostics di
     ExpressionChecker expressions = new ExpressionChecker(scope, diagnostics);
     for (Test.Given given : test.givens()) {
       given.schema().ifPresent(name -> checkSchema(name, given.span()));
+      given
+          .endpoint()
+          .ifPresent(
+              name ->
+                  EndpointChecker.checkName(
+                      name, given.span(), declared.endpointNames(), diagnostics));
       expressions.kind(given.message());
     }
     for (Test.Mock mock : test.mocks()) {

@@ -64,6 +64,9 @@ public final class Completer {
   }
 
   private void propose() {
+    if (EndpointProposals.add(workspace, context, proposals)) {
+      return;
+    }
     if (context.inTextOrComment()) {
       enumerationValues(true);
       return;

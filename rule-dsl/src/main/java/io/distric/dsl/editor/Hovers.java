@@ -34,6 +34,10 @@ public final class Hovers {
     return workspace
         .at(uri, offset)
         .map(definition -> new Hover(place, about(workspace, definition)))
+        .or(
+            () ->
+                word.flatMap(w -> EndpointProposals.doc(document.contextAt(w.start()), w.text()))
+                    .map(text -> new Hover(place, text)))
         .or(() -> word.flatMap(w -> ofWord(document, w)));
   }
 

@@ -25,6 +25,8 @@ public record Reference(Kind kind, List<String> names, List<TextRange> places, i
     RULE,
     /** A workflow, after {@code run}. */
     WORKFLOW,
+    /** An endpoint, in {@code from_endpoint} and after {@code given … from}. */
+    ENDPOINT,
     /** A task type. */
     TASK,
     /** A step, after {@code after}. */

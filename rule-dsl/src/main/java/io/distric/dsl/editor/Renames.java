@@ -72,10 +72,13 @@ public final class Renames {
     if (symbol.kind() == Symbol.Kind.MACRO && Builtin.named(name).isPresent()) {
       return refused("the function '" + name + "' already exists; choose another name");
     }
-    String written = id ? NameQuotes.id(name) : NameQuotes.name(name);
+    String plain = id ? NameQuotes.id(name) : NameQuotes.name(name);
     List<Change> changes = new ArrayList<>();
     for (Workspace.Occurrence at : workspace.occurrences(definition.get(), true)) {
       boolean other = workspace.others().containsKey(at.uri());
+      // The argument of from_endpoint is a text.
+      boolean quoted = at.place().end() - at.place().start() != symbol.name().length();
+      String written = symbol.kind() == Symbol.Kind.ENDPOINT && quoted ? '"' + name + '"' : plain;
       changes.add(
           new Change(
               at, other ? StructuredFile.written(name, at.place(), symbol.name()) : written));

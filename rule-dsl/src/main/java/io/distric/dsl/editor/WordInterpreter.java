@@ -279,6 +279,11 @@ record WordInterpreter(DocumentScanner scan) {
     boolean clause = isClause(block, lexeme) && Vocabulary.has(Vocabulary.TEST, word);
     if (clause) {
       block.begin(word);
+    } else if (block.clause.equals("given") && lexeme.is("from") && !scan.ahead(1).is("{")) {
+      block.clause = "from";
+    } else if (block.clause.equals("from")) {
+      block.clause = "given";
+      scan.reference(Reference.Kind.ENDPOINT, lexeme);
     } else if (block.clause.equals("given")) {
       block.target = lexeme.name();
       scan.reference(Reference.Kind.SCHEMA, lexeme);
@@ -334,6 +339,11 @@ record WordInterpreter(DocumentScanner scan) {
       }
     } else if (block.kind == OpenBlock.Kind.CHAIN || isRuleId(block)) {
       scan.reference(Reference.Kind.RULE, text);
+    } else if (block.kind == OpenBlock.Kind.TEST && block.clause.equals("from")) {
+      block.clause = "given";
+      scan.reference(Reference.Kind.ENDPOINT, text);
+    } else if (block.kind == OpenBlock.Kind.PARENTHESES && block.subject.equals("from_endpoint")) {
+      scan.reference(Reference.Kind.ENDPOINT, text);
     } else if (isWorkflow(block)) {
       block.target = content;
       scan.reference(Reference.Kind.WORKFLOW, text);

@@ -94,6 +94,7 @@ public record Workspace(Map<String, Document> documents, Map<String, StructuredF
       case SCHEMA -> find(Kind.SCHEMA, reference.dotted());
       case RULE -> find(Kind.RULE, reference.dotted());
       case WORKFLOW -> find(Kind.WORKFLOW, reference.dotted());
+      case ENDPOINT -> find(Kind.ENDPOINT, reference.dotted());
       case FUNCTION -> find(Kind.MACRO, reference.dotted());
       case TASK -> Optional.empty();
       case STEP -> owner.flatMap(o -> part(uri, o, Kind.STEP, reference.names().getFirst()));
@@ -200,7 +201,7 @@ public record Workspace(Map<String, Document> documents, Map<String, StructuredF
   private static String nameOf(Reference reference, int part) {
     return switch (reference.kind()) {
       case PATH, PARAMETER, STEP -> reference.names().get(part);
-      case SCHEMA, RULE, WORKFLOW, TASK, FUNCTION -> reference.dotted();
+      case SCHEMA, RULE, WORKFLOW, ENDPOINT, TASK, FUNCTION -> reference.dotted();
     };
   }
 
@@ -208,7 +209,7 @@ public record Workspace(Map<String, Document> documents, Map<String, StructuredF
     TextRange last = reference.places().get(part);
     return switch (reference.kind()) {
       case PATH, PARAMETER, STEP -> last;
-      case SCHEMA, RULE, WORKFLOW, TASK, FUNCTION ->
+      case SCHEMA, RULE, WORKFLOW, ENDPOINT, TASK, FUNCTION ->
           new TextRange(reference.places().getFirst().start(), last.end());
     };
   }

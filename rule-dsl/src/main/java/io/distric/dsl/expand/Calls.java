@@ -18,6 +18,13 @@ public final class Calls {
     return calls;
   }
 
+  /** Returns the calls in all expressions of a rule. */
+  public static List<Expr.Call> in(Rule rule) {
+    List<Expr.Call> calls = new ArrayList<>();
+    SubExpressions.of(rule, _ -> true).forEach(expr -> collect(expr, calls));
+    return calls;
+  }
+
   /** Returns the names of all functions and macros that a rule calls. */
   public static Set<String> names(Rule rule) {
     Set<String> names = new HashSet<>();

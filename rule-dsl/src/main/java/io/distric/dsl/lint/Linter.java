@@ -28,6 +28,7 @@ public final class Linter {
     expanded.rules().forEach(conditions::check);
     new OrderLint(expanded, atoms, budget, findings).check();
     new UseLint(model, findings).check();
+    EndpointLint.check(model, findings);
     new ValidityLint(expanded, findings).check();
     return findings.list();
   }

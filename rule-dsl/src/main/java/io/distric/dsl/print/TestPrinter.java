@@ -22,6 +22,7 @@ final class TestPrinter {
   private static Value given(Test.Given given) {
     return new MapBuilder()
         .putIfPresent("schema", given.schema().map(Value.Text::new))
+        .putIfPresent("from", given.endpoint().map(Value.Text::new))
         .put("message", Parameters.value(given.message()))
         .done();
   }

@@ -27,8 +27,9 @@ final class TestText {
 
   private static void given(Test.Given given, LanguageLines lines) {
     String schema = given.schema().map(s -> " " + PrintedNames.id(s)).orElse("");
+    String from = given.endpoint().map(e -> " from " + PrintedNames.id(e)).orElse("");
     List<String> pairs = MapText.pairs(given.message().entries());
-    lines.clause("given" + schema, List.of(MapText.map("", pairs)));
+    lines.clause("given" + schema + from, List.of(MapText.map("", pairs)));
   }
 
   private static String answer(Test.Answer answer) {

@@ -108,6 +108,9 @@ public enum DiagnosticCode {
   ROLLED_BACK("R507", "the content of this file is ignored after a rollback"),
   EMPTY_FILE("R508", "a file of the watched folder is empty"),
   LIMIT_PER_PARTITION("R509", "each partition has its own limit"),
+  BAD_ENDPOINT("R510", "a setting of an endpoint is invalid"),
+  UNKNOWN_ENDPOINT("R511", "the name of an endpoint cannot be used here"),
+  ENDPOINT_UNTESTED("R512", "no rule asks whether a message is from this endpoint"),
 
   // Only the first release reports these. Programs that were written for it can name them.
   FOREACH_NOT_RUN("R601", "the first release does not run foreach"),

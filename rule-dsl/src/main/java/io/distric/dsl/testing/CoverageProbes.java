@@ -99,8 +99,9 @@ final class CoverageProbes {
   }
 
   /** Evaluates a message and records the outcomes. */
-  void record(byte[] message, Optional<String> type, long now) throws MalformedMessage {
-    Observation seen = Observation.of(matcher, message, type, now);
+  void record(byte[] message, Optional<String> type, Optional<String> endpoint, long now)
+      throws MalformedMessage {
+    Observation seen = Observation.of(matcher, message, type, endpoint, now);
     Set<String> shadows = new HashSet<>(seen.shadows());
     matched.addAll(seen.matched());
     // Rules of the model can be shadow rules too.

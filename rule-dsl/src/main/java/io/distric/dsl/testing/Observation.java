@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
  *
  * @param message the original message
  * @param type schema of the message, if the test names one
+ * @param endpoint endpoint of the message, if the test names one
  * @param now receive time of the message, in milliseconds since the epoch
  * @param matched ids of the rules that matched, in the order of evaluation
  * @param shadows ids of the shadow rules that matched
@@ -27,6 +28,7 @@ import java.util.stream.IntStream;
 record Observation(
     byte[] message,
     Optional<String> type,
+    Optional<String> endpoint,
     long now,
     List<String> matched,
     List<String> shadows,
@@ -45,10 +47,12 @@ record Observation(
   record Sent(String name, Value.Fields data, String rule, Options options) {}
 
   /** Evaluates the rules for a message. */
-  static Observation of(Matcher matcher, byte[] message, Optional<String> type, long now)
+  static Observation of(
+      Matcher matcher, byte[] message, Optional<String> type, Optional<String> endpoint, long now)
       throws MalformedMessage {
     MessageView view = matcher.newView();
     view.readJson(message, 0, message.length, now, type.orElse(null));
+    view.setEndpoint(endpoint.orElse(null));
     Matches matches = matcher.newMatches();
     matcher.match(view, matches);
     List<Sent> runs = new ArrayList<>();
@@ -64,6 +68,7 @@ record Observation(
     return new Observation(
         message,
         type,
+        endpoint,
         now,
         IntStream.range(0, matches.size()).mapToObj(matches::ruleId).toList(),
         IntStream.range(0, matches.shadows()).mapToObj(matches::shadowId).toList(),

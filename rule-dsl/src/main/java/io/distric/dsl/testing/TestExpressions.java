@@ -65,7 +65,7 @@ final class TestExpressions {
   }
 
   Value.Fields message(Test.Given given, long now) throws MalformedMessage {
-    return data(given, Observation.of(matcher, NOTHING, Optional.empty(), now));
+    return data(given, Observation.of(matcher, NOTHING, Optional.empty(), Optional.empty(), now));
   }
 
   /** Evaluates the expected input of a workflow, output of a workflow, or data of an event. */
@@ -85,7 +85,7 @@ final class TestExpressions {
 
   /** Evaluates the message with the changes of all rules. */
   private Observation result(Observation one) throws MalformedMessage {
-    return Observation.of(matcher, one.after(), one.type(), one.now());
+    return Observation.of(matcher, one.after(), one.type(), one.endpoint(), one.now());
   }
 
   private Value.Fields data(Object part, Observation result) {

@@ -61,9 +61,9 @@ public final class TestRunner {
     for (Test.Given given : test.givens()) {
       try {
         byte[] message = Json.write(expressions.message(given, now));
-        seen.add(Observation.of(matcher, message, given.schema(), now));
+        seen.add(Observation.of(matcher, message, given.schema(), given.endpoint(), now));
         if (coverage.isPresent()) {
-          coverage.get().record(message, given.schema(), now);
+          coverage.get().record(message, given.schema(), given.endpoint(), now);
         }
       } catch (MalformedMessage e) {
         return new TestOutcome(

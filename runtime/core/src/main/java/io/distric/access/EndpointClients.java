@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The client names of endpoints: {@code /hooks/NAME}. The name alone decides whether a message is
  * from an endpoint, so no other client may have such a name. Names of keys and sources begin with a
- * letter or digit. In certificates, a slash is not valid at the beginning of a DNS name or URI.
+ * letter or digit. A node ignores such a name in a certificate.
  */
 public final class EndpointClients {
 

@@ -111,6 +111,26 @@ public enum ProblemCode implements ProblemKind {
       "The broker deleted messages before the node read them. Let the broker keep messages for"
           + " longer: retention.ms of a Kafka topic, or the expiry of MQTT sessions."),
   BAD_START(1019, 422, "Invalid start time", "Examples: delay 10m, start_at 2026-01-31T08:00:00Z."),
+  BAD_SIGNATURE(
+      1050,
+      401,
+      "Signature missing or wrong",
+      "An endpoint accepts only requests with a valid and recent signature. The detail says which"
+          + " check failed; see docs/endpoints.md."),
+  ENDPOINT_NOT_FOUND(
+      1051, 404, "Endpoint not found", "The catalog has no endpoint with the name in the path."),
+  ENDPOINT_SECRET_MISSING(
+      1052,
+      503,
+      "Secret of endpoint missing",
+      "The coordinator refuses all requests for the endpoint until it has its secret. distric"
+          + " doctor names the secret."),
+  BAD_ENDPOINT_PAYLOAD(
+      1053,
+      400,
+      "Bad payload for endpoint",
+      "The signature is valid, but the body is not a JSON object or form, or has no valid id or"
+          + " key."),
   RULES_REFUSED(
       2001,
       422,

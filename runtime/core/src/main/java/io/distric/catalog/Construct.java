@@ -28,6 +28,8 @@ record Construct(
       List.of(
           kind(EngineFeature.ALL_STEPS, ItemKind.DESCRIPTOR),
           kind(EngineFeature.SCHEDULES, ItemKind.SCHEDULE),
+          // from_endpoint needs no entry, because it must name an endpoint of the catalog.
+          kind(EngineFeature.ENDPOINTS, ItemKind.ENDPOINT),
           item(
               EngineFeature.ALL_STEPS,
               "configuration",

@@ -172,6 +172,9 @@ public enum EngineFeature {
   /** A child workflow stores how its input violates the declared types. */
   CHILD_INPUT_VIOLATIONS(6),
 
+  /** The catalog can have endpoints. */
+  ENDPOINTS(6),
+
   /** The catalog can have a lookup table without rows. */
   EMPTY_TABLES(6),
 

@@ -163,7 +163,7 @@ public final class NodeTls {
     SortedSet<String> matching = new TreeSet<>();
     for (ClientRole each : clients) {
       for (String name : names) {
-        // An authority can sign a malformed DNS name that is the client name of an endpoint.
+        // A common name can be any text, also the client name of an endpoint.
         if (EndpointClients.endpoint(name) == null
             && CertificateNames.match(List.of(each.pattern()), List.of(name))) {
           roles.add(each.role());

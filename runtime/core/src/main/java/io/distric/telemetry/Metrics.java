@@ -141,6 +141,9 @@ public final class Metrics {
   /** Counter: requests of webhooks, by tag {@link #STATUS}. */
   public static final String WEBHOOK_REQUESTS = "distric.webhook.requests";
 
+  /** Counter: requests to endpoints, by tags {@link #ENDPOINT} and {@link #STATUS}. */
+  public static final String ENDPOINT_REQUESTS = "distric.endpoint.requests";
+
   /** Gauge: version of the active catalog on this node. */
   public static final String CATALOG_VERSION = "distric.catalog.version";
 
@@ -281,6 +284,9 @@ public final class Metrics {
 
   /** Tag: status or result. */
   public static final String STATUS = "status";
+
+  /** Tag: name of the endpoint. */
+  public static final String ENDPOINT = "endpoint";
 
   /** Tag: type of the task. */
   public static final String TYPE = "type";

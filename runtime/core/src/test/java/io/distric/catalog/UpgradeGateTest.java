@@ -60,6 +60,22 @@ final class UpgradeGateTest {
   }
 
   @Test
+  void shouldRefuseEndpointsUntilTheUpgradeIsFinished() {
+    // given
+    String endpoint = "endpoints: [{name: e, verify: 'github(secret(\"s\"))'}]";
+    harness.level = EngineFeature.ENDPOINTS.level() - 1;
+
+    // when
+    Problem problem = harness.refused(bundle(endpoint));
+    harness.level = EngineFeature.ENDPOINTS.level();
+    harness.done(bundle(endpoint));
+
+    // then
+    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code());
+    assertEquals(1, harness.service.reference().get().model().endpoints().size());
+  }
+
+  @Test
   void shouldKnowTheVersionsOfChildWorkflows() {
     // when
     harness.done(bundle(PARENT + ", " + CHILD + "]"));

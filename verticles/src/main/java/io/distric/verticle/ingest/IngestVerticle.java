@@ -5,6 +5,7 @@ import io.distric.config.NodeConfig;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Evaluator;
 import io.distric.protocol.EventBatch;
+import io.distric.secret.Secrets;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.Drain;
 import io.distric.verticle.http.ClientPorts;
@@ -36,6 +37,7 @@ public final class IngestVerticle extends VerticleBase {
   private final List<? extends Evaluator> evaluators;
   private final InstanceQueries queries;
   private final CatalogReference catalogs;
+  private final Secrets secrets;
   private final Function<Vertx, ? extends Handler<HttpServerRequest>> otherRoutes;
   private final MeterRegistry registry;
   private final Tracing tracing;
@@ -43,6 +45,7 @@ public final class IngestVerticle extends VerticleBase {
   private FramePort frames;
   private MessageResource messages;
   private MessageSockets sockets;
+  private EndpointResource endpoints;
   private Handler<HttpServerRequest> otherRoute;
 
   /**
@@ -55,7 +58,8 @@ public final class IngestVerticle extends VerticleBase {
    * @param evaluators evaluators of the node, already deployed. One on the same event loop is
    *     called directly
    * @param queries finds workflow instances that have ended
-   * @param catalogs current catalog for explanations
+   * @param catalogs current catalog for explanations and endpoints
+   * @param secrets verify the requests of endpoints
    * @param otherRoutes creates the handler for all other paths on an event loop
    * @param registry metrics of the node
    * @param tracing creates the spans of messages
@@ -69,6 +73,7 @@ public final class IngestVerticle extends VerticleBase {
       List<? extends Evaluator> evaluators,
       InstanceQueries queries,
       CatalogReference catalogs,
+      Secrets secrets,
       Function<Vertx, ? extends Handler<HttpServerRequest>> otherRoutes,
       MeterRegistry registry,
       Tracing tracing) {
@@ -79,6 +84,7 @@ public final class IngestVerticle extends VerticleBase {
     this.evaluators = List.copyOf(evaluators);
     this.queries = queries;
     this.catalogs = catalogs;
+    this.secrets = secrets;
     this.otherRoutes = otherRoutes;
     this.registry = registry;
     this.tracing = tracing;
@@ -110,6 +116,7 @@ public final class IngestVerticle extends VerticleBase {
     IngestParts parts = new IngestParts(config, gate, batcher, pending, limits, meters, waits);
     otherRoute = otherRoutes.apply(vertx);
     messages = new MessageResource(vertx, parts, new Explanations(catalogs, config, context));
+    endpoints = new EndpointResource(context, parts, catalogs, secrets, registry);
     sockets = new MessageSockets(vertx, parts);
     vertx
         .eventBus()
@@ -155,6 +162,8 @@ public final class IngestVerticle extends VerticleBase {
       sockets.open(request);
     } else if (forMessages || RunPath.workflow(request) != null) {
       messages.handle(request);
+    } else if (EndpointResource.takes(request)) {
+      endpoints.handle(request);
     } else {
       otherRoute.handle(request);
     }
@@ -162,7 +171,9 @@ public final class IngestVerticle extends VerticleBase {
 
   /** Returns whether a request sends messages or starts a workflow. */
   public static boolean takes(HttpServerRequest request) {
-    return isForMessages(request) || RunPath.workflow(request) != null;
+    return isForMessages(request)
+        || RunPath.workflow(request) != null
+        || EndpointResource.takes(request);
   }
 
   private static boolean isForMessages(HttpServerRequest request) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * messages in a request, and sends their replies as the response. Also decides which requests take
  * the {@link FastPath}, and encodes their responses. Confined to the context of its HTTP server.
  */
-final class MessageResource {
+final class MessageResource implements Upload.Receiver {
 
   static final String PATH = "/api/v1/messages";
 
@@ -61,7 +61,7 @@ final class MessageResource {
     // Before reading the body, so that refused requests use neither memory nor much time.
     Problem refusal = refusalWithoutBody(request);
     if (refusal != null) {
-      Upload.drop(request, this, bodyBytesMax, parts.pending().memory());
+      Upload.drop(request, bodyBytesMax);
       HttpResponses.problem(request, refusal);
       return;
     }
@@ -139,22 +139,22 @@ final class MessageResource {
     return fastPathRequests == 0 && delayed == 0;
   }
 
-  /** Refuses a request whose body is longer than the limit. */
-  void tooLarge(HttpServerRequest request) {
+  @Override
+  public void tooLarge(HttpServerRequest request) {
     HttpResponses.problem(
         request,
         ProblemCode.BODY_TOO_LARGE.problem(
             "the body is longer than http.bodyBytesMax, " + bodyBytesMax + " bytes"));
   }
 
-  /** Refuses a request for whose body there is not enough memory. */
-  void tooMuch(HttpServerRequest request) {
+  @Override
+  public void tooMuch(HttpServerRequest request) {
     parts.meters().shed(MessageLimit.INFLIGHT_BYTES, 1);
     HttpResponses.problem(request, parts.pending().memory().refusal());
   }
 
-  /** Handles a request whose body is complete. */
-  void received(HttpServerRequest request, byte[] bytes, int length) {
+  @Override
+  public void received(HttpServerRequest request, byte[] bytes, int length) {
     try {
       MessageBody body =
           MessageBody.read(

@@ -16,7 +16,7 @@ final class Upload implements Handler<Buffer> {
   private static final int DROPPED_FACTOR = 16;
 
   private final HttpServerRequest request;
-  private final MessageResource receiver;
+  private final Receiver receiver;
   private final long bytesMax;
   private final GrowingBytes bytes;
   private final MemoryBudget memory;
@@ -24,9 +24,22 @@ final class Upload implements Handler<Buffer> {
   private long dropped;
   private boolean refused;
 
+  /** Gets the outcome of an upload. Exactly one method is called, unless the connection breaks. */
+  interface Receiver {
+
+    /** Handles a request whose body is complete. */
+    void received(HttpServerRequest request, byte[] bytes, int length);
+
+    /** Refuses a request whose body is longer than the limit. */
+    void tooLarge(HttpServerRequest request);
+
+    /** Refuses a request for whose body there is not enough memory. */
+    void tooMuch(HttpServerRequest request);
+  }
+
   private Upload(
       HttpServerRequest request,
-      MessageResource receiver,
+      Receiver receiver,
       long bytesMax,
       int expected,
       MemoryBudget memory) {
@@ -38,7 +51,7 @@ final class Upload implements Handler<Buffer> {
   }
 
   static void read(
-      HttpServerRequest request, MessageResource receiver, long bytesMax, MemoryBudget memory) {
+      HttpServerRequest request, Receiver receiver, long bytesMax, MemoryBudget memory) {
     String header = request.getHeader(HttpHeaders.CONTENT_LENGTH);
     long announced = header == null ? GrowingBytes.UNKNOWN : Long.parseLong(header);
     boolean tooLarge = announced > bytesMax;
@@ -54,11 +67,8 @@ final class Upload implements Handler<Buffer> {
   }
 
   /** Reads and drops a body, up to a limit. */
-  static void drop(
-      HttpServerRequest request, MessageResource receiver, long bytesMax, MemoryBudget memory) {
-    Upload upload = new Upload(request, receiver, bytesMax, 0, memory);
-    upload.refused = true;
-    request.handler(upload);
+  static void drop(HttpServerRequest request, long bytesMax) {
+    request.handler(_ -> closeIfTooLong(request, request.bytesRead(), bytesMax));
   }
 
   @Override
@@ -105,6 +115,10 @@ final class Upload implements Handler<Buffer> {
 
   private void drop(int length) {
     dropped += length;
+    closeIfTooLong(request, dropped, bytesMax);
+  }
+
+  private static void closeIfTooLong(HttpServerRequest request, long dropped, long bytesMax) {
     if (dropped > DROPPED_FACTOR * bytesMax) {
       request.connection().close();
     }

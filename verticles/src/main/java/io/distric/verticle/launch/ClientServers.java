@@ -21,6 +21,7 @@ import io.distric.verticle.admin.BackupRoutes;
 import io.distric.verticle.admin.CatalogRoutes;
 import io.distric.verticle.admin.ConnectedWorkers;
 import io.distric.verticle.admin.DeadLetterRoutes;
+import io.distric.verticle.admin.EndpointRoutes;
 import io.distric.verticle.admin.InstanceRoute;
 import io.distric.verticle.admin.InstanceRoutes;
 import io.distric.verticle.admin.MemberRoutes;
@@ -227,6 +228,7 @@ record ClientServers(
         new CatalogRoutes(catalog, config, registry),
         new MessageRoutes(gateway, partitions.history(), unmatched, explainer, config),
         new BackupRoutes(new NodeBackup(identity, replicas, partitions)),
+        new EndpointRoutes(catalog.reference(), tasks.secrets()),
         new AccessRoutes(catalog.access()),
         new WebhookRoutes(
             new Webhooks(
@@ -259,6 +261,7 @@ record ClientServers(
               evaluators,
               partitions.queries(),
               catalog.reference(),
+              tasks.secrets(),
               api::create,
               registry,
               tracing);

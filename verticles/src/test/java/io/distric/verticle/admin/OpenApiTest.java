@@ -16,6 +16,7 @@ import io.distric.api.ProblemCode;
 import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
+import io.distric.secret.Secrets;
 import io.distric.storage.FileHistory;
 import io.distric.task.TaskRegistry;
 import io.distric.verticle.http.ApiRouter;
@@ -246,6 +247,7 @@ final class OpenApiTest {
             catalog.service.explainer(new Dialects(false)),
             config),
         new AccessRoutes(catalog.service.access()),
+        new EndpointRoutes(catalog.service.reference(), Secrets.NONE),
         new TicketRoute(tickets, request -> Optional.of("")),
         new WebhookRoutes(
             new Webhooks(

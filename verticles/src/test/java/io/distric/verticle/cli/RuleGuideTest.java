@@ -49,7 +49,7 @@ final class RuleGuideTest {
 
   /** The second argument is the minimum number of examples. */
   @ParameterizedTest
-  @CsvSource({"rules.md, 18", "workflows.md, 5"})
+  @CsvSource({"rules.md, 18", "workflows.md, 5", "endpoints.md, 2"})
   void shouldPrintTheOutputOfTheGuide(String page, int examplesMin) throws Exception {
     // given
     Path file = DOCS.resolve(page);
@@ -69,6 +69,9 @@ final class RuleGuideTest {
         case "yaml" -> yaml(name, content);
         case "json" -> message(content);
         case "csv" -> Files.writeString(folder.resolve(name), content);
+        case "sh" -> {
+          // These commands need a node.
+        }
         case "text" -> shown = shown(content) + "\n";
         case "console" -> shown = run(content);
         default -> throw new AssertionError("unknown block type in the guide: " + kind);

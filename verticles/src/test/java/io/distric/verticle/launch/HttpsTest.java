@@ -93,6 +93,17 @@ final class HttpsTest {
   }
 
   @Test
+  void shouldNotLetACertificateHaveTheNameOfAnEndpoint() throws Exception {
+    // given
+    authority.signCommonName("ordinary", "/other/shop.apps.example.com");
+    authority.signCommonName("endpoint", "/hooks/shop.apps.example.com");
+
+    // when, then
+    assertEquals(202, send("ordinary", "", HttpVersion.HTTP_1_1).status());
+    assertEquals(401, send("endpoint", "", HttpVersion.HTTP_1_1).status());
+  }
+
+  @Test
   void shouldKeepTheNameOfAClientWhenItsCertificateIsRenewed() throws Exception {
     // given
     authority.sign("first", "dns:a.example.com,dns:ops.example.com");

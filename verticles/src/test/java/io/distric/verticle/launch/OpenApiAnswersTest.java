@@ -109,6 +109,8 @@ final class OpenApiAnswersTest {
       200 POST /api/v1/webhooks {"url": "SERVER/hook", "types": ["node.conflict"]}
       200 GET /api/v1/webhooks
       200 GET /api/v1/sources
+      200 GET /api/v1/endpoints
+      404 POST /hooks/none {}
       """;
 
   /** Operations that need keys: {@link AccessTest} compares their responses. */

@@ -50,13 +50,25 @@ final class TestAuthority {
         dir.resolve("authority.pem").toString());
   }
 
+  /** Signs a certificate whose only name is a common name, which need not be a valid file name. */
+  void signCommonName(String file, String commonName)
+      throws IOException, InterruptedException, GeneralSecurityException {
+    keytool(file, commonName, List.of("-signer", "authority"));
+    write(file);
+  }
+
   private void keytool(String name, String... more) throws IOException, InterruptedException {
+    keytool(name, name, List.of(more));
+  }
+
+  private void keytool(String name, String commonName, List<String> more)
+      throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
     command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-genkeypair", "-keyalg", "EC"));
-    command.addAll(List.of("-alias", name, "-dname", "CN=" + name, "-validity", "30"));
+    command.addAll(List.of("-alias", name, "-dname", "CN=" + commonName, "-validity", "30"));
     command.addAll(List.of("-keystore", store.toString(), "-storepass", PASSWORD));
-    command.addAll(List.of(more));
+    command.addAll(more);
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, process.waitFor(), output);

@@ -74,6 +74,7 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
   private Test.Given given(DistricParser.TestGivenContext tree) {
     return new Test.Given(
         Optional.ofNullable(tree.id()).map(parts::name),
+        Optional.ofNullable(tree.sender()).map(sender -> parts.name(sender.id())),
         parts.expressions().map(tree.map()),
         parts.span(tree));
   }

@@ -18,7 +18,7 @@ import java.util.function.Function;
 record TestReader(ReadContext context, ParameterReader parameters, ConditionReader conditions) {
 
   static final Set<String> KEYS = Keys.joined(Keys.of("name"), Clause.keys(Clause.Parent.TEST));
-  private static final Set<String> GIVEN = Keys.of("schema", "message");
+  private static final Set<String> GIVEN = Keys.of("schema", "from", "message");
   private static final Set<String> MOCK = Keys.of("task", "result", "error");
   private static final List<String> KINDS = List.of("match", "no_match", "run", "emit", "workflow");
 
@@ -58,7 +58,8 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
     Optional<Expr.MapOf> message =
         section.require("message", "given").flatMap(n -> parameters.map(n, "message"));
     Optional<String> schema = section.get("schema").map(n -> context.name(n, "schema"));
-    return message.map(m -> new Test.Given(schema, m, section.node().span()));
+    Optional<String> endpoint = section.get("from").map(n -> context.name(n, "from"));
+    return message.map(m -> new Test.Given(schema, endpoint, m, section.node().span()));
   }
 
   private Optional<Test.Mock> mock(CheckedMap section) {

@@ -3,10 +3,12 @@ package io.distric.client;
 import io.distric.client.json.Json;
 import io.distric.client.json.JsonMap;
 import io.distric.client.model.ClusterStatus;
+import io.distric.client.model.Endpoint;
 import io.distric.client.model.Health;
 import io.distric.client.model.MemberList;
 import io.distric.client.model.SourceList;
 import java.io.InputStream;
+import java.util.List;
 
 /**
  * Shows and changes the coordinators. The answers describe the view of the coordinator that gets
@@ -62,6 +64,11 @@ public final class Cluster {
 
   private ClusterStatus call(Request request) {
     return transport.call(request, ClusterStatus::new);
+  }
+
+  /** Lists the endpoints, and whether the coordinator has their secrets. */
+  public List<Endpoint> endpoints() {
+    return transport.list(Request.get("/endpoints"), "endpoints", Endpoint::new);
   }
 
   /** Lists the brokers from which the coordinator reads messages. */

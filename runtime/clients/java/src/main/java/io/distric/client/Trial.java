@@ -24,6 +24,11 @@ public final class Trial {
     return with("type", type);
   }
 
+  /** Sets the endpoint for which {@code from_endpoint} is true. */
+  public Trial endpoint(String name) {
+    return with("endpoint", name);
+  }
+
   /** Sets the time that the rules see. Default: the time of the node. */
   public Trial at(Instant now) {
     return with("now", now);

@@ -116,6 +116,7 @@ final class ApiContractTest {
         catalog.tryMessage(
             Trial.of(Map.of())
                 .type("t")
+                .endpoint("e")
                 .at(TIME)
                 .rules(Definition.yaml(""))
                 .alone()
@@ -139,6 +140,7 @@ final class ApiContractTest {
         List.of(cluster.add("n"), cluster.remove("n"), cluster.drain("n")),
         List.of(cluster.transferLeader("n"), cluster.finishUpgrade(), cluster.release()),
         List.of(cluster.readiness(), cluster.liveness()),
+        cluster.endpoints(),
         client.workers().list(),
         client.workers().scale("w", 2),
         client.workers().limits(),

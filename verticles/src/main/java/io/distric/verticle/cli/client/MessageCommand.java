@@ -60,6 +60,12 @@ public final class MessageCommand implements CliCommand {
               + " (only send). Default: application/json.")
   private String type = "application/json";
 
+  @Option(
+      names = "--endpoint",
+      paramLabel = "NAME",
+      description = "Endpoint for which from_endpoint() is true (only trial).")
+  private @Nullable String endpoint;
+
   @Option(names = "--wait", description = "Wait for the results (only send).")
   private boolean wait;
 
@@ -97,6 +103,9 @@ public final class MessageCommand implements CliCommand {
     if (count < 1) {
       throw CliException.usage("--count must be 1 or more");
     }
+    if (endpoint != null && verb != Verb.trial) {
+      throw CliException.usage("--endpoint is only for trial; a real message needs a signature");
+    }
     Client client = node.client();
     return switch (verb) {
       case send -> {
@@ -110,6 +119,7 @@ public final class MessageCommand implements CliCommand {
       }
       case trial -> {
         Trial trial = Trial.of(Json.raw(new String(body(terminal), StandardCharsets.UTF_8)));
+        trial = endpoint == null ? trial : trial.endpoint(endpoint);
         terminal.print(client.catalog().tryMessage(trial).json().toString());
         yield ExitCode.OK;
       }

@@ -50,6 +50,8 @@ public final class DoctorCommand implements CliCommand {
           hints = PartitionHints.of(report, client);
         }
         reports.add(report);
+        optional(client.cluster()::endpoints)
+            .ifPresent(all -> findings.addAll(EndpointFindings.of(url, all)));
       } catch (ProblemException | UnreachableException e) {
         String why = String.valueOf(ClientErrors.of(e).getMessage());
         findings.add(new Finding(true, url + " gives no report", why));

@@ -47,13 +47,13 @@ public final class EvalCommand implements CliCommand {
   public int run(Session session) throws IOException, CliException {
     Terminal terminal = session.terminal();
     long now = stamp.now();
-    Optional<Matcher> matcher = rules.read(terminal).map(OfflineModel::compile);
-    if (matcher.isEmpty()) {
+    Optional<OfflineModel> loaded = rules.read(terminal);
+    if (loaded.isEmpty()) {
       return ExitCode.FAILED;
     }
     try (InputStream in = open(terminal)) {
       OutputStream out = new BufferedOutputStream(terminal.out(), 1 << 16);
-      int refused = evaluate(matcher.get(), new MessageLines(in), now, out);
+      int refused = evaluate(loaded.get(), new MessageLines(in), now, out);
       out.flush();
       return refused == 0 ? ExitCode.OK : ExitCode.FAILED;
     }
@@ -67,8 +67,10 @@ public final class EvalCommand implements CliCommand {
   }
 
   /** Returns the number of invalid messages. */
-  private int evaluate(Matcher matcher, MessageLines lines, long now, OutputStream out)
-      throws IOException {
+  private int evaluate(OfflineModel loaded, MessageLines lines, long now, OutputStream out)
+      throws IOException, CliException {
+    String endpoint = stamp.endpoint(loaded.model());
+    Matcher matcher = loaded.compile();
     MessageView view = matcher.newView();
     Matches matches = matcher.newMatches();
     EvalLine text = new EvalLine(!output.json());
@@ -76,6 +78,7 @@ public final class EvalCommand implements CliCommand {
     while (lines.next()) {
       try {
         view.readJson(lines.bytes(), 0, lines.length(), now, stamp.type());
+        view.setEndpoint(endpoint);
         matcher.match(view, matches);
         out.write(text.matched(lines.number(), view.messageId(), matches));
       } catch (MalformedMessage e) {

@@ -112,6 +112,7 @@ public final class ExplainCommand implements CliCommand {
     }
     Explainer explainer =
         new Explainer(loaded.get().model(), loaded.get().compile(), dialect.dialects());
+    explainer.setEndpoint(stamp.endpoint(loaded.get().model()));
     List<Explanation> explained = explain(explainer, loaded.get(), message(terminal, given), now);
     if (output.json()) {
       terminal.print(ExplanationJson.text(explained));

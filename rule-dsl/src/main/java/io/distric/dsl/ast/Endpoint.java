@@ -1,0 +1,79 @@
+package io.distric.dsl.ast;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The settings of an endpoint, which receives signed messages, with their defaults.
+ *
+ * @param name last part of its path, {@code /hooks/NAME}
+ * @param secrets names of the secrets; a signature with any of them is valid
+ * @param tolerance maximum difference between a signed time and the clock of the node
+ * @param id places of the message id; the first one that has a value counts
+ * @param requiresId whether a request without an id is refused
+ * @param key places of the partition key; the first one that has a value counts
+ * @param headers names of the headers that rules can read, in lower case
+ */
+public record Endpoint(
+    String name,
+    Signature signature,
+    List<String> secrets,
+    Duration tolerance,
+    List<Place> id,
+    boolean requiresId,
+    List<Place> key,
+    List<String> headers) {
+
+  public Endpoint {
+    secrets = List.copyOf(secrets);
+    id = List.copyOf(id);
+    key = List.copyOf(key);
+    headers = List.copyOf(headers);
+  }
+
+  /** A way to sign requests with HMAC-SHA256. */
+  public enum Scheme {
+    STRIPE,
+    GITHUB,
+    STANDARD_WEBHOOKS,
+    /** A signature of the body, in a header that the endpoint names. */
+    HMAC_SHA256;
+
+    /** Returns its name after {@code verify}. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Finds a scheme by its name after {@code verify}. */
+    public static Optional<Scheme> find(String word) {
+      return Arrays.stream(values()).filter(scheme -> scheme.word().equals(word)).findFirst();
+    }
+
+    /** Returns whether the signature includes the time of the request. */
+    public boolean signsTime() {
+      return this == STRIPE || this == STANDARD_WEBHOOKS;
+    }
+  }
+
+  /**
+   * The form of the signatures of an endpoint.
+   *
+   * @param header name of the header that contains them
+   * @param prefix text before each signature
+   * @param base64 whether they are written in Base64; otherwise they are hexadecimal
+   */
+  public record Signature(Scheme scheme, String header, String prefix, boolean base64) {}
+
+  /** A part of a request. */
+  public sealed interface Place {
+
+    /** A header. */
+    record Header(String name) implements Place {}
+
+    /** A field of the payload. */
+    record Field(Expr.Path path) implements Place {}
+  }
+}

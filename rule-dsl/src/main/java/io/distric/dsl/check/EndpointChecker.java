@@ -1,0 +1,223 @@
+package io.distric.dsl.check;
+
+import io.distric.dsl.ast.Configured;
+import io.distric.dsl.ast.Endpoint.Place;
+import io.distric.dsl.ast.Endpoint.Scheme;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.SecretName;
+import io.distric.dsl.ast.SettingWord;
+import io.distric.dsl.expand.EndpointSettings;
+import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Span;
+import io.distric.dsl.source.Suggestion;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Checks the settings of an endpoint. */
+record EndpointChecker(Configured endpoint, ItemDiagnostics diagnostics) {
+
+  private static final Pattern NAME = Pattern.compile("\\w[\\w.-]{0,63}");
+  private static final Pattern HEADER = Pattern.compile("[\\w!#$%&'*+.^`|~-]{1,128}");
+  private static final List<String> OPTIONS = List.of("header", "prefix", "encoding");
+  private static final Set<String> CREDENTIALS =
+      Set.of("authorization", "proxy-authorization", "cookie", "x-api-key");
+  private static final Duration TOLERANCE_MAX = Duration.ofDays(7);
+  private static final int SECRETS_MAX = 2;
+  private static final String EXAMPLE = "write verify stripe(secret(\"name\"))";
+
+  void check() {
+    if (!NAME.matcher(endpoint.name()).matches()) {
+      error(
+          endpoint.span(),
+          "has a name that cannot be a part of a URL",
+          "use up to 64 letters from a to z, digits, '_', '-' and '.'");
+    }
+    Optional<Scheme> scheme = checkVerify();
+    endpoint.find(SettingWord.TOLERANCE).ifPresent(value -> checkTolerance(value, scheme));
+    endpoint.find(SettingWord.ID).ifPresent(value -> checkPlaces("id", value));
+    endpoint.find(SettingWord.ENDPOINT_KEY).ifPresent(value -> checkPlaces("key", value));
+    endpoint
+        .find(SettingWord.ENDPOINT_HEADERS)
+        .ifPresent(value -> EndpointSettings.elements(value).forEach(this::checkPassedHeader));
+  }
+
+  /** Checks the argument of {@code from_endpoint}. */
+  static void checkCall(Expr.Call call, Scope scope, ItemDiagnostics diagnostics) {
+    Optional<Set<String>> known = scope.endpoints();
+    if (known.isEmpty()) {
+      diagnostics.error(
+          DiagnosticCode.UNKNOWN_ENDPOINT,
+          call.span(),
+          "from_endpoint() cannot be called in workflows, options and constants",
+          "compute the value in the rule, and pass it as a parameter");
+    } else if (call.arguments().size() == 1) {
+      Expr argument = call.arguments().getFirst();
+      EndpointSettings.text(argument)
+          .ifPresentOrElse(
+              name -> checkName(name, argument.span(), known.get(), diagnostics),
+              () ->
+                  diagnostics.error(
+                      DiagnosticCode.UNKNOWN_ENDPOINT,
+                      argument.span(),
+                      "from_endpoint() needs the name of an endpoint in quotes",
+                      "write from_endpoint(\"name\")"));
+    }
+  }
+
+  /** Checks that an endpoint exists. */
+  static void checkName(String name, Span span, Set<String> known, ItemDiagnostics diagnostics) {
+    if (!known.contains(name)) {
+      diagnostics.error(
+          DiagnosticCode.UNKNOWN_ENDPOINT,
+          span,
+          "there is no endpoint '" + name + "'",
+          known.isEmpty() ? "declare the endpoint" : Suggestion.hint(name, known));
+    }
+  }
+
+  private Optional<Scheme> checkVerify() {
+    Optional<Expr> verify = endpoint.find(SettingWord.VERIFY);
+    if (!(verify.orElse(null) instanceof Expr.Call call)) {
+      error(
+          verify.map(Expr::span).orElse(endpoint.span()),
+          "needs 'verify' with a scheme, because it accepts only signed requests",
+          EXAMPLE);
+      return Optional.empty();
+    }
+    Optional<Scheme> scheme = Scheme.find(call.function());
+    if (scheme.isEmpty()) {
+      error(
+          call.span(),
+          "has the unknown scheme '" + call.function() + "'",
+          Suggestion.hint(
+              call.function(), Arrays.stream(Scheme.values()).map(Scheme::word).toList()));
+      return scheme;
+    }
+    checkSecrets(call);
+    checkOptions(call, scheme.get());
+    return scheme;
+  }
+
+  private void checkSecrets(Expr.Call call) {
+    List<Expr> secrets =
+        call.arguments().stream().filter(it -> !(it instanceof Expr.MapOf)).toList();
+    if (secrets.isEmpty() || secrets.size() > SECRETS_MAX) {
+      error(
+          call.span(),
+          "needs one secret, or two during a change, but has " + secrets.size(),
+          "write %s(secret(\"new\"), secret(\"old\"))".formatted(call.function()));
+    }
+    for (Expr secret : secrets) {
+      Optional<String> name = EndpointSettings.argument("secret", secret);
+      if (name.isEmpty()) {
+        error(
+            secret.span(),
+            "must refer to its secret by name",
+            "write secret(\"name\"), and give the value to the coordinators");
+      } else if (!SecretName.isValid(name.get())) {
+        error(secret.span(), "has an invalid name of a secret", "a name has " + SecretName.FORM);
+      }
+    }
+  }
+
+  private void checkOptions(Expr.Call call, Scheme scheme) {
+    List<Expr.Entry> options = EndpointSettings.options(call);
+    if (scheme != Scheme.HMAC_SHA256) {
+      if (!options.isEmpty()) {
+        error(
+            call.span(),
+            "gives options to " + scheme.word() + ", which has none",
+            "use hmac_sha256");
+      }
+      return;
+    }
+    options.forEach(this::checkOption);
+    if (options.stream().noneMatch(option -> option.key().equals("header"))) {
+      error(
+          call.span(),
+          "must name the header with the signature",
+          "write hmac_sha256(secret(\"name\"), header: \"X-Signature\")");
+    }
+  }
+
+  private void checkOption(Expr.Entry option) {
+    Span span = option.value().span();
+    Optional<String> text = EndpointSettings.text(option.value());
+    if (!OPTIONS.contains(option.key())) {
+      error(
+          span,
+          "has the unknown option '" + option.key() + "'",
+          Suggestion.hint(option.key(), OPTIONS));
+    } else if (text.isEmpty()) {
+      error(span, "needs a text in quotes for '" + option.key() + "'", "");
+    } else if (option.key().equals("header")) {
+      checkHeader(text.get(), span);
+    } else if (option.key().equals("encoding") && !Set.of("hex", "base64").contains(text.get())) {
+      error(span, "has the unknown encoding '" + text.get() + "'", "write \"hex\" or \"base64\"");
+    }
+  }
+
+  private void checkTolerance(Expr value, Optional<Scheme> scheme) {
+    if (scheme.isPresent() && !scheme.get().signsTime()) {
+      error(
+          value.span(),
+          "has a tolerance, but " + scheme.get().word() + " signs no time",
+          "remove the tolerance");
+    } else if (EndpointSettings.duration(value)
+        .filter(length -> length.toSeconds() >= 1 && length.compareTo(TOLERANCE_MAX) <= 0)
+        .isEmpty()) {
+      error(value.span(), "needs a tolerance from 1s to 7d", "write tolerance 5m");
+    }
+  }
+
+  private void checkPlaces(String setting, Expr value) {
+    for (Expr operand : value.operands(Expr.BinaryOperator.COALESCE)) {
+      Optional<Place> place = EndpointSettings.place(operand);
+      if (place.isEmpty()) {
+        error(
+            operand.span(),
+            "must take its " + setting + " from one field or header",
+            "write data.id or header(\"X-Id\"); join alternatives with ??");
+      } else if (place.get() instanceof Place.Header(var name)) {
+        checkStoredHeader(name, operand.span());
+      }
+    }
+  }
+
+  private void checkPassedHeader(Expr value) {
+    EndpointSettings.text(value)
+        .ifPresentOrElse(
+            name -> checkStoredHeader(name, value.span()),
+            () ->
+                error(
+                    value.span(),
+                    "needs names of headers in quotes",
+                    "write headers [\"X-Event\"]"));
+  }
+
+  private void checkStoredHeader(String name, Span span) {
+    checkHeader(name, span);
+    if (CREDENTIALS.contains(name.toLowerCase(Locale.ROOT))) {
+      error(
+          span,
+          "would store the header " + name + ", which contains credentials",
+          "use another header");
+    }
+  }
+
+  private void checkHeader(String name, Span span) {
+    if (!HEADER.matcher(name).matches()) {
+      error(span, "has '" + name + "' as the name of a header", "write a name such as \"X-Id\"");
+    }
+  }
+
+  private void error(Span span, String fault, String hint) {
+    diagnostics.error(
+        DiagnosticCode.BAD_ENDPOINT, span, "endpoint '" + endpoint.name() + "' " + fault, hint);
+  }
+}

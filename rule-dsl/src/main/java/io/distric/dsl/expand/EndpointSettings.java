@@ -1,0 +1,130 @@
+package io.distric.dsl.expand;
+
+import io.distric.dsl.ast.Configured;
+import io.distric.dsl.ast.Endpoint;
+import io.distric.dsl.ast.Endpoint.Place;
+import io.distric.dsl.ast.Endpoint.Scheme;
+import io.distric.dsl.ast.Endpoint.Signature;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.SettingWord;
+import io.distric.dsl.source.Span;
+import io.distric.dsl.value.Value;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Reads the declaration of an endpoint, and adds the defaults of its scheme. */
+public final class EndpointSettings {
+
+  private static final Duration TOLERANCE = Duration.ofMinutes(5);
+
+  private EndpointSettings() {}
+
+  /** Reads a declaration that has no errors. */
+  public static Endpoint of(Configured declared) {
+    Expr.Call verify = (Expr.Call) declared.find(SettingWord.VERIFY).orElseThrow();
+    Scheme scheme = Scheme.find(verify.function()).orElseThrow();
+    Optional<List<Place>> id = declared.find(SettingWord.ID).map(EndpointSettings::places);
+    return new Endpoint(
+        declared.name(),
+        signature(scheme, verify),
+        verify.arguments().stream().flatMap(it -> argument("secret", it).stream()).toList(),
+        declared.find(SettingWord.TOLERANCE).flatMap(EndpointSettings::duration).orElse(TOLERANCE),
+        id.orElseGet(() -> standardId(scheme)),
+        id.isPresent(),
+        declared.find(SettingWord.ENDPOINT_KEY).map(EndpointSettings::places).orElse(List.of()),
+        declared
+            .find(SettingWord.ENDPOINT_HEADERS)
+            .map(EndpointSettings::headers)
+            .orElse(scheme == Scheme.GITHUB ? List.of("x-github-event") : List.of()));
+  }
+
+  private static Signature signature(Scheme scheme, Expr.Call verify) {
+    return switch (scheme) {
+      case STRIPE -> new Signature(scheme, "Stripe-Signature", "v1=", false);
+      case GITHUB -> new Signature(scheme, "X-Hub-Signature-256", "sha256=", false);
+      case STANDARD_WEBHOOKS -> new Signature(scheme, "webhook-signature", "v1,", true);
+      case HMAC_SHA256 ->
+          new Signature(
+              scheme,
+              option(verify, "header").orElseThrow(),
+              option(verify, "prefix").orElse(""),
+              option(verify, "encoding").equals(Optional.of("base64")));
+    };
+  }
+
+  private static Optional<String> option(Expr.Call verify, String name) {
+    return options(verify).stream()
+        .filter(entry -> entry.key().equals(name))
+        .findFirst()
+        .flatMap(entry -> text(entry.value()));
+  }
+
+  /** Returns the arguments of a scheme that have names. */
+  public static List<Expr.Entry> options(Expr.Call verify) {
+    return verify.arguments().stream()
+        .flatMap(
+            it -> (it instanceof Expr.MapOf map ? map.entries() : List.<Expr.Entry>of()).stream())
+        .toList();
+  }
+
+  private static List<Place> standardId(Scheme scheme) {
+    return switch (scheme) {
+      case STRIPE ->
+          List.of(new Place.Field(new Expr.Path(List.of(new Expr.Segment.Name("id")), Span.NONE)));
+      case GITHUB -> List.of(new Place.Header("X-GitHub-Delivery"));
+      case STANDARD_WEBHOOKS -> List.of(new Place.Header("webhook-id"));
+      case HMAC_SHA256 -> List.of();
+    };
+  }
+
+  private static List<Place> places(Expr expr) {
+    return expr.operands(Expr.BinaryOperator.COALESCE).stream()
+        .map(operand -> place(operand).orElseThrow())
+        .toList();
+  }
+
+  /** Reads a path without {@code [*]}, or {@code header("Name")}. */
+  public static Optional<Place> place(Expr expr) {
+    if (expr instanceof Expr.Path path) {
+      boolean single = !path.field().isEmpty() && !path.field().contains(Expr.Segment.Any.ANY);
+      return single ? Optional.of(new Place.Field(path)) : Optional.empty();
+    }
+    return argument("header", expr).map(Place.Header::new);
+  }
+
+  private static List<String> headers(Expr expr) {
+    return elements(expr).stream()
+        .map(name -> text(name).orElseThrow().toLowerCase(Locale.ROOT))
+        .toList();
+  }
+
+  /** Returns the elements of a list, or else the expression itself. */
+  public static List<Expr> elements(Expr expr) {
+    return expr instanceof Expr.ListOf list ? list.elements() : List.of(expr);
+  }
+
+  /** Returns the text in a call of a function whose only argument is a text in quotes. */
+  public static Optional<String> argument(String function, Expr expr) {
+    return expr instanceof Expr.Call call
+            && call.function().equals(function)
+            && call.arguments().size() == 1
+        ? text(call.arguments().getFirst())
+        : Optional.empty();
+  }
+
+  /** Returns the value of a text in quotes. */
+  public static Optional<String> text(Expr expr) {
+    return expr instanceof Expr.Literal(Value.Text(var text), _)
+        ? Optional.of(text)
+        : Optional.empty();
+  }
+
+  /** Returns the value of a duration such as {@code 5m}. */
+  public static Optional<Duration> duration(Expr expr) {
+    return expr instanceof Expr.Literal(Value.Length(var length), _)
+        ? Optional.of(length)
+        : Optional.empty();
+  }
+}

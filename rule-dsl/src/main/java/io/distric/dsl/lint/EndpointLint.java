@@ -1,0 +1,49 @@
+package io.distric.dsl.lint;
+
+import io.distric.dsl.ast.Configured;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.check.Sources.Part;
+import io.distric.dsl.expand.Calls;
+import io.distric.dsl.expand.EndpointSettings;
+import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds endpoints whose signatures protect nothing, because no rule asks for them. */
+final class EndpointLint {
+
+  private EndpointLint() {}
+
+  static void check(Model model, Findings findings) {
+    Set<String> tested = model.endpoints().isEmpty() ? Set.of() : tested(model);
+    for (Configured endpoint : model.endpoints()) {
+      if (!tested.contains(endpoint.name())) {
+        findings.add(
+            Part.ENDPOINT,
+            endpoint.name(),
+            DiagnosticCode.ENDPOINT_UNTESTED,
+            Severity.WARNING,
+            endpoint.span(),
+            "no rule distinguishes the messages of endpoint '%s' from those of other clients"
+                .formatted(endpoint.name()),
+            "add from_endpoint(\"%s\") to the conditions of its rules".formatted(endpoint.name()));
+      }
+    }
+  }
+
+  private static Set<String> tested(Model model) {
+    List<Expr> all = new ArrayList<>();
+    model.rules().forEach(rule -> all.addAll(Calls.in(rule)));
+    model.macros().forEach(macro -> all.add(macro.body()));
+    model.schemas().forEach(schema -> schema.match().ifPresent(all::add));
+    model.windows().forEach(window -> window.settings().forEach(it -> all.add(it.value())));
+    return all.stream()
+        .flatMap(expr -> Calls.in(expr).stream())
+        .flatMap(call -> EndpointSettings.argument("from_endpoint", call).stream())
+        .collect(Collectors.toSet());
+  }
+}

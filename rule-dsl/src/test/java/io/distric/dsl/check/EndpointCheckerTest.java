@@ -1,0 +1,137 @@
+package io.distric.dsl.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.dsl.ast.Dialects;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.compile.MatcherCompiler;
+import io.distric.dsl.lint.LintBudget;
+import io.distric.dsl.lint.Linter;
+import io.distric.dsl.match.DecoderLimits;
+import io.distric.dsl.print.FileFormat;
+import io.distric.dsl.print.LanguagePrinter;
+import io.distric.dsl.read.ReadResult;
+import io.distric.dsl.read.SourceReader;
+import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.SourceText;
+import io.distric.dsl.testing.TestRunner;
+import io.distric.dsl.testing.WorkflowTrials;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class EndpointCheckerTest {
+
+  private static final String ENDPOINT = "endpoint shop { verify stripe(secret(\"s\")) }\n";
+
+  private static final WorkflowTrials TRIALS =
+      (_, _) -> new WorkflowTrials.Trial.Refused("workflows cannot run here");
+
+  private static final String STORY =
+      """
+      schema Event match from_endpoint("shop") { n: int }
+      macro signed() = from_endpoint("shop")
+      endpoint shop { verify stripe(secret("s")) }
+      endpoint "a-b" { verify hmac_sha256(secret("s"), header: "X") id header("Y") ?? a headers ["Z"] }
+      rule typed { on Event set seen = signed() emit "typed" }
+      rule foreign { when not signed() emit "foreign" }
+      test "shop" { given from shop { n: 1 } expect match typed expect no match foreign expect seen }
+      test "other" { given Event from "a-b" { n: 1 } expect match foreign expect from_endpoint("a-b") }
+      test "none" { given { n: 1 } expect match foreign expect no match typed }
+      """;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          id id                                                       | needs 'verify'
+          verify strip(secret("s"))                                   | unknown scheme 'strip'
+          verify stripe("whsec_1")                                    | must refer to its secret by name
+          verify stripe(secret(name))                                 | must refer to its secret by name
+          verify stripe(secret("../key"))                             | invalid name of a secret
+          verify stripe()                                             | but has 0
+          verify stripe(secret("s"), header: "X")                     | stripe, which has none
+          verify hmac_sha256(secret("s"))                             | must name the header
+          verify hmac_sha256(secret("s"), header: "X Y")              | 'X Y' as the name of a header
+          verify hmac_sha256(secret("s"), header: 5)                  | needs a text in quotes
+          verify hmac_sha256(secret("s"), header: "X", prefx: "a")    | unknown option 'prefx'
+          verify hmac_sha256(secret("s"), header: "X", encoding: "b") | unknown encoding 'b'
+          verify github(secret("s")) tolerance 5m                     | github signs no time
+          verify stripe(secret("s")) tolerance 300                    | from 1s to 7d
+          verify stripe(secret("s")) id items[*].id                   | its id from one field or header
+          verify stripe(secret("s")) key a ?? "b"                     | its key from one field or header
+          verify stripe(secret("s")) headers ["Authorization"]        | contains credentials
+          verify stripe(secret("s")) headers [a]                      | names of headers in quotes
+          """)
+  void shouldRefuseInvalidSettings(String settings, String message) {
+    assertOnly("R510", message, check("endpoint e { " + settings + " }"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          rule r { when from_endpoint("shp") stop }                        | no endpoint 'shp'
+          rule r { when from_endpoint(name) stop }                         | in quotes
+          const c = from_endpoint("shop")                                  | cannot be called
+          macro m() = from_endpoint("shop") const c = m()                  | cannot be called
+          workflow w { task a: core.echo { a: from_endpoint("shop") } }    | cannot be called
+          test "t" { given from shp {} expect no match }                   | no endpoint 'shp'
+          """)
+  void shouldRefuseNamesThatAreNoEndpoints(String text, String message) {
+    assertOnly("R511", message, check(ENDPOINT + text));
+  }
+
+  @Test
+  void shouldWarnUntilARuleNamesTheEndpoint() {
+    String rule = "rule r { when from_endpoint(\"shop\") emit \"a\" }";
+
+    assertOnly("R512", "endpoint 'shop'", lint(ENDPOINT));
+    assertEquals(List.of(), lint(ENDPOINT + rule));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a.distric", "a.yaml", "a.json"})
+  void shouldRunTestsWithMessagesOfEndpointsInEachForm(String file) {
+    // given
+    Model original = read("a.distric", STORY);
+    Model model = read(file, FileFormat.ofFile(file).orElseThrow().print(original));
+    TestRunner runner =
+        new TestRunner(
+            model, new MatcherCompiler(DecoderLimits.STANDARD), Dialects.NONE, TRIALS, true);
+
+    // when, then
+    assertEquals(List.of(), Checker.check(model, Sources.of(file)));
+    assertEquals(LanguagePrinter.print(original), LanguagePrinter.print(model));
+    assertEquals(3, model.tests().size());
+    model.tests().forEach(it -> assertEquals(List.of(), runner.run(it, Instant.EPOCH).failures()));
+    assertEquals(List.of(), runner.coverage().orElseThrow().gaps());
+  }
+
+  private static void assertOnly(String code, String message, List<Diagnostic> found) {
+    assertEquals(List.of(code), found.stream().map(Diagnostic::code).toList(), found.toString());
+    assertTrue(found.getFirst().message().contains(message), found.getFirst().message());
+  }
+
+  private static List<Diagnostic> check(String text) {
+    return Checker.check(read("a.distric", text), Sources.of("a.distric"));
+  }
+
+  private static List<Diagnostic> lint(String text) {
+    return Linter.lint(read("a.distric", text), Sources.of("a.distric"), LintBudget.standard());
+  }
+
+  private static Model read(String file, String text) {
+    ReadResult result = new SourceReader().read(new SourceText(file, text));
+    assertEquals(List.of(), result.diagnostics(), text);
+    return result.model();
+  }
+}
