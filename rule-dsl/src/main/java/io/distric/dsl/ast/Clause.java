@@ -89,6 +89,7 @@ public enum Clause {
   EDGE_IF(Parent.EDGE, "if", "if", "`a -> b if unmatched` evaluates `b` if `a` did not match."),
 
   INPUT(Parent.WORKFLOW, "input", "input", "Parameters that the `run` clause of a rule provides."),
+  KEY(Parent.WORKFLOW, "key", "key", "Business key of each instance, such as `input.id`."),
   CONFIGURATION(
       Parent.WORKFLOW,
       "configuration",
@@ -111,6 +112,11 @@ public enum Clause {
   FOREACH(Parent.STEPS, "foreach", "foreach", "Runs steps for each element of a list."),
   REPEAT(Parent.STEPS, "repeat", "repeat", "Repeats steps until a condition holds."),
   WAIT(Parent.STEPS, "wait", "wait", "Waits for a signal or for a time."),
+  FAIL(
+      Parent.STEPS,
+      "fail",
+      "fail",
+      "Fails the workflow with an error code: `fail id: \"code\" if condition`."),
   CHILD(
       Parent.STEPS,
       "workflow",
@@ -118,12 +124,7 @@ public enum Clause {
       "Runs another workflow and waits for its end: `workflow id: other { parameters }`."),
 
   AFTER(Parent.STEP, "after", "after", "Steps that must end before this one starts."),
-  IF(
-      Parent.STEP,
-      "if",
-      "if",
-      "Skips a task or a child workflow if this condition does not hold. Put other steps into a"
-          + " `switch`."),
+  IF(Parent.STEP, "if", "if", "Skips the step if this condition does not hold."),
   WITH(Parent.STEP, "with", "", "Options of the step, such as `timeout` and `retry`."),
   UNDO(
       Parent.STEP,
@@ -168,7 +169,7 @@ public enum Clause {
   /** Keywords that only occur inside clauses. */
   public static final Set<String> INNER_KEYWORDS =
       Set.of(
-          "version from key rows failure compensate case else until zone no match error live fail"
+          "version from key rows failure compensate case else until zone no match error live"
               .split(" "));
 
   /** Keywords that are also valid wherever a name is. */

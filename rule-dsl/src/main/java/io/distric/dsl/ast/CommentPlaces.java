@@ -57,6 +57,7 @@ public final class CommentPlaces {
       places.add("input");
       fields("input/", workflow.inputs(), places);
     }
+    workflow.key().ifPresent(_ -> places.add("key"));
     if (!workflow.configuration().isEmpty()) {
       places.add("configuration");
     }
@@ -135,7 +136,7 @@ public final class CommentPlaces {
         }
         case Step.Foreach loop -> steps(at + "/tasks/", loop.steps(), places);
         case Step.Repeat loop -> steps(at + "/tasks/", loop.steps(), places);
-        case Step.Task _, Step.Wait _, Step.Child _ -> {}
+        case Step.Task _, Step.Wait _, Step.Child _, Step.Fail _ -> {}
       }
     }
   }

@@ -19,6 +19,11 @@ public sealed interface Step {
   /** Position in the source. */
   Span span();
 
+  /** The step is skipped unless this is true; empty: it always runs. */
+  default Optional<Expr> condition() {
+    return Optional.empty();
+  }
+
   /** Whether the workflow goes on if the step fails. */
   default boolean optional() {
     return false;
@@ -80,12 +85,24 @@ public sealed interface Step {
    * @param otherwise steps to run if no case is equal
    */
   record Switch(
-      String id, Expr on, List<Case> cases, List<Step> otherwise, List<String> after, Span span)
+      String id,
+      Expr on,
+      List<Case> cases,
+      List<Step> otherwise,
+      List<String> after,
+      Optional<Expr> condition,
+      Span span)
       implements Step {
     public Switch {
       cases = List.copyOf(cases);
       otherwise = List.copyOf(otherwise);
       after = List.copyOf(after);
+    }
+
+    /** Creates a step without a condition. */
+    public Switch(
+        String id, Expr on, List<Case> cases, List<Step> otherwise, List<String> after, Span span) {
+      this(id, on, cases, otherwise, after, Optional.empty(), span);
     }
 
     @Override
@@ -121,11 +138,25 @@ public sealed interface Step {
       List<Step> steps,
       List<String> after,
       boolean optional,
+      Optional<Expr> condition,
       Span span)
       implements Step {
     public Foreach {
       steps = List.copyOf(steps);
       after = List.copyOf(after);
+    }
+
+    /** Creates a step without a condition. */
+    public Foreach(
+        String id,
+        String as,
+        Expr in,
+        Optional<Integer> parallel,
+        List<Step> steps,
+        List<String> after,
+        boolean optional,
+        Span span) {
+      this(id, as, in, parallel, steps, after, optional, Optional.empty(), span);
     }
 
     /** Creates a step whose failure ends the workflow. */
@@ -161,11 +192,25 @@ public sealed interface Step {
       List<Step> steps,
       List<String> after,
       boolean optional,
+      Optional<Expr> condition,
       Span span)
       implements Step {
     public Repeat {
       steps = List.copyOf(steps);
       after = List.copyOf(after);
+    }
+
+    /** Creates a step without a condition. */
+    public Repeat(
+        String id,
+        Expr until,
+        Duration every,
+        int max,
+        List<Step> steps,
+        List<String> after,
+        boolean optional,
+        Span span) {
+      this(id, until, every, max, steps, after, optional, Optional.empty(), span);
     }
 
     /** Creates a step whose failure ends the workflow. */
@@ -189,10 +234,11 @@ public sealed interface Step {
   /**
    * Waits for a signal or for a time.
    *
-   * @param signal name of the signal, or empty
+   * @param signal name of the first signal, or empty
    * @param length duration of the wait, or empty
    * @param timeout maximum time to wait for the signal
    * @param optional whether the workflow goes on if the signal does not arrive in time
+   * @param answer which signals complete the step
    */
   record Wait(
       String id,
@@ -201,10 +247,24 @@ public sealed interface Step {
       Optional<Duration> timeout,
       List<String> after,
       boolean optional,
+      Optional<Expr> condition,
+      Answer answer,
       Span span)
       implements Step {
     public Wait {
       after = List.copyOf(after);
+    }
+
+    /** Creates a step without a condition, which takes any signal with its name. */
+    public Wait(
+        String id,
+        Optional<String> signal,
+        Optional<Expr> length,
+        Optional<Duration> timeout,
+        List<String> after,
+        boolean optional,
+        Span span) {
+      this(id, signal, length, timeout, after, optional, Optional.empty(), Answer.ANY, span);
     }
 
     /** Creates a step whose failure ends the workflow. */
@@ -216,6 +276,61 @@ public sealed interface Step {
         List<String> after,
         Span span) {
       this(id, signal, length, timeout, after, false, span);
+    }
+
+    /** Returns the names of all signals that can complete the step. */
+    public List<String> signals() {
+      return Stream.concat(signal.stream(), answer.others().stream()).toList();
+    }
+  }
+
+  /**
+   * Says which signals complete a {@link Wait}.
+   *
+   * @param others names of further signals; the first one that arrives completes the step
+   * @param where condition that the signal must meet; empty: none
+   * @param roles the sender needs one of these roles; empty: any sender
+   * @param payload declared fields of the payload; empty: any payload
+   */
+  record Answer(
+      List<String> others, Optional<Expr> where, List<String> roles, List<Schema.Field> payload) {
+    /** Any signal with the name of the step. */
+    public static final Answer ANY = new Answer(List.of(), Optional.empty(), List.of(), List.of());
+
+    public Answer {
+      others = List.copyOf(others);
+      roles = List.copyOf(roles);
+      payload = List.copyOf(payload);
+    }
+  }
+
+  /**
+   * Fails the workflow.
+   *
+   * @param code code of the error
+   * @param message message of the error; empty: one that names the step
+   */
+  record Fail(
+      String id,
+      Expr code,
+      Optional<Expr> message,
+      List<String> after,
+      Optional<Expr> condition,
+      Span span)
+      implements Step {
+    /** Maximum length of a code. */
+    public static final int CODE_LENGTH_MAX = 128;
+
+    public Fail {
+      after = List.copyOf(after);
+    }
+
+    /** Returns whether a text can be the code. The engine reserves that of a failed undo. */
+    public static boolean isCode(String text) {
+      return !text.isBlank()
+          && text.length() <= CODE_LENGTH_MAX
+          && text.chars().noneMatch(Character::isISOControl)
+          && !text.equals("compensation_failed");
     }
   }
 

@@ -16,6 +16,9 @@ import java.util.Optional;
  * @param steps the steps in the order of the source; {@link Step#after} contains the edges
  * @param onFailure what happens when a task has failed for good
  * @param output output of the workflow; it can use the input, the message and the results of steps
+ * @param key business key of its instances; empty: the key that the start gives
+ * @param constants the constants and lists of the catalog that it reads, each after those that it
+ *     needs. Empty in files; nodes and tests add them before they run the workflow
  */
 public record Workflow(
     String id,
@@ -26,6 +29,8 @@ public record Workflow(
     List<Step> steps,
     Optional<OnFailure> onFailure,
     List<Expr.Entry> output,
+    Optional<Expr> key,
+    List<Expr.Entry> constants,
     Comments comments,
     Span span)
     implements Commented<Workflow> {
@@ -35,6 +40,34 @@ public record Workflow(
     configuration = List.copyOf(configuration);
     steps = List.copyOf(steps);
     output = List.copyOf(output);
+    constants = List.copyOf(constants);
+  }
+
+  /** A workflow without a key and constants. */
+  public Workflow(
+      String id,
+      String title,
+      List<Schema.Field> inputs,
+      List<Expr.Entry> configuration,
+      Options defaults,
+      List<Step> steps,
+      Optional<OnFailure> onFailure,
+      List<Expr.Entry> output,
+      Comments comments,
+      Span span) {
+    this(
+        id,
+        title,
+        inputs,
+        configuration,
+        defaults,
+        steps,
+        onFailure,
+        output,
+        Optional.empty(),
+        List.of(),
+        comments,
+        span);
   }
 
   /** A workflow without configuration. */
@@ -74,7 +107,35 @@ public record Workflow(
   @Override
   public Workflow withComments(Comments others) {
     return new Workflow(
-        id, title, inputs, configuration, defaults, steps, onFailure, output, others, span);
+        id,
+        title,
+        inputs,
+        configuration,
+        defaults,
+        steps,
+        onFailure,
+        output,
+        key,
+        constants,
+        others,
+        span);
+  }
+
+  /** Returns the workflow with the constants that it reads. */
+  public Workflow withConstants(List<Expr.Entry> read) {
+    return new Workflow(
+        id,
+        title,
+        inputs,
+        configuration,
+        defaults,
+        steps,
+        onFailure,
+        output,
+        key,
+        read,
+        comments,
+        span);
   }
 
   /**

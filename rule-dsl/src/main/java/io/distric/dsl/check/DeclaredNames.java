@@ -9,6 +9,7 @@ import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.source.Suggestion;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,6 +31,7 @@ final class DeclaredNames {
   private final Map<String, List<String>> tables = new HashMap<>();
   private final Macros macros;
   private final Set<String> endpoints = new TreeSet<>();
+  private final WorkflowConstants workflowConstants;
   private final Map<String, Schema> schemas = new TreeMap<>();
   private final Map<String, Workflow> workflows = new TreeMap<>();
 
@@ -50,6 +52,7 @@ final class DeclaredNames {
     tables.keySet().forEach(name -> constants.put(name, Kind.MAP));
     macros = new Macros(model.macros());
     model.endpoints().forEach(endpoint -> endpoints.add(endpoint.name()));
+    workflowConstants = new WorkflowConstants(model);
     model.schemas().forEach(s -> schemas.put(s.name(), s));
     model.workflows().forEach(w -> workflows.put(w.id(), w));
     for (Workflow workflow : model.workflows()) {
@@ -102,6 +105,11 @@ final class DeclaredNames {
 
   Optional<Kind> constant(String name) {
     return Optional.ofNullable(constants.get(name));
+  }
+
+  /** The constants and lists that a workflow reads; none if the macros have errors. */
+  List<Expr.Entry> constantsOf(Workflow workflow) {
+    return macros.areSound() ? workflowConstants.of(workflow) : List.of();
   }
 
   Set<String> constantNames() {

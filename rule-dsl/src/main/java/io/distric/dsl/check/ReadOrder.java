@@ -65,9 +65,9 @@ final class ReadOrder {
 
   private static List<Expr> expressions(Step step) {
     List<Expr> expressions = new ArrayList<>();
+    step.condition().ifPresent(expressions::add);
     switch (step) {
       case Step.Task task -> {
-        task.condition().ifPresent(expressions::add);
         task.params().forEach(entry -> expressions.add(entry.value()));
         task.options().idempotencyKey().ifPresent(expressions::add);
       }
@@ -78,10 +78,11 @@ final class ReadOrder {
       case Step.Foreach loop -> expressions.add(loop.in());
       case Step.Repeat loop -> expressions.add(loop.until());
       case Step.Wait pause -> pause.length().ifPresent(expressions::add);
-      case Step.Child child -> {
-        child.condition().ifPresent(expressions::add);
-        child.params().forEach(entry -> expressions.add(entry.value()));
+      case Step.Fail failure -> {
+        expressions.add(failure.code());
+        failure.message().ifPresent(expressions::add);
       }
+      case Step.Child child -> child.params().forEach(entry -> expressions.add(entry.value()));
     }
     return expressions;
   }

@@ -48,7 +48,8 @@ final class StepNames {
           switch (step) {
             case Step.Task task -> Optional.of(task.type());
             case Step.Wait pause -> pause.signal();
-            case Step.Switch _, Step.Foreach _, Step.Repeat _, Step.Child _ -> Optional.empty();
+            case Step.Switch _, Step.Foreach _, Step.Repeat _, Step.Child _, Step.Fail _ ->
+                Optional.empty();
           };
       general.ifPresent(name -> names.addAll(List.of(workflow.id() + "." + step.id(), name)));
       undo(step)

@@ -41,6 +41,7 @@ final class WorkflowChecker {
   }
 
   void check() {
+    WorkflowConstantChecker.check(workflow, declared, diagnostics);
     workflow.configuration().forEach(this::configured);
     options.check(workflow.defaults(), "", workflow.span());
     workflow.steps().forEach(this::step);
@@ -70,17 +71,20 @@ final class WorkflowChecker {
   private void step(Step step) {
     scope.enter(step.id());
     checkReadableId(step);
+    step.condition().ifPresent(expressions::checkCondition);
     switch (step) {
       case Step.Task task -> task(task);
       case Step.Switch choice -> choice(choice);
       case Step.Foreach loop -> loops.foreach(loop, () -> loop.steps().forEach(this::step));
       case Step.Repeat loop -> loops.repeat(loop, () -> loop.steps().forEach(this::step));
       case Step.Wait pause -> pause(pause);
+      case Step.Fail failure -> new FailChecker(expressions, diagnostics).check(failure);
       case Step.Child child -> child(child);
     }
   }
 
   private void pause(Step.Wait pause) {
+    new AnswerChecker(diagnostics).check(pause);
     Kind length = pause.length().map(expressions::kind).orElse(Kind.DURATION);
     if (!length.canEqual(Kind.DURATION) && !length.canEqual(Kind.TIME)) {
       diagnostics.error(
@@ -104,7 +108,7 @@ final class WorkflowChecker {
   }
 
   private void child(Step.Child child) {
-    child.condition().ifPresent(expressions::checkCondition);
+
     Optional<Workflow> called = declared.workflow(child.workflow());
     if (called.isPresent()) {
       new InputChecker(called.get(), expressions, diagnostics)
@@ -121,7 +125,7 @@ final class WorkflowChecker {
 
   private void task(Step.Task task) {
     checkDeadline(task.id(), task.options(), task.span());
-    task.condition().ifPresent(expressions::checkCondition);
+
     expressions.entries(task.params());
     options.check(task.options(), task.type(), task.span());
     SqlStatements.check(task.type(), task.params(), diagnostics);

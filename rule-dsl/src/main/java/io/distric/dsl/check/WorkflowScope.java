@@ -10,6 +10,7 @@ import io.distric.dsl.source.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -108,17 +109,15 @@ final class WorkflowScope implements Scope {
     if (FIXED_NAMES.contains(head)) {
       return type(path).map(Kind::of).orElse(Kind.ANY);
     }
-    if (declared.constant(head).isPresent()) {
-      // A running instance keeps its version of the workflow, but not of the constants.
-      boolean table = declared.table(head).isPresent();
+    if (declared.table(head).isPresent()) {
+      // A version of a workflow keeps its constants. Tables are too large for this.
       diagnostics.error(
           DiagnosticCode.NOT_IN_WORKFLOW,
           path.span(),
-          "workflow '%s' cannot use %s '%s'"
-              .formatted(workflow.id(), table ? "table" : "constant", head),
-          table
-              ? "look the value up in the rule, and pass it as a parameter"
-              : "pass the value as a parameter, or write it in the workflow");
+          "workflow '%s' cannot use table '%s'".formatted(workflow.id(), head),
+          "look the value up in the rule, and pass it as a parameter");
+    } else if (declared.constant(head).isPresent()) {
+      return path.segments().size() == 1 ? declared.constant(head).orElseThrow() : Kind.ANY;
     } else {
       reportUnknownName(head, path);
     }
@@ -231,6 +230,7 @@ final class WorkflowScope implements Scope {
     List<String> names = new ArrayList<>(FIXED_NAMES);
     names.addAll(graph.ids());
     names.addAll(elements());
+    names.addAll(new TreeSet<>(declared.constantNames()));
     diagnostics.error(
         DiagnosticCode.UNKNOWN_NAME,
         path.span(),

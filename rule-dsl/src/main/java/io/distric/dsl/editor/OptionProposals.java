@@ -54,6 +54,8 @@ final class OptionProposals {
     return switch (key) {
       case "timeout", "deadline", "every" -> "${1:30s}";
       case "retry" -> "{ attempts: ${1:3}, backoff: exponential(${2:1s}, ${3:1m}) }";
+      case "roles" -> "[\"${1:finance}\"]";
+      case "payload" -> "{ ${1:ok}: \"${2:boolean}\" }";
       case "jitter" -> "${1:20%}";
       case "backoff" -> "exponential(${1:1s}, ${2:1m})";
       default -> "";

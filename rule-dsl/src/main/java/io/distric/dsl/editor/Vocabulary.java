@@ -103,6 +103,12 @@ public final class Vocabulary {
               "If an instance with the same `key` runs: `\"wait\"`, `\"skip\"` or `\"replace\"`."),
           new Word("delay", "Time before the start: `10m`."),
           new Word("start_at", "Time of the start, such as `order.pickup_at`."),
+          new Word(
+              "roles",
+              "The sender of the signal of a `wait` needs one of these roles: `[\"finance\"]`."),
+          new Word(
+              "payload", "Fields that the signal of a `wait` must have: `{ ok: \"boolean\" }`."),
+          new Word("message", "Message of the error of a `fail`."),
           new Word("every", "Pause between the repetitions of a `repeat`: `10s`."),
           new Word("max", "Maximum number of repetitions of a `repeat`."),
           new Word(

@@ -225,8 +225,11 @@ record WordInterpreter(DocumentScanner scan) {
     String word = lexeme.text();
     boolean beforeBrace = scan.ahead(1).is("{");
     boolean keyword = lexeme.kind() == Lexeme.Kind.WORD && !block.clause.equals("name");
-    if (keyword && Vocabulary.has(Vocabulary.STEPS, word) && !scan.ahead(1).is(".")) {
+    if (keyword && beginsStep(lexeme)) {
       block.begin("name");
+      block.step = word;
+    } else if (keyword && beginsKey(block, lexeme)) {
+      block.begin("value");
       block.step = word;
     } else if (keyword && beforeBrace && WITH_BLOCK.contains(word)) {
       block.begin(word);
@@ -239,6 +242,20 @@ record WordInterpreter(DocumentScanner scan) {
     } else {
       inStep(block, lexeme);
     }
+  }
+
+  /** A step, a constant or a task type can be called {@code fail}. */
+  private boolean beginsStep(Lexeme lexeme) {
+    return Vocabulary.has(Vocabulary.STEPS, lexeme.text())
+        && !scan.ahead(1).is(".")
+        && (!lexeme.is("fail") || scan.ahead(2).is(":") || scan.isFirstOfLine(lexeme));
+  }
+
+  private boolean beginsKey(OpenBlock block, Lexeme lexeme) {
+    Lexeme before = scan.before();
+    return lexeme.is("key")
+        && block.subject.equals("workflow")
+        && (scan.isFirstOfLine(lexeme) || (before != null && (before.is("{") || before.is("}"))));
   }
 
   private static boolean isAfterStep(String word) {

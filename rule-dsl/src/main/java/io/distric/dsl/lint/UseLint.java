@@ -8,6 +8,7 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.check.Sources.Part;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
@@ -50,7 +51,7 @@ final class UseLint {
     model.constants().forEach(e -> collect(e.value()));
     model.lists().forEach(e -> collect(e.value()));
     model.schemas().forEach(s -> s.match().ifPresent(this::collect));
-    // Workflows cannot use any of these names.
+    model.workflows().forEach(workflow -> used.addAll(WorkflowConstants.names(workflow)));
     model.constants().forEach(e -> checkUsed(Part.CONSTANT, e.key(), e.value().span()));
     model.lists().forEach(e -> checkUsed(Part.LIST, e.key(), e.value().span()));
     model.tables().forEach(t -> checkUsed(Part.TABLE, t.name(), t.span()));

@@ -45,6 +45,11 @@ public final class ModelPrinter {
     return CommentsByPath.commented(printed, declared.comments());
   }
 
+  /** Converts declared fields, such as the payload of a wait. */
+  public static Value.Fields fields(List<Schema.Field> fields) {
+    return SchemaPrinter.fields(fields);
+  }
+
   /** Converts the value of a constant or a list. */
   public static Value constant(Expr value) {
     return Parameters.value(value);

@@ -6,6 +6,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.value.Value;
 import java.util.List;
+import java.util.Optional;
 
 /** Converts a workflow to a map for YAML and JSON, with keys in a fixed order. */
 record WorkflowPrinter(OptionsPrinter options) {
@@ -25,6 +26,7 @@ record WorkflowPrinter(OptionsPrinter options) {
         .put("id", workflow.id())
         .putUnlessEmpty("title", workflow.title())
         .putUnlessEmpty("input", SchemaPrinter.fields(workflow.inputs()))
+        .putIfPresent("key", workflow.key().map(Parameters::value))
         .putUnlessEmpty("configuration", Parameters.entries(workflow.configuration()))
         .putUnlessEmpty("defaults", options.print(workflow.defaults()))
         .put("tasks", steps(workflow.steps()))
@@ -70,15 +72,21 @@ record WorkflowPrinter(OptionsPrinter options) {
                       .done())
               .put("tasks", steps(loop.steps()));
       case Step.Wait pause -> pause(pause, builder);
+      case Step.Fail failure ->
+          builder
+              .put("fail", Parameters.value(failure.code()))
+              .putIfPresent("message", failure.message().map(Parameters::value));
       case Step.Child child ->
           builder
               .put("workflow", child.workflow())
-              .putUnlessEmpty("params", Parameters.entries(child.params()))
-              .putIfPresent("if", child.condition().map(Parameters::expression));
+              .putUnlessEmpty("params", Parameters.entries(child.params()));
     }
-    // Tasks have this key among their options.
-    if (step.optional() && !(step instanceof Step.Task)) {
-      builder.put(Options.OPTIONAL, Value.Bool.TRUE);
+    // Tasks have these keys among their options.
+    if (!(step instanceof Step.Task)) {
+      builder.putIfPresent("if", step.condition().map(Parameters::expression));
+      if (step.optional()) {
+        builder.put(Options.OPTIONAL, Value.Bool.TRUE);
+      }
     }
     return builder.putUnlessEmpty("after", MapBuilder.texts(step.after())).done();
   }
@@ -124,10 +132,19 @@ record WorkflowPrinter(OptionsPrinter options) {
         .put(
             "wait",
             new MapBuilder()
-                .putIfPresent("signal", pause.signal().map(Value.Text::new))
+                .putIfPresent("signal", signals(pause))
                 .putIfPresent("for", pause.length().map(WorkflowPrinter::length))
                 .done())
-        .putIfPresent("timeout", pause.timeout().map(OptionsPrinter::duration));
+        .putIfPresent("timeout", pause.timeout().map(OptionsPrinter::duration))
+        .putIfPresent("where", pause.answer().where().map(Parameters::expression))
+        .putUnlessEmpty("roles", MapBuilder.texts(pause.answer().roles()))
+        .putUnlessEmpty("payload", SchemaPrinter.fields(pause.answer().payload()));
+  }
+
+  private static Optional<Value> signals(Step.Wait pause) {
+    return pause.answer().others().isEmpty()
+        ? pause.signal().map(Value.Text::new)
+        : Optional.of(new Value.Items(MapBuilder.texts(pause.signals())));
   }
 
   private static Value length(Expr length) {

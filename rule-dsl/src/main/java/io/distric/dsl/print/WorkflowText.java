@@ -2,10 +2,12 @@ package io.distric.dsl.print;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.print.LanguageLines.Part;
 import io.distric.dsl.value.Times;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -22,6 +24,8 @@ record WorkflowText(LanguageLines lines) {
           if (!workflow.inputs().isEmpty()) {
             lines.body("input", () -> SchemaText.fields(workflow.inputs(), "input/", lines));
           }
+          lines.printComment("key");
+          workflow.key().ifPresent(key -> lines.line("key " + ExpressionPrinter.print(key)));
           map("configuration", MapText.pairs(workflow.configuration()));
           map("defaults", MapText.options(workflow.defaults()));
           steps(workflow.steps(), "tasks/");
@@ -92,18 +96,56 @@ record WorkflowText(LanguageLines lines) {
             "repeat" + head + until + tail(loop, with),
             () -> steps(loop.steps(), place + "/tasks/"));
       }
-      case Step.Wait pause -> {
-        String what =
-            pause
-                .signal()
-                .map(s -> "signal(" + TextLiterals.literal(s) + ")")
-                .or(() -> pause.length().map(ExpressionPrinter::print))
-                .orElse("0s");
-        List<String> with =
-            pause.timeout().map(t -> "timeout: " + Times.spell(t)).stream().toList();
-        lines.line("wait" + head + what + tail(pause, with));
-      }
+      case Step.Wait pause -> pause("wait" + head, pause);
+      case Step.Fail failure ->
+          lines.clause(
+              "fail" + head + ExpressionPrinter.print(failure.code()),
+              after(failure),
+              condition(failure.condition()),
+              MapText.with(
+                  failure.message().map(it -> "message: " + ExpressionPrinter.print(it)).stream()
+                      .toList()));
     }
+  }
+
+  private void pause(String head, Step.Wait pause) {
+    String what =
+        pause.signal().isPresent()
+            ? "signal(" + texts(pause.signals()) + ")"
+            : pause.length().map(ExpressionPrinter::print).orElse("0s");
+    Step.Answer answer = pause.answer();
+    List<String> with = new ArrayList<>();
+    pause.timeout().ifPresent(t -> with.add("timeout: " + Times.spell(t)));
+    if (pause.condition().isEmpty() && answer.equals(Step.Answer.ANY)) {
+      // Never wrapped: files that are already formatted must stay the same.
+      lines.line(head + what + tail(pause, with));
+      return;
+    }
+    answer.where().ifPresent(it -> with.add("where: " + ExpressionPrinter.print(it)));
+    if (!answer.roles().isEmpty()) {
+      with.add("roles: [" + texts(answer.roles()) + "]");
+    }
+    if (!answer.payload().isEmpty()) {
+      with.add(
+          MapText.map("payload: ", answer.payload().stream().map(WorkflowText::field).toList())
+              .inline());
+    }
+    with.addAll(optional(pause));
+    lines.clause(head + what, after(pause), condition(pause.condition()), MapText.with(with));
+  }
+
+  private static String texts(List<String> texts) {
+    return texts.stream().map(TextLiterals::literal).collect(Collectors.joining(", "));
+  }
+
+  private static String field(Schema.Field field) {
+    String type = TextLiterals.literal(SchemaText.type(field.type()));
+    return PrintedNames.key(field.name() + (field.optional() ? "?" : ""))
+        + ": "
+        + field
+            .fallback()
+            .map(it -> "{ type: " + type + ", default: " + ExpressionPrinter.print(it) + " }")
+            .orElse(type);
   }
 
   private void cases(Step.Switch choice, String place) {
@@ -151,6 +193,7 @@ record WorkflowText(LanguageLines lines) {
   private static String tail(Step step, List<String> with) {
     List<String> options = Stream.concat(with.stream(), optional(step).stream()).toList();
     return after(step).map(p -> " " + p.inline()).orElse("")
+        + condition(step.condition()).map(p -> " " + p.inline()).orElse("")
         + MapText.with(options).map(p -> " " + p.inline()).orElse("");
   }
 }

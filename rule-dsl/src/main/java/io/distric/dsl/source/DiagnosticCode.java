@@ -99,6 +99,11 @@ public enum DiagnosticCode {
   ENDLESS_WORKFLOWS("R416", "a workflow starts itself"),
 
   VALUE_IN_SQL("R417", "a value becomes a part of an SQL statement"),
+  BAD_ROLE("R435", "invalid name of a role"),
+  WAIT_WITHOUT_SIGNAL("R436", "the option needs a wait for a signal"),
+  PAYLOAD_DEFAULT("R437", "a field of a payload has a default"),
+  BAD_ERROR_CODE("R438", "invalid error code"),
+  WORKFLOW_CONSTANTS_TOO_LARGE("R439", "the constants of a workflow are too large"),
   DECLARED_TWICE("R501", "an id is declared twice"),
   OWNED("R502", "the item belongs to another owner"),
   BAD_PARAMETERS("R503", "the task does not accept a parameter"),

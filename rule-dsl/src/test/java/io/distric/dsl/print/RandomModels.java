@@ -238,6 +238,8 @@ final class RandomModels {
         steps(2),
         maybe(() -> new Workflow.OnFailure(random.nextBoolean(), steps(1), Span.NONE)),
         exprs.entries(2),
+        maybe(() -> exprs.expr(2)),
+        List.of(),
         Comments.NONE,
         Span.NONE);
   }
@@ -249,7 +251,7 @@ final class RandomModels {
   private Step step(int depth) {
     String id = "s" + random.nextInt(100);
     List<String> after = exprs.list(exprs::name);
-    return switch (depth == 0 ? 0 : random.nextInt(7)) {
+    return switch (depth == 0 ? 0 : random.nextInt(8)) {
       case 1 ->
           new Step.Switch(
               id,
@@ -264,6 +266,7 @@ final class RandomModels {
                           steps(depth - 1))),
               steps(depth - 1),
               after,
+              maybe(() -> exprs.expr(2)),
               Span.NONE);
       case 2 ->
           new Step.Foreach(
@@ -274,6 +277,7 @@ final class RandomModels {
               steps(depth - 1),
               after,
               random.nextBoolean(),
+              maybe(() -> exprs.expr(2)),
               Span.NONE);
       case 3 ->
           new Step.Repeat(
@@ -284,8 +288,10 @@ final class RandomModels {
               steps(depth - 1),
               after,
               random.nextBoolean(),
+              maybe(() -> exprs.expr(2)),
               Span.NONE);
       case 4 -> pause(id, after);
+      case 6 -> failure(id, after);
       case 5 ->
           new Step.Child(
               id,
@@ -297,6 +303,16 @@ final class RandomModels {
               Span.NONE);
       default -> task(id, after);
     };
+  }
+
+  private Step failure(String id, List<String> after) {
+    return new Step.Fail(
+        id,
+        exprs.expr(1),
+        maybe(() -> exprs.expr(1)),
+        after,
+        maybe(() -> exprs.expr(2)),
+        Span.NONE);
   }
 
   private Step pause(String id, List<String> after) {
@@ -312,7 +328,22 @@ final class RandomModels {
         maybe(this::length),
         after,
         random.nextBoolean(),
+        maybe(() -> exprs.expr(2)),
+        signal.isEmpty()
+            ? Step.Answer.ANY
+            : new Step.Answer(
+                exprs.list(exprs::name),
+                maybe(() -> exprs.expr(2)),
+                exprs.list(exprs::name),
+                payload()),
         Span.NONE);
+  }
+
+  /** The fields of a payload have no defaults. */
+  private List<Schema.Field> payload() {
+    return fields(1).stream()
+        .map(it -> new Schema.Field(it.name(), it.type(), it.optional(), Optional.empty()))
+        .toList();
   }
 
   private Step task(String id, List<String> after) {

@@ -69,7 +69,7 @@ class RoundTripTest {
       assertEquals(model, fromYaml.model(), yaml);
       assertFalse(fromJson.hasErrors(), json);
       assertEquals(model, fromJson.model(), json);
-      assertFalse(fromLanguage.hasErrors(), language);
+      assertFalse(fromLanguage.hasErrors(), () -> fromLanguage.diagnostics() + "\n" + language);
       assertEquals(model, fromLanguage.model(), language);
       assertEquals(language, LanguagePrinter.print(fromLanguage.model()));
       assertEquals(yaml, FileFormat.YAML.print(fromYaml.model()));

@@ -3,6 +3,7 @@ package io.distric.access;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param roles roles of its key
  * @param events filter for the events that it may follow: required values by name, such as {@code
  *     topic}; empty: all
+ * @param namedRoles roles that users have named; they only allow to answer waits with these roles
  */
-public record Client(String name, Set<Role> roles, Map<String, String> events) {
+public record Client(
+    String name, Set<Role> roles, Map<String, String> events, Set<String> namedRoles) {
 
   /**
    * A client whose key this node cannot check at the moment. It has no roles, and its requests are
@@ -31,11 +34,22 @@ public record Client(String name, Set<Role> roles, Map<String, String> events) {
   public Client {
     roles = Set.copyOf(roles);
     events = Map.copyOf(events);
+    namedRoles = Set.copyOf(namedRoles);
+  }
+
+  /** A client without named roles. */
+  public Client(String name, Set<Role> roles, Map<String, String> events) {
+    this(name, roles, events, Set.of());
   }
 
   /** A client that may follow all events, if its roles allow this. */
   public Client(String name, Set<Role> roles) {
     this(name, roles, Map.of());
+  }
+
+  /** Returns its built-in and named roles as users write them. */
+  public List<String> roleWords() {
+    return Role.words(roles, namedRoles);
   }
 
   /** Returns whether the client has one of some roles. */

@@ -1,11 +1,14 @@
 package io.distric.access;
 
+import io.distric.dsl.source.Suggestion;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Permission of a client. The description of the HTTP API lists the roles for each route. */
 public enum Role {
@@ -45,8 +48,25 @@ public enum Role {
     return Arrays.stream(values()).filter(role -> role.word().equals(word)).findFirst();
   }
 
+  /** Returns a warning if a named role looks like a misspelt built-in one. */
+  public static Optional<String> confusion(String word) {
+    List<String> builtIn = words(all(), Set.of());
+    return builtIn.contains(word)
+        ? Optional.empty()
+        : Suggestion.nearest(word, builtIn)
+            .map(
+                near ->
+                    "the role '%s' only allows to answer waits with this role; did you mean %s?"
+                        .formatted(word, near));
+  }
+
   public static Set<Role> all() {
     return EnumSet.allOf(Role.class);
+  }
+
+  /** Returns built-in roles in their order, and then named ones alphabetically. */
+  static List<String> words(Set<Role> roles, Set<String> named) {
+    return Stream.concat(roles.stream().sorted().map(Role::word), named.stream().sorted()).toList();
   }
 
   /** Lists roles for a message, such as {@code client, viewer}. */

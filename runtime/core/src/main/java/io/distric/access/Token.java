@@ -1,5 +1,6 @@
 package io.distric.access;
 
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Set;
  * @param createdBy name of the client that created it
  * @param expiresAt time from which it is invalid, in milliseconds since the epoch; 0: never
  * @param usedAt approximate time of its last use in milliseconds since the epoch; 0: never
+ * @param namedRoles see {@link Client#namedRoles}
  */
 public record Token(
     String id,
@@ -22,10 +24,30 @@ public record Token(
     long createdAt,
     String createdBy,
     long expiresAt,
-    long usedAt) {
+    long usedAt,
+    Set<String> namedRoles) {
 
   public Token {
     roles = Set.copyOf(roles);
+    namedRoles = Set.copyOf(namedRoles);
+  }
+
+  /** A key without named roles. */
+  public Token(
+      String id,
+      String client,
+      Set<Role> roles,
+      String hash,
+      long createdAt,
+      String createdBy,
+      long expiresAt,
+      long usedAt) {
+    this(id, client, roles, hash, createdAt, createdBy, expiresAt, usedAt, Set.of());
+  }
+
+  /** Returns its built-in and named roles as users write them. */
+  public List<String> roleWords() {
+    return Role.words(roles, namedRoles);
   }
 
   /** Returns whether the key is invalid because of its age. */
@@ -34,6 +56,6 @@ public record Token(
   }
 
   Token used(long when) {
-    return new Token(id, client, roles, hash, createdAt, createdBy, expiresAt, when);
+    return new Token(id, client, roles, hash, createdAt, createdBy, expiresAt, when, namedRoles);
   }
 }

@@ -1,6 +1,9 @@
 package io.distric.api;
 
 import io.distric.command.TaggedFields;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Value;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
@@ -19,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param createdBefore upper limit of the time of creation, exclusive
  * @param taskStatuses the instance has a task with one of these statuses; empty: no condition
  * @param parent the instance that runs it, see {@link InstanceRecord#parent}. If this is null, the
- *     elements and rounds of loops do not match
+ *     elements and rounds of loops match only with {@code waitingFor}
  * @param businessKey business key of the instance
+ * @param waitingFor name of a signal for which a step of the instance waits
  */
 public record InstanceFilter(
     Set<Status> statuses,
@@ -32,7 +36,8 @@ public record InstanceFilter(
     long createdBefore,
     Set<Status> taskStatuses,
     @Nullable UUID parent,
-    @Nullable String businessKey) {
+    @Nullable String businessKey,
+    @Nullable String waitingFor) {
 
   /** Selects all instances. */
   public static final InstanceFilter ALL =
@@ -41,6 +46,32 @@ public record InstanceFilter(
   public InstanceFilter {
     statuses = copy(statuses);
     taskStatuses = copy(taskStatuses);
+  }
+
+  /** Creates a filter without a condition for signals. */
+  public InstanceFilter(
+      Set<Status> statuses,
+      @Nullable String workflow,
+      @Nullable String ruleId,
+      @Nullable String messageId,
+      @Nullable String errorCode,
+      long createdFrom,
+      long createdBefore,
+      Set<Status> taskStatuses,
+      @Nullable UUID parent,
+      @Nullable String businessKey) {
+    this(
+        statuses,
+        workflow,
+        ruleId,
+        messageId,
+        errorCode,
+        createdFrom,
+        createdBefore,
+        taskStatuses,
+        parent,
+        businessKey,
+        null);
   }
 
   /** Returns the filter that selects the open instances of a workflow. */
@@ -67,6 +98,7 @@ public record InstanceFilter(
         && instance.createdAt() >= createdFrom
         && instance.createdAt() < createdBefore
         && matchesParent(instance.parent())
+        && (waitingFor == null || waitsFor(instance, waitingFor))
         && (businessKey == null
             || businessKey.equals(instance.fields().text(TaggedFields.Field.BUSINESS_KEY)))
         && (taskStatuses.isEmpty()
@@ -74,6 +106,19 @@ public record InstanceFilter(
   }
 
   private boolean matchesParent(InstanceRecord.@Nullable Parent of) {
-    return parent == null ? of == null || !of.part() : of != null && parent.equals(of.instance());
+    return parent == null
+        ? of == null || !of.part() || waitingFor != null
+        : of != null && parent.equals(of.instance());
+  }
+
+  private static boolean waitsFor(InstanceRecord instance, String signal) {
+    String awaited = instance.fields().text(TaggedFields.Field.AWAITED_SIGNALS);
+    return awaited != null
+        && Json.trusted(awaited.getBytes(StandardCharsets.UTF_8)) instanceof Value.Items(var all)
+        && all.stream()
+            .anyMatch(
+                each ->
+                    each instanceof Value.Fields(var fields)
+                        && new Value.Text(signal).equals(fields.get("name")));
   }
 }

@@ -52,6 +52,10 @@ public final class InstanceJson {
       out.name("starts_at").timeOrNothing(Long.parseLong(startsAt));
     }
     out.optional("waiting_for", instance.fields().text(TaggedFields.Field.WAITING_FOR));
+    String awaited = instance.fields().text(TaggedFields.Field.AWAITED_SIGNALS);
+    if (awaited != null) {
+      out.name("awaited_signals").raw(awaited.getBytes(StandardCharsets.UTF_8));
+    }
     out.name("input").raw(instance.input());
     ReceiptJson.violations(
         out, ViolationText.read(instance.fields().text(TaggedFields.Field.VIOLATIONS)));

@@ -234,6 +234,17 @@ public enum ProblemCode implements ProblemKind {
       "Only an open instance can be cancelled. The detail gives the status of this one."),
   NOT_POSSIBLE(
       3007, 409, "Not possible in this state", "The detail says what prevents the operation."),
+  ANSWER_NOT_ALLOWED(
+      3020,
+      403,
+      "Sender may not answer",
+      "The step that waits for this signal has roles. Send the signal with a key or certificate"
+          + " that has one of them."),
+  BAD_SIGNAL_PAYLOAD(
+      3021,
+      422,
+      "Invalid payload of a signal",
+      "The step that waits for this signal declares a payload. The detail names the wrong fields."),
   BAD_FRAME(
       4001,
       400,

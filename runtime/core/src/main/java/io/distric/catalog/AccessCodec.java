@@ -10,9 +10,12 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Encodes access keys and the audit log, in log entries and snapshots. {@link ReviewCodec} encodes
@@ -24,6 +27,9 @@ final class AccessCodec {
   private static final int CREATE = 1;
   private static final int REVOKE = 2;
   private static final int USE = 3;
+
+  /** Marks a named role, so that it never becomes a built-in role that a later release adds. */
+  private static final String NAMED = "+";
 
   private AccessCodec() {}
 
@@ -72,8 +78,10 @@ final class AccessCodec {
   private static void write(DataOutputStream out, Token token) throws IOException {
     FieldCodec.write(out, token.id());
     FieldCodec.write(out, token.client());
-    FieldCodec.writeAll(
-        out, EnumSet.copyOf(token.roles()), (to, role) -> FieldCodec.write(to, role.word()));
+    Stream<String> named = token.namedRoles().stream().sorted().map(role -> NAMED + role);
+    List<String> roles =
+        Stream.concat(token.roles().stream().sorted().map(Role::word), named).toList();
+    FieldCodec.writeAll(out, roles, FieldCodec::write);
     FieldCodec.write(out, token.hash());
     out.writeLong(token.createdAt());
     FieldCodec.write(out, token.createdBy());
@@ -82,21 +90,30 @@ final class AccessCodec {
   }
 
   private static Token readToken(DataInputStream in) throws IOException {
+    String id = FieldCodec.read(in);
+    String client = FieldCodec.read(in);
+    Set<Role> roles = EnumSet.noneOf(Role.class);
+    Set<String> named = new HashSet<>();
+    for (String word : FieldCodec.readAll(in, FieldCodec::read)) {
+      if (word.startsWith(NAMED)) {
+        named.add(word.substring(NAMED.length()));
+      } else {
+        roles.add(
+            Role.find(word)
+                .orElseThrow(
+                    () -> new UnknownEntryException("an access key has the role '" + word + "'")));
+      }
+    }
     return new Token(
-        FieldCodec.read(in),
-        FieldCodec.read(in),
-        Set.copyOf(FieldCodec.readAll(in, AccessCodec::readRole)),
-        FieldCodec.read(in),
-        in.readLong(),
+        id,
+        client,
+        roles,
         FieldCodec.read(in),
         in.readLong(),
-        in.readLong());
-  }
-
-  private static Role readRole(DataInputStream in) throws IOException {
-    String word = FieldCodec.read(in);
-    return Role.find(word)
-        .orElseThrow(() -> new UnknownEntryException("an access key has the role '" + word + "'"));
+        FieldCodec.read(in),
+        in.readLong(),
+        in.readLong(),
+        named);
   }
 
   private static void write(DataOutputStream out, AuditRecord record) throws IOException {

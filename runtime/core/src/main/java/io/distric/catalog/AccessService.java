@@ -87,6 +87,11 @@ public final class AccessService {
     if (!isAvailable()) {
       return Optional.of(upgradeUnfinished("access keys"));
     }
+    if (change instanceof TokenChange.Create(Token token)
+        && !token.namedRoles().isEmpty()
+        && !upgrade.allowsNamedRoles()) {
+      return Optional.of(upgradeUnfinished("keys with named roles"));
+    }
     return write(author, what, change);
   }
 
@@ -169,7 +174,7 @@ public final class AccessService {
       return null;
     }
     used(token);
-    return new Client(token.client(), token.roles());
+    return new Client(token.client(), token.roles(), Map.of(), token.namedRoles());
   }
 
   /** Notes that a key was used. Stores this at most once an hour. Does not block. */

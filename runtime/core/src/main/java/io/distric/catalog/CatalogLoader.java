@@ -10,10 +10,8 @@ import io.distric.dsl.check.WorkflowCalls;
 import io.distric.dsl.match.Matcher;
 import io.distric.message.ProtobufTypes;
 import io.distric.telemetry.Health;
-import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
@@ -177,7 +175,7 @@ final class CatalogLoader {
       ready = compile(ready.model, version.version(), version.root());
     }
     long now = clock.millis();
-    Map<String, Entry.Definition> workflows = workflows(view, old);
+    Map<String, Entry.Definition> workflows = workflows(view, ready.model, old);
     reference.set(
         new ActiveCatalog(
             version.version(),
@@ -206,18 +204,11 @@ final class CatalogLoader {
   }
 
   /** Returns the workflows. Reuses those of the active catalog if their chunks did not change. */
-  private Map<String, Entry.Definition> workflows(CatalogView view, ActiveCatalog old) {
-    if (hasActiveChunks(view, ItemKind.WORKFLOW)) {
-      return old.workflows();
-    }
-    Map<String, Entry.Definition> workflows = new HashMap<>();
-    for (CatalogItem item :
-        CatalogItems.current(view).page(ItemKind.WORKFLOW, "", Integer.MAX_VALUE)) {
-      byte[] text = language.source(List.of(item)).text().getBytes(StandardCharsets.UTF_8);
-      String id = item.key().id();
-      workflows.put(id, new Entry.Definition(id, item.version(), text));
-    }
-    return workflows;
+  private Map<String, Entry.Definition> workflows(
+      CatalogView view, Model model, ActiveCatalog old) {
+    return hasActiveChunks(view, ItemKind.WORKFLOW)
+        ? old.workflows()
+        : WorkflowDefinitions.of(CatalogItems.current(view), model, language);
   }
 
   /** Returns the Protobuf types. Reuses those of the active catalog like {@link #workflows}. */

@@ -63,6 +63,7 @@ final class ChangePlanner {
     add(change);
     RefusedException.ifErrors(diagnostics);
     Model model = edits.isEmpty() ? baseModel : checked();
+    WorkflowDefinitions.renewIfConstantsDiffer(baseModel, model, edits);
     return new ChangePlan(
         edits.byKey(), edits.changes(), model, diagnostics, files, notes.toStore(!edits.isEmpty()));
   }

@@ -8,6 +8,7 @@ import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.expand.WorkflowConstants;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -44,6 +45,24 @@ record Construct(
           step(EngineFeature.ALL_STEPS, "repeat", Step.Repeat.class::isInstance),
           step(EngineFeature.ALL_STEPS, "wait", Step.Wait.class::isInstance),
           step(EngineFeature.ALL_STEPS, "a child workflow", Step.Child.class::isInstance),
+          step(EngineFeature.CONDITIONS_AND_FAIL, "fail", Step.Fail.class::isInstance),
+          step(
+              EngineFeature.CONDITIONS_AND_FAIL,
+              "'if' on a wait, a loop or a switch",
+              step ->
+                  step.condition().isPresent()
+                      && !(step instanceof Step.Task || step instanceof Step.Child)),
+          step(
+              EngineFeature.APPROVALS,
+              "the option 'roles' or 'payload'",
+              step ->
+                  step instanceof Step.Wait wait
+                      && !(wait.answer().roles().isEmpty() && wait.answer().payload().isEmpty())),
+          item(
+              EngineFeature.WORKFLOW_CONSTANTS,
+              "a constant",
+              Workflow.class,
+              workflow -> !WorkflowConstants.names(workflow).isEmpty()),
           step(EngineFeature.OPTIONAL_STEPS, "the option 'optional'", Step::optional),
           action(EngineFeature.REPLIES, "reply", Effect.Reply.class),
           action(EngineFeature.REPLIES, "add", Effect.Add.class),

@@ -35,6 +35,15 @@ final class ItemEdits {
     }
   }
 
+  /** Gives an item a new version with the same content, unless the change has edited it. */
+  void renew(ItemKey key) {
+    if (!edits.containsKey(key)) {
+      base.find(key)
+          .ifPresent(
+              item -> put(key, Optional.of(item), item.origin(), item.createdAt(), item.content()));
+    }
+  }
+
   /** Restores an item of an earlier catalog version. */
   void restore(CatalogItem old) {
     Optional<CatalogItem> existing = base.find(old.key());

@@ -70,7 +70,7 @@ public final class TaskChecker {
         }
         case Step.Foreach it -> steps(it.steps());
         case Step.Repeat it -> steps(it.steps());
-        case Step.Wait _, Step.Child _ -> {
+        case Step.Wait _, Step.Child _, Step.Fail _ -> {
           // These steps have no task of their own.
         }
       }

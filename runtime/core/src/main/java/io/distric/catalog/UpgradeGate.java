@@ -32,6 +32,11 @@ final class UpgradeGate {
     return available.test(EngineFeature.OPERATOR_COMMANDS);
   }
 
+  /** Returns whether all coordinators can read keys with named roles. */
+  boolean allowsNamedRoles() {
+    return available.test(EngineFeature.APPROVALS);
+  }
+
   /** Checks the items that a change creates or updates. Deletions always pass. */
   void check(ChangePlan plan) throws RefusedException {
     if (!available.test(EngineFeature.LARGE_CATALOG_ITEMS)) {

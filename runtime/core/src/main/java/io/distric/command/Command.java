@@ -207,6 +207,7 @@ public sealed interface Command {
    * @param sender name of the client that sends it
    * @param key idempotency key, or null; see {@link EngineFeature#SIGNAL_KEYS}
    * @param businessKey the business key by which the client has selected the instance, or null
+   * @param roles roles of the sender, see {@link EngineFeature#APPROVALS}
    */
   record SendSignal(
       UUID instance,
@@ -214,8 +215,24 @@ public sealed interface Command {
       byte[] payload,
       String sender,
       @Nullable String key,
-      @Nullable String businessKey)
+      @Nullable String businessKey,
+      List<String> roles)
       implements Command {
+
+    public SendSignal {
+      roles = List.copyOf(roles);
+    }
+
+    /** Creates the command for a sender without roles. */
+    public SendSignal(
+        UUID instance,
+        String name,
+        byte[] payload,
+        String sender,
+        @Nullable String key,
+        @Nullable String businessKey) {
+      this(instance, name, payload, sender, key, businessKey, List.of());
+    }
 
     /** Creates the command for a signal without an idempotency key. */
     public SendSignal(UUID instance, String name, byte[] payload, String sender) {

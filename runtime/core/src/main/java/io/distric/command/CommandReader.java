@@ -85,7 +85,8 @@ final class CommandReader {
       UUID instance, String name, byte[] payload, String sender, TaggedFields fields) {
     String key = fields.text(TaggedFields.Field.SIGNAL_KEY);
     String businessKey = fields.text(TaggedFields.Field.BUSINESS_KEY);
-    return new Command.SendSignal(instance, name, payload, sender, key, businessKey);
+    return new Command.SendSignal(
+        instance, name, payload, sender, key, businessKey, SenderRoles.of(fields));
   }
 
   private long leaseMillis(TaggedFields fields) {

@@ -91,6 +91,7 @@ final class CommandWriter {
     if (command instanceof Command.SendSignal signal) {
       return TaggedFields.NONE
           .with(TaggedFields.Field.SIGNAL_KEY, signal.key())
+          .with(TaggedFields.Field.ROLES, SenderRoles.toText(signal.roles()))
           .with(TaggedFields.Field.BUSINESS_KEY, signal.businessKey());
     }
     return command instanceof Command.AcceptMessage accept ? accept.fields() : TaggedFields.NONE;

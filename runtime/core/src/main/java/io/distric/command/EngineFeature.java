@@ -186,6 +186,15 @@ public enum EngineFeature {
   /** The built-in tasks of {@link TaskOwners#TYPES} run, unless their names belong to users. */
   TASK_OWNERS(6),
 
+  /** A wait can need roles of the sender and declare a payload. Keys can have named roles. */
+  APPROVALS(6),
+
+  /** Each step can have a condition, and a step can fail its workflow. */
+  CONDITIONS_AND_FAIL(6),
+
+  /** A version of a workflow contains the constants that it reads. */
+  WORKFLOW_CONSTANTS(6),
+
   /** A signal with an idempotency key has its effect once. */
   SIGNAL_KEYS(6),
 

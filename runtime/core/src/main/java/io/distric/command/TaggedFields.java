@@ -62,6 +62,10 @@ public final class TaggedFields {
     SIGNALS(50, true),
     /** The business key that a child workflow declares. Its outer instance can have another one. */
     CHILD_KEY(51, true),
+    /** The roles of the sender of a signal, see {@link SenderRoles}. Older levels ignore it. */
+    ROLES(85),
+    /** The signals for which an open instance waits as a JSON list, in query results. */
+    AWAITED_SIGNALS(86),
     /** Why an open instance has not started, in query results. */
     WAITING_FOR(16),
     /** The business key of an instance. */

@@ -2,6 +2,7 @@ package io.distric.partition;
 
 import io.distric.command.Entry;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
@@ -21,7 +22,7 @@ public final class DefinitionReader {
   public static Workflow read(Entry.Definition definition) {
     String name = definition.workflow() + ".json";
     String text = new String(definition.source(), StandardCharsets.UTF_8);
-    ReadResult result = READER.readWorkflow(new SourceText(name, text));
+    ReadResult result = READER.read(new SourceText(name, text));
     for (Diagnostic diagnostic : result.diagnostics()) {
       if (diagnostic.severity() == Severity.ERROR) {
         throw new BadDefinitionException(name + ": " + diagnostic.message());
@@ -30,6 +31,6 @@ public final class DefinitionReader {
     if (result.model().workflows().isEmpty()) {
       throw new BadDefinitionException(name + " has no workflow");
     }
-    return result.model().workflows().getFirst();
+    return new WorkflowConstants(result.model()).bind(result.model().workflows().getFirst());
   }
 }

@@ -235,7 +235,9 @@ public final class PartitionQueries implements InstanceQueries {
   private HistoryStore.Newest finished(InstanceFilter filter, UUID before, String since, int limit)
       throws IOException {
     boolean onlyOpen =
-        !filter.statuses().isEmpty() && filter.statuses().stream().noneMatch(Status::terminal);
+        filter.waitingFor() != null
+            || (!filter.statuses().isEmpty()
+                && filter.statuses().stream().noneMatch(Status::terminal));
     return onlyOpen
         ? new HistoryStore.Newest(List.of(), null, "")
         : history.newest(filter, before, since, limit);

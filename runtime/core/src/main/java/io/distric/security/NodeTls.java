@@ -5,6 +5,7 @@ import io.distric.access.EndpointClients;
 import io.distric.access.Role;
 import io.distric.config.NodeConfig;
 import io.distric.config.TlsConfig;
+import io.distric.dsl.ast.RoleNames;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -17,6 +18,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -27,6 +29,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * TLS for the connections of a node: its certificate, the authorities that it trusts, and the roles
@@ -34,13 +38,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeTls {
 
+  private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
+
   private final TlsConfig config;
   private final CertificateFiles files;
 
   private final List<ClientRole> clients;
 
   /** Clients with a name that matches the pattern have the role. */
-  private record ClientRole(Role role, String pattern) {}
+  private record ClientRole(String role, String pattern) {}
 
   private NodeTls(TlsConfig config, CertificateFiles files, List<ClientRole> clients) {
     this.config = config;
@@ -56,10 +62,7 @@ public final class NodeTls {
    */
   public static Optional<NodeTls> open(NodeConfig config) throws IOException {
     if (config.tls().enabled()) {
-      List<ClientRole> clients = new ArrayList<>();
-      for (String part : config.tls().clientRoles()) {
-        clients.add(clientRole(part));
-      }
+      List<ClientRole> clients = clientRoles(config.tls().clientRoles());
       return Optional.of(new NodeTls(config.tls(), CertificateFiles.open(config.tls()), clients));
     }
     if (config.http().tls()) {
@@ -73,17 +76,33 @@ public final class NodeTls {
     return Optional.empty();
   }
 
-  private static ClientRole clientRole(String part) throws IOException {
-    int equals = part.indexOf('=');
-    Optional<Role> role = Role.find(part.substring(0, Math.max(0, equals)).strip());
-    if (role.isEmpty()) {
-      throw new IOException(
-          "tls.clients: '%s' does not begin with a role, as in client=*.apps.example.com; the roles"
-                  .formatted(part)
-              + " are "
-              + Role.words(Role.all()));
+  /** A named role alone allows nothing, so it is probably a misspelt built-in one. */
+  private static List<ClientRole> clientRoles(List<String> parts) throws IOException {
+    List<ClientRole> clients = new ArrayList<>();
+    for (String part : parts) {
+      int equals = part.indexOf('=');
+      String role = part.substring(0, Math.max(0, equals)).strip();
+      if (!RoleNames.isValid(role)) {
+        throw withoutRole(part);
+      }
+      clients.add(new ClientRole(role, part.substring(equals + 1).strip()));
     }
-    return new ClientRole(role.get(), part.substring(equals + 1).strip());
+    if (!parts.isEmpty() && clients.stream().allMatch(each -> Role.find(each.role()).isEmpty())) {
+      throw withoutRole(parts.getFirst());
+    }
+    for (ClientRole each : clients) {
+      Role.confusion(each.role()).ifPresent(warning -> LOG.warn("tls.clients: {}", warning));
+    }
+    return clients;
+  }
+
+  private static IOException withoutRole(String part) {
+    return new IOException(
+        "tls.clients: '%s' does not begin with a role, as in client=*.apps.example.com; the roles"
+                .formatted(part)
+            + " are "
+            + Role.words(Role.all())
+            + ", and besides these your own names in lower case");
   }
 
   /**
@@ -152,13 +171,14 @@ public final class NodeTls {
 
   /**
    * Returns the client on the other side of a connection, or null if its certificate gives it no
-   * role.
+   * built-in role.
    *
    * @param session session of the connection; null if it has no TLS
    */
   public @Nullable Client client(@Nullable SSLSession session) {
     List<String> names = names(session);
     Set<Role> roles = EnumSet.noneOf(Role.class);
+    Set<String> named = new TreeSet<>();
     // Sorted, because a renewed certificate can have the same names in another order.
     SortedSet<String> matching = new TreeSet<>();
     for (ClientRole each : clients) {
@@ -166,12 +186,17 @@ public final class NodeTls {
         // A common name can be any text, also the client name of an endpoint.
         if (EndpointClients.endpoint(name) == null
             && CertificateNames.match(List.of(each.pattern()), List.of(name))) {
-          roles.add(each.role());
-          matching.add(name);
+          Optional<Role> role = Role.find(each.role());
+          if (role.isPresent()) {
+            roles.add(role.get());
+            matching.add(name);
+          } else {
+            named.add(each.role());
+          }
         }
       }
     }
-    return roles.isEmpty() ? null : new Client(matching.getFirst(), roles);
+    return roles.isEmpty() ? null : new Client(matching.getFirst(), roles, Map.of(), named);
   }
 
   /** The names in the certificate of the other side. */

@@ -76,7 +76,7 @@ final class EarlierEffects {
       case PlanNode.Repeat loop ->
           Arrays.stream(loop.body().nodes).anyMatch(EarlierEffects::mayHaveUndo);
       case PlanNode.RunWorkflow _ -> true;
-      case PlanNode.Wait _, PlanNode.Choose _ -> false;
+      case PlanNode.Wait _, PlanNode.Choose _, PlanNode.Fail _ -> false;
     };
   }
 }

@@ -249,6 +249,7 @@ final class Flow {
       case PlanNode.RunTask _ -> instance.ready(node.ordinal());
       case PlanNode.RunNested work -> NestedSteps.start(instance, node, work, ended);
       case PlanNode.Wait work -> Waits.start(instance, node, work);
+      case PlanNode.Fail work -> Failures.start(instance, node, work);
       case PlanNode.Choose choice -> {
         choose(instance, node, choice);
         ended.add(node.ordinal());

@@ -44,7 +44,7 @@ final class FollowUps {
   void decide(Decision decision, InstanceState target, FollowUp followUp, boolean pauses) {
     if (followUp instanceof FollowUp.TakeKept) {
       // This changes the target, or one of its nested instances.
-      RuleSignals.handOver(decision, target, state.keptSignals);
+      RuleSignals.handOver(decision, target, state);
       return;
     }
     InstanceDraft instance = decision.draft(target);
@@ -104,7 +104,7 @@ final class FollowUps {
       }
     }
     if (signal != null) {
-      Waits.complete(instance, ordinal, signal);
+      Waits.complete(state, instance, ordinal, signal);
     }
   }
 }

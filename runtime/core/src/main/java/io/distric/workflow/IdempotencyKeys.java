@@ -100,7 +100,7 @@ final class IdempotencyKeys {
       case PlanNode.RunWorkflow child ->
           !Arrays.equals(child.input().bind(now), child.input().bind(first));
       case PlanNode.Foreach loop -> !loop.in().evaluate(now).equals(loop.in().evaluate(first));
-      case PlanNode.Repeat _, PlanNode.Wait _, PlanNode.Choose _ -> false;
+      case PlanNode.Repeat _, PlanNode.Wait _, PlanNode.Choose _, PlanNode.Fail _ -> false;
     };
   }
 

@@ -3,6 +3,7 @@ package io.distric.workflow;
 import io.distric.api.InstanceFilter;
 import io.distric.api.Status;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -15,9 +16,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ids of the open instances, sorted, in groups by workflow and status. The index is derived
- * from the instances: no decision reads it, and no snapshot contains it. Not thread-safe; queries
- * change it too.
+ * The ids of the open instances, sorted, in groups by workflow, status and awaited signals. The
+ * index is derived from the instances: no decision reads it, and no snapshot contains it. Not
+ * thread-safe; queries change it too.
  *
  * <p>An instance that has changed is first kept in an unsorted list. It enters its group when that
  * list is full or a query arrives. So most instances that end quickly are never sorted.
@@ -43,16 +44,28 @@ final class InstanceIndex {
    * The properties that the instances of a group have in common.
    *
    * @param taskStatuses the statuses of the tasks, see {@link InstanceRecords#bit}
+   * @param signals names of the signals for which the steps wait
    */
-  private record Group(Status status, Origin origin, int taskStatuses) {
+  private record Group(Status status, Origin origin, int taskStatuses, List<String> signals) {
 
     static final Comparator<Group> ORDER =
         Comparator.comparingInt(Group::taskStatuses)
             .thenComparing(Group::status)
-            .thenComparing(Group::origin);
+            .thenComparing(Group::origin)
+            .thenComparing(Group::signals, Group::compare);
 
     static Group of(InstanceState state) {
-      return new Group(state.status(), origin(state.header), InstanceRecords.taskStatuses(state));
+      return new Group(
+          state.status(),
+          origin(state.header),
+          InstanceRecords.taskStatuses(state),
+          AwaitedSignals.names(state));
+    }
+
+    private static int compare(List<String> left, List<String> right) {
+      return left.equals(right)
+          ? 0
+          : Arrays.compare(left.toArray(String[]::new), right.toArray(String[]::new));
     }
 
     private static Origin origin(InstanceHeader header) {
@@ -64,8 +77,15 @@ final class InstanceIndex {
 
     boolean mayMatch(InstanceFilter filter) {
       return (filter.statuses().isEmpty() || filter.statuses().contains(status))
-          && origin != (filter.parent() == null ? Origin.LOOP : Origin.MESSAGE)
+          && hasOrigin(filter)
+          && (filter.waitingFor() == null || signals.contains(filter.waitingFor()))
           && (filter.taskStatuses().isEmpty() || hasTask(filter.taskStatuses()));
+    }
+
+    private boolean hasOrigin(InstanceFilter filter) {
+      return filter.parent() == null
+          ? origin != Origin.LOOP || filter.waitingFor() != null
+          : origin != Origin.MESSAGE;
     }
 
     private boolean hasTask(Set<Status> wanted) {

@@ -65,6 +65,7 @@ final class InstanceRecords {
         fields(header)
             .with(TaggedFields.Field.MESSAGE, messageForRetry(header, status))
             .with(TaggedFields.Field.PAST_ATTEMPTS, PastAttempt.toText(state))
+            .with(TaggedFields.Field.AWAITED_SIGNALS, AwaitedSignals.toText(state))
             .with(TaggedFields.Field.WAITING_FOR, WaitingFor.start(state)));
   }
 
@@ -140,6 +141,7 @@ final class InstanceRecords {
       case PlanNode.RunTask work -> work.type();
       case PlanNode.RunNested work -> work.word();
       case PlanNode.Wait _ -> "wait";
+      case PlanNode.Fail _ -> "fail";
       case PlanNode.Choose _ -> "";
     };
   }

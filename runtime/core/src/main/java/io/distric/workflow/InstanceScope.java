@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The variables in the expressions of a workflow: {@code input}, {@code configuration}, {@code
- * message}, {@code instance.id}, {@code error} with code, message and task, and each step with its
- * status, result and error. The body of a loop also reads its current element, and everything that
- * the loop can read. A round of a {@code repeat} reads its number and the results of the round
- * before by the id of the loop. JSON is parsed when an expression reads it for the first time.
+ * message}, {@code instance.id}, {@code error} with code, message and task, the constants of the
+ * catalog, and each step with its status, result and error. The body of a loop also reads its
+ * current element, and everything that the loop can read. A round of a {@code repeat} reads its
+ * number and the results of the round before by the id of the loop. JSON is parsed when an
+ * expression reads it for the first time.
  */
 final class InstanceScope implements Scope {
 
@@ -64,7 +65,7 @@ final class InstanceScope implements Scope {
     if (body != null && name.equals(body.item())) {
       return keep(name, parse(element()));
     }
-    Value configuration = draft.plan.configuration;
+    Value configuration = draft.plan.fixed.configuration();
     if (configuration != null && name.equals(CONFIGURATION)) {
       return configuration;
     }
@@ -77,8 +78,16 @@ final class InstanceScope implements Scope {
       case MESSAGE -> keep(name, parse(draft.header.message));
       case INSTANCE -> keep(name, instance());
       case ERROR -> error();
-      case String step -> first ? firstStep(step) : step(step);
+      case String other -> constantOrStep(other);
     };
+  }
+
+  private Value constantOrStep(String name) {
+    Value constant = draft.plan.fixed.constants().get(name);
+    if (constant != null) {
+      return constant;
+    }
+    return first ? firstStep(name) : step(name);
   }
 
   /** Returns whether a name in the body of a loop has its meaning from outside the loop. */

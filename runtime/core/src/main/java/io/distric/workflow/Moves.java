@@ -249,6 +249,7 @@ final class Moves {
       case PlanNode.RunTask task -> "'" + task.type() + "'";
       case PlanNode.RunNested nested -> "'" + nested.word() + "'";
       case PlanNode.Wait _ -> "'wait'";
+      case PlanNode.Fail _ -> "'fail'";
       case PlanNode.Choose _ -> "'switch'";
     };
   }

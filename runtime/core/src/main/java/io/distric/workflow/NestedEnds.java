@@ -110,7 +110,8 @@ final class NestedEnds {
       case PlanNode.Foreach _ -> "element " + end.number() + " of '" + node.id() + "'";
       case PlanNode.Repeat _ -> "round " + (end.number() + 1) + " of '" + node.id() + "'";
       case PlanNode.RunWorkflow child -> "workflow '" + child.workflow() + "'";
-      case PlanNode.RunTask _, PlanNode.Wait _, PlanNode.Choose _ -> "'" + node.id() + "'";
+      case PlanNode.RunTask _, PlanNode.Wait _, PlanNode.Choose _, PlanNode.Fail _ ->
+          "'" + node.id() + "'";
     };
   }
 

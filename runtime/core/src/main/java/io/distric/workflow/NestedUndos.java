@@ -99,7 +99,7 @@ final class NestedUndos {
       case PlanNode.Wait wait -> completed && wait.signal() != null;
       case PlanNode.RunNested _ ->
           runs != null && (runs.results().size() > 0 || runs.stopped().haveEffects());
-      case PlanNode.Choose _ -> false;
+      case PlanNode.Choose _, PlanNode.Fail _ -> false;
     };
   }
 }

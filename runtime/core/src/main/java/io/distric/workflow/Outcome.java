@@ -77,6 +77,10 @@ public sealed interface Outcome {
     /** A bug in the engine. */
     INTERNAL,
     /** The state of the instance does not allow the operation. */
-    NOT_POSSIBLE
+    NOT_POSSIBLE,
+    /** The sender of a signal has none of the roles that the waits for it need. */
+    ROLE_MISSING,
+    /** A signal does not have the payload that the waits for it declare. */
+    BAD_PAYLOAD
   }
 }

@@ -10,7 +10,6 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.expand.ResultReads;
 import io.distric.dsl.source.Span;
-import io.distric.dsl.value.Value;
 import io.distric.workflow.PlanNode.Guard;
 import io.distric.workflow.PlanNode.Part;
 import java.time.Duration;
@@ -49,9 +48,16 @@ final class PlanBuilder {
   private final ExprNames ownNames = new ExprNames();
 
   private final LoopReads loops;
+  private final FixedValues fixed;
 
   private PlanBuilder(
-      Workflow workflow, long version, WorkflowLanguage language, int level, LoopReads loops) {
+      Workflow workflow,
+      long version,
+      WorkflowLanguage language,
+      int level,
+      LoopReads loops,
+      FixedValues fixed) {
+    this.fixed = fixed;
     this.workflow = workflow;
     this.version = version;
     this.language = language;
@@ -80,7 +86,8 @@ final class PlanBuilder {
   }
 
   static WorkflowPlan build(Workflow workflow, long version, WorkflowLanguage language, int level) {
-    return new PlanBuilder(workflow, version, language, level, new LoopReads()).build();
+    FixedValues fixed = FixedValues.of(workflow, language);
+    return new PlanBuilder(workflow, version, language, level, new LoopReads(), fixed).build();
   }
 
   private WorkflowPlan build() {
@@ -101,7 +108,7 @@ final class PlanBuilder {
         ownNames.names().contains(InstanceScope.MESSAGE),
         workflow.output().isEmpty() ? null : output.get(),
         inputDefaults.get(),
-        configuration(),
+        fixed,
         null,
         "");
   }
@@ -121,20 +128,9 @@ final class PlanBuilder {
         false,
         null,
         new InputDefaults(List.of(), List.of()),
-        configuration(),
+        fixed,
         new WorkflowPlan.Body(item, condition.map(Supplier::get).orElse(null)),
         "");
-  }
-
-  private @Nullable Value configuration() {
-    List<Expr.Entry> entries = workflow.configuration();
-    if (entries.isEmpty()) {
-      return null;
-    }
-    return language
-        .compile(List.of(new Expr.MapOf(entries, Span.NONE)))
-        .getFirst()
-        .evaluate(_ -> Value.Missing.MISSING);
   }
 
   private void add(Step step, Part part, @Nullable Guard guard) {
@@ -144,6 +140,7 @@ final class PlanBuilder {
       case Step.Foreach loop -> addForeach(loop, part, guard);
       case Step.Repeat loop -> addRepeat(loop, part, guard);
       case Step.Wait pause -> addWait(pause, part, guard);
+      case Step.Fail failure -> addFail(failure, part, guard);
       case Step.Child child -> addChild(child, part, guard);
     }
   }
@@ -161,7 +158,7 @@ final class PlanBuilder {
   }
 
   private PlanBuilder inside(Step loop) {
-    return new PlanBuilder(workflow, version, language, level, loops.inside(loop));
+    return new PlanBuilder(workflow, version, language, level, loops.inside(loop), fixed);
   }
 
   private void addRepeat(Step.Repeat loop, Part part, @Nullable Guard guard) {
@@ -210,16 +207,24 @@ final class PlanBuilder {
     PlanDraft draft = draft(pause, part, guard);
     @Nullable Supplier<CompiledExpression> length = compile(draft, pause.length());
     long timeout = pause.timeout().map(Duration::toMillis).orElse(Long.MAX_VALUE);
+    AnswerRule rule = new AnswerRule(pause.answer().roles(), pause.answer().payload());
     draft.work =
         () ->
             new PlanNode.Wait(
-                pause.signal().orElse(null), length == null ? null : length.get(), timeout);
+                pause.signal().orElse(null), length == null ? null : length.get(), timeout, rule);
+  }
+
+  private void addFail(Step.Fail failure, Part part, @Nullable Guard guard) {
+    PlanDraft draft = draft(failure, part, guard);
+    Supplier<CompiledExpression> code = compile(draft, failure.code());
+    @Nullable Supplier<CompiledExpression> message = compile(draft, failure.message());
+    draft.work = () -> new PlanNode.Fail(code.get(), message == null ? null : message.get());
   }
 
   private void addChild(Step.Child child, Part part, @Nullable Guard guard) {
     requireAllSteps(child, "workflow");
     PlanDraft draft = draft(child, part, guard);
-    draft.condition = compile(draft, child.condition());
+
     Supplier<Binding> input = bind(draft, child.params());
     // The other workflow can read the message.
     ownNames.addNames(List.of(InstanceScope.MESSAGE));
@@ -228,7 +233,7 @@ final class PlanBuilder {
 
   private void addTask(Step.Task task, Part part, @Nullable Guard guard) {
     PlanDraft draft = draft(task, part, guard);
-    draft.condition = compile(draft, task.condition());
+
     draft.work = task(draft, task.type(), task.params(), task.options(), List.of());
     if (part == Part.MAIN) {
       task.undo().ifPresent(undo -> undos.put(draft, undo));
@@ -317,6 +322,7 @@ final class PlanBuilder {
   private PlanDraft draft(Step step, Part part, @Nullable Guard guard) {
     PlanDraft draft = draft(step.id(), part, step.after(), guard);
     draft.optional = step.optional();
+    draft.condition = compile(draft, step.condition());
     return draft;
   }
 

@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node in the plan of a workflow: a task, a switch, a loop, a child workflow or a wait.
- * Immutable.
+ * A node in the plan of a workflow: a task, a switch, a loop, a child workflow, a wait or a
+ * failure. Immutable.
  *
  * @param ordinal position in the plan; part of the task ids
  * @param part part of the workflow to which the step belongs
@@ -98,9 +98,27 @@ record PlanNode(
    * @param signal name of the signal, or null
    * @param length how long to wait, or the end of the wait; null if it waits for a signal
    * @param timeoutMillis maximum time to wait for the signal, or {@link Long#MAX_VALUE}
+   * @param rule who may answer, and with which payload
    */
-  record Wait(@Nullable String signal, @Nullable CompiledExpression length, long timeoutMillis)
-      implements Work {}
+  record Wait(
+      @Nullable String signal,
+      @Nullable CompiledExpression length,
+      long timeoutMillis,
+      AnswerRule rule)
+      implements Work {
+
+    /** Returns the names of the signals that can complete the step. */
+    List<String> signals() {
+      return signal == null ? List.of() : List.of(signal);
+    }
+  }
+
+  /**
+   * Fails the workflow. The engine does this without a worker.
+   *
+   * @param message null: the message names the step
+   */
+  record Fail(CompiledExpression code, @Nullable CompiledExpression message) implements Work {}
 
   /** Runs nested instances. */
   sealed interface RunNested extends Work {

@@ -70,6 +70,11 @@ final class RuleSignals {
         continue;
       }
       InstanceState receiver = receiver(decision, routed);
+      String backlog =
+          receiver == null ? null : UnrecordedAnswer.noRoom(state, receiver, routed.signal());
+      if (backlog != null) {
+        return backlog;
+      }
       if (receiver == null && waits(routed)) {
         String reason = state.keptSignals.noRoom(routed, kept, keptBytesMax);
         if (reason != null) {
@@ -77,7 +82,7 @@ final class RuleSignals {
         }
         kept += routed.bytes();
       } else if (receiver != null
-          && !SignalProcessor.hasRoom(receiver, routed.signal())
+          && !SignalProcessor.hasRoom(state, receiver, routed.signal())
           && Waits.find(decision, receiver, routed.signal()) == null) {
         return SignalProcessor.noRoom(receiver);
       }
@@ -131,7 +136,7 @@ final class RuleSignals {
   private SignalReceipt route(Decision decision, RoutedSignal routed) {
     InstanceState receiver = receiver(decision, routed);
     if (receiver != null) {
-      return deliver(decision, receiver, routed);
+      return deliver(state, decision, receiver, routed);
     }
     if (!waits(routed)) {
       return report(decision, routed, SignalStatus.UNMATCHED, null, null);
@@ -173,7 +178,8 @@ final class RuleSignals {
   }
 
   /** Gives an instance the first signal that was kept for it, and plans the next one. */
-  static void handOver(Decision decision, InstanceState receiver, KeptSignals kept) {
+  static void handOver(Decision decision, InstanceState receiver, EngineState state) {
+    KeptSignals kept = state.keptSignals;
     KeptSignals.Kept first = kept.first(receiver.header);
     if (first == null) {
       return;
@@ -182,14 +188,14 @@ final class RuleSignals {
       kept.expire(decision, first);
     } else {
       kept.remove(decision, first);
-      var _ = deliver(decision, receiver, first.routed());
+      var _ = deliver(state, decision, receiver, first.routed());
     }
     decision.followUps.add(new FollowUp.TakeKept(receiver.header.id()));
   }
 
   private static SignalReceipt deliver(
-      Decision decision, InstanceState receiver, RoutedSignal routed) {
-    SignalProcessor.deliver(decision, receiver, routed.signal());
+      EngineState state, Decision decision, InstanceState receiver, RoutedSignal routed) {
+    SignalProcessor.deliver(state, decision, receiver, routed.signal());
     UUID id = receiver.header.id();
     if (decision.outcome instanceof Outcome.Rejection(var _, String reason)) {
       decision.outcome = Outcome.Done.DONE;

@@ -36,10 +36,15 @@ final class SignalProcessor {
           "cannot signal instance '" + command.instance() + "': no open instance has this id");
       return;
     }
-    deliver(
-        decision,
-        receiver,
-        new Signal(command.name(), command.payload(), command.sender(), List.of()));
+    List<String> roles =
+        decision.context.has(EngineFeature.APPROVALS) ? command.roles() : List.of();
+    Signal signal = new Signal(command.name(), command.payload(), command.sender(), roles);
+    String backlog = UnrecordedAnswer.noRoom(state, receiver, signal);
+    if (backlog != null) {
+      decision.rejected(Outcome.Reason.OVERLOADED, backlog);
+      return;
+    }
+    deliver(state, decision, receiver, signal);
     if (decision.outcome == Outcome.Done.DONE) {
       ids.forEach(id -> decision.change(state.dedup, record(decision.context, command, id)));
     }
@@ -97,13 +102,20 @@ final class SignalProcessor {
    * Gives a signal of any origin to an instance. If the instance does not accept it, rejects the
    * command and changes nothing.
    */
-  static void deliver(Decision decision, InstanceState receiver, Signal signal) {
+  static void deliver(EngineState state, Decision decision, InstanceState receiver, Signal signal) {
+    Outcome.Rejection refusal =
+        new SignalAdmission(receiver, state.definitions)
+            .refusal(signal, decision.context.language());
+    if (refusal != null) {
+      decision.outcome = refusal;
+      return;
+    }
     Waits.Waiting waiting = Waits.find(decision, receiver, signal);
     if (waiting != null) {
       InstanceDraft instance = decision.draft(waiting.instance());
       decision.currentTask = waiting.ordinal();
-      Waits.complete(instance, waiting.ordinal(), signal);
-    } else if (hasRoom(receiver, signal)) {
+      Waits.complete(state, instance, waiting.ordinal(), signal);
+    } else if (hasRoom(state, receiver, signal)) {
       decision.draft(receiver).keep(signal);
     } else {
       decision.rejected(Outcome.Reason.OVERLOADED, noRoom(receiver));
@@ -111,9 +123,13 @@ final class SignalProcessor {
   }
 
   /** Returns whether an instance can keep a signal for a later step. */
-  static boolean hasRoom(InstanceState receiver, Signal signal) {
-    long bytes = signal.bytes() + receiver.signals.stream().mapToLong(Signal::bytes).sum();
-    return receiver.signals.size() < Waits.KEPT_MAX && bytes <= Waits.KEPT_BYTES_MAX;
+  static boolean hasRoom(EngineState state, InstanceState receiver, Signal signal) {
+    List<Signal> kept =
+        receiver.signals.isEmpty()
+            ? List.of()
+            : new SignalAdmission(receiver, state.definitions).competitors(signal);
+    long bytes = signal.bytes() + kept.stream().mapToLong(Signal::bytes).sum();
+    return kept.size() < Waits.KEPT_MAX && bytes <= Waits.KEPT_BYTES_MAX;
   }
 
   static String noRoom(InstanceState receiver) {

@@ -91,7 +91,11 @@ final class Waits {
   }
 
   /** Completes a waiting step with a signal. */
-  static void complete(InstanceDraft instance, int ordinal, Signal signal) {
+  static void complete(EngineState state, InstanceDraft instance, int ordinal, Signal signal) {
+    if (instance.plan.node(ordinal).work() instanceof PlanNode.Wait wait
+        && !wait.rule().roles().isEmpty()) {
+      UnrecordedAnswer.add(state.values, instance, ordinal, signal);
+    }
     instance.tasks[ordinal] = instance.task(ordinal).signalled(signal.sender());
     Flow.completed(instance, ordinal, signal.payload());
   }
@@ -133,7 +137,8 @@ final class Waits {
   /** Returns whether a waiting step takes a signal. */
   static boolean takes(Decision decision, InstanceState instance, int ordinal, Signal signal) {
     return instance.header.plan.node(ordinal).work() instanceof PlanNode.Wait wait
-        && signal.name().equals(wait.signal());
+        && signal.name().equals(wait.signal())
+        && wait.rule().admits(signal, decision.context.language());
   }
 
   /** Removes and returns the first signal that a step takes, or returns null. */

@@ -6,7 +6,6 @@ import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.source.Span;
-import io.distric.dsl.value.Value;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,8 +40,7 @@ final class WorkflowPlan {
 
   final InputDefaults inputDefaults;
 
-  /** The constant values of the workflow, or null if it has none. */
-  final @Nullable Value configuration;
+  final FixedValues fixed;
 
   /** Additional properties if this is the plan of a loop's body, else null. */
   final @Nullable Body body;
@@ -69,7 +67,7 @@ final class WorkflowPlan {
       boolean readsMessage,
       @Nullable Binding output,
       InputDefaults inputDefaults,
-      @Nullable Value configuration,
+      FixedValues fixed,
       @Nullable Body body,
       String fault) {
     this.workflow = source.id();
@@ -81,7 +79,7 @@ final class WorkflowPlan {
     this.output = output;
     this.inputs = source.inputs();
     this.inputDefaults = inputDefaults;
-    this.configuration = configuration;
+    this.fixed = fixed;
     this.body = body;
     this.fault = fault;
     int main = 0;
@@ -117,7 +115,7 @@ final class WorkflowPlan {
         false,
         null,
         new InputDefaults(List.of(), List.of()),
-        null,
+        FixedValues.NONE,
         null,
         fault);
   }
@@ -191,7 +189,7 @@ final class WorkflowPlan {
       policies[i] =
           switch (nodes[i].work()) {
             case PlanNode.RunTask task -> TaskPolicy.of(task.options(), options, defaults);
-            case PlanNode.Choose _, PlanNode.Wait _, PlanNode.RunNested _ ->
+            case PlanNode.Choose _, PlanNode.Wait _, PlanNode.Fail _, PlanNode.RunNested _ ->
                 TaskPolicy.of(Options.NONE, options, defaults);
           };
     }

@@ -10,6 +10,7 @@ import io.distric.api.ProblemCode;
 import io.distric.catalog.AccessService;
 import io.distric.catalog.Author;
 import io.distric.codec.JsonText;
+import io.distric.dsl.ast.RoleNames;
 import io.distric.dsl.value.Value;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.BlockingReads;
@@ -18,14 +19,17 @@ import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.JsonBody;
 import io.distric.verticle.http.Routes;
+import io.distric.verticle.http.Warnings;
 import java.security.SecureRandom;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -35,17 +39,27 @@ public final class AccessRoutes implements Routes {
   private static final int BODY_BYTES_MAX = 4 << 10;
   private static final Set<String> BODY_KEYS = Set.of("client", "roles", "expires_at");
   private static final int TOKENS_MAX = 1_000;
+  private static final int ROLES_MAX = 32;
   private static final int ID_BYTES = 4;
   private static final int SECRET_BYTES = 32;
   private static final int INFLIGHT_MAX = 8;
   private static final Pattern CLIENT = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._@-]{0,63}");
 
   private final AccessService access;
+  private final PendingRecords pending;
   private final BlockingReads threads = new BlockingReads(INFLIGHT_MAX);
   private final SecureRandom random = new SecureRandom();
   private final InstantSource clock = InstantSource.system();
 
-  public AccessRoutes(AccessService access) {
+  /** Records that others are about to write to the audit log. */
+  @FunctionalInterface
+  public interface PendingRecords {
+    /** Blocks until the log has them, or until a time limit has passed. */
+    void await() throws InterruptedException;
+  }
+
+  public AccessRoutes(AccessService access, PendingRecords pending) {
+    this.pending = pending;
     this.access = access;
   }
 
@@ -61,7 +75,7 @@ public final class AccessRoutes implements Routes {
   private static void identity(Call call) {
     Client client = call.client();
     JsonText out = new JsonText(2048).object().name("client").text(client.name());
-    out.name("roles").texts(client.roles().stream().sorted().map(Role::word).toList());
+    out.name("roles").texts(client.roleWords());
     out.name("events").object();
     new TreeMap<>(client.events()).forEach((name, value) -> out.name(name).text(value));
     out.endObject().name("operations").texts(call.allowedOperations());
@@ -76,10 +90,12 @@ public final class AccessRoutes implements Routes {
 
   private void create(Call call) {
     Author author = call.author();
-    JsonBody.read(call, BODY_BYTES_MAX, BODY_KEYS, threads, body -> create(author, body));
+    JsonBody.read(
+        call, BODY_BYTES_MAX, BODY_KEYS, threads, body -> create(author, body, call.warnings()));
   }
 
-  private JsonText create(Author author, JsonBody body) throws InterruptedException {
+  private JsonText create(Author author, JsonBody body, Warnings warnings)
+      throws InterruptedException {
     String client = body.text("client");
     if (!CLIENT.matcher(client).matches()) {
       throw RefusedException.badParameter(
@@ -92,35 +108,48 @@ public final class AccessRoutes implements Routes {
     String id = hex(ID_BYTES);
     String key = "dk_" + id + "_" + hex(SECRET_BYTES);
     long now = clock.millis();
+    Set<Role> builtIn = EnumSet.noneOf(Role.class);
+    Set<String> named = new TreeSet<>();
+    for (String role : roles(body)) {
+      Role.find(role).ifPresentOrElse(builtIn::add, () -> named.add(role));
+    }
+    named.forEach(role -> Role.confusion(role).ifPresent(warnings::add));
     Token token =
-        new Token(id, client, roles(body), Sha256.hex(key), now, author.who(), expiry(body), 0);
+        new Token(id, client, builtIn, Sha256.hex(key), now, author.who(), expiry(body), 0, named);
     if (token.expired(now)) {
       throw RefusedException.badParameter("'expires_at' is in the past", "expires_at");
     }
-    String roles = Role.words(token.roles());
+    String roles = String.join(", ", token.roleWords());
     String what = "create key %s for client '%s' with the roles %s".formatted(id, client, roles);
     RefusedException.ifPresent(access.change(author, what, new TokenChange.Create(token)));
     JsonText out = new JsonText(512);
     return write(out, token).name("key").text(key).endObject();
   }
 
-  private static Set<Role> roles(JsonBody body) {
+  /** Returns the built-in and the named roles of a request. */
+  private static List<String> roles(JsonBody body) {
     if (!(body.fields().fields().get("roles") instanceof Value.Items(var words))
         || words.isEmpty()) {
       throw RefusedException.badParameter(
           "the body needs \"roles\", a list with some of " + Role.words(Role.all()), "roles");
     }
-    Set<Role> roles = EnumSet.noneOf(Role.class);
-    for (Value word : words) {
-      String text = word instanceof Value.Text(String given) ? given : "";
-      roles.add(
-          Role.find(text)
-              .orElseThrow(
-                  () ->
-                      RefusedException.badParameter(
-                          "unknown role '%s'; the roles are %s"
-                              .formatted(text, Role.words(Role.all())),
-                          "roles")));
+    List<String> roles =
+        words.stream().map(word -> word instanceof Value.Text(String given) ? given : "").toList();
+    if (roles.stream().allMatch(role -> Role.find(role).isEmpty())) {
+      throw RefusedException.badParameter(
+          "unknown role '%s'; the roles are %s. A role of your own needs one of these too, such as client"
+              .formatted(roles.getFirst(), Role.words(Role.all())),
+          "roles");
+    }
+    if (roles.size() > ROLES_MAX) {
+      throw RefusedException.badParameter(
+          "a key can have at most " + ROLES_MAX + " roles", "roles");
+    }
+    for (String role : roles) {
+      if (!RoleNames.isValid(role)) {
+        throw RefusedException.badParameter(
+            "invalid role '%s'; %s".formatted(role, RoleNames.FORM), "roles");
+      }
     }
     return roles;
   }
@@ -164,7 +193,8 @@ public final class AccessRoutes implements Routes {
     threads.json(call, () -> audit(after, limit));
   }
 
-  private JsonText audit(long after, int limit) {
+  private JsonText audit(long after, int limit) throws InterruptedException {
+    pending.await();
     JsonText out = new JsonText(4096).object();
     Stream<AuditRecord> records =
         access.state().audit().stream().filter(record -> record.number() > after);
@@ -182,7 +212,7 @@ public final class AccessRoutes implements Routes {
   private static JsonText write(JsonText out, Token token) {
     out.object().name("token_id").text(token.id());
     out.name("client").text(token.client());
-    out.name("roles").texts(token.roles().stream().sorted().map(Role::word).toList());
+    out.name("roles").texts(token.roleWords());
     out.name("created_at").time(token.createdAt());
     out.name("created_by").text(token.createdBy());
     out.name("expires_at").timeOrNothing(token.expiresAt());

@@ -63,7 +63,8 @@ record PageRequest(InstanceFilter filter, Set<Status> statuses, String cursor, i
         time(request, "created_before", Long.MAX_VALUE),
         taskStatuses,
         parent == null ? null : PathIds.parse(parent),
-        request.getParam("business_key"));
+        request.getParam("business_key"),
+        request.getParam("waiting_for"));
   }
 
   private static long time(HttpServerRequest request, String parameter, long otherwise) {

@@ -93,7 +93,9 @@ public final class SignalRoutes implements Routes {
         Set.of("name", "payload"),
         threads,
         body -> {
-          Signal signal = new Signal(body.text("name"), body.json("payload"), sender.name(), key);
+          Signal signal =
+              new Signal(
+                  body.text("name"), body.json("payload"), sender.name(), sender.roleWords(), key);
           Changed<InstanceRecord> changed = receiver.send(signal);
           InstanceRecord instance = changed.value();
           boolean mayRead = sender.refusal(Role.READERS) == null;

@@ -129,6 +129,10 @@ final class EngineTrial {
             "it seems to run without end; check its loops and the retries of its tasks");
       }
       applied = apply(next());
+      if (applied.outcomes().getFirst() instanceof Outcome.Rejection(var reason, String why)
+          && reason == Outcome.Reason.BAD_PAYLOAD) {
+        throw new UntestableException(why + "; correct the mock");
+      }
     }
   }
 
@@ -152,7 +156,13 @@ final class EngineTrial {
           report(
               now,
               new Command.SendSignal(
-                  waiting.instance(), waiting.signal(), answer.result(), "test")));
+                  waiting.instance(),
+                  waiting.signal(),
+                  answer.result(),
+                  "test",
+                  null,
+                  null,
+                  waiting.step().answer().roles())));
     } else if (!answer.fault().get().equals(TIMEOUT) || waiting.step().timeout().isEmpty()) {
       throw new UntestableException(
           answer.fault().get().equals(TIMEOUT)

@@ -3,6 +3,7 @@ package io.distric.verticle.authoring;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.testing.WorkflowTrials;
 import io.distric.task.TaskRegistry;
 import io.distric.task.TaskRunner;
@@ -20,7 +21,8 @@ public final class EngineTrials implements WorkflowTrials {
   private final TaskRunner core;
 
   public EngineTrials(Model model) {
-    model.workflows().forEach(workflow -> workflows.put(workflow.id(), workflow));
+    WorkflowConstants constants = new WorkflowConstants(model);
+    model.workflows().forEach(workflow -> workflows.put(workflow.id(), constants.bind(workflow)));
     var execute = NodeConfig.defaults().execute();
     this.core = new TaskRunner(TaskRegistry.load(execute), execute.resultBytesMax(), Tracing.OFF);
   }

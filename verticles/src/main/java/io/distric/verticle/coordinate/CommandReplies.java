@@ -239,6 +239,8 @@ final class CommandReplies {
       case OVERLOADED -> ProblemCode.OVERLOADED.retry(rejection.message(), 1);
       case NOT_FOUND -> ProblemCode.INSTANCE_NOT_FOUND.problem(rejection.message());
       case NOT_POSSIBLE -> ProblemCode.NOT_POSSIBLE.problem(rejection.message());
+      case ROLE_MISSING -> ProblemCode.ANSWER_NOT_ALLOWED.problem(rejection.message());
+      case BAD_PAYLOAD -> ProblemCode.BAD_SIGNAL_PAYLOAD.problem(rejection.message());
       case STALE_ATTEMPT, BAD_DEFINITION, INTERNAL ->
           ProblemCode.INTERNAL.problem(rejection.message());
     };

@@ -52,6 +52,7 @@ import io.distric.verticle.news.LeaderWork;
 import io.distric.verticle.news.NodeNews;
 import io.distric.verticle.process.EventLoops;
 import io.distric.verticle.process.OpenResources;
+import io.distric.verticle.service.AnswerRecorder;
 import io.distric.verticle.service.ClusterHold;
 import io.distric.verticle.service.ClusterTable;
 import io.distric.verticle.service.DeadLetters;
@@ -186,6 +187,12 @@ record ClientServers(
             sources.start(config, loops, replicas, catalog.reference(), opened, health, registry));
   }
 
+  private AnswerRecorder startAnswerRecorder() {
+    AnswerRecorder answers = new AnswerRecorder(partitions, replicas, gateway, catalog.access());
+    resources.add("audit of answers", answers::close);
+    return answers;
+  }
+
   private EventStreams streams(KeyGate gate) {
     return new EventStreams(
         new StreamParts(
@@ -229,7 +236,7 @@ record ClientServers(
         new MessageRoutes(gateway, partitions.history(), unmatched, explainer, config),
         new BackupRoutes(new NodeBackup(identity, replicas, partitions)),
         new EndpointRoutes(catalog.reference(), tasks.secrets()),
-        new AccessRoutes(catalog.access()),
+        new AccessRoutes(catalog.access(), startAnswerRecorder()::awaitRecords),
         new WebhookRoutes(
             new Webhooks(
                 gateway,

@@ -7,6 +7,7 @@ import io.distric.verticle.RefusedException;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.SentSignal;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
@@ -26,9 +27,11 @@ public final class Signals {
    *
    * @param payload JSON
    * @param sender name of the client
+   * @param roles roles of the client
    * @param key idempotency key: a repeated signal with this key has no further effect; null: none
    */
-  public record Signal(String name, byte[] payload, String sender, @Nullable String key) {}
+  public record Signal(
+      String name, byte[] payload, String sender, List<String> roles, @Nullable String key) {}
 
   /**
    * The receiver that a request names.
@@ -95,7 +98,8 @@ public final class Signals {
             signal.payload(),
             signal.sender(),
             signal.key(),
-            receiver.businessKey());
+            receiver.businessKey(),
+            signal.roles());
     String position = gateway.submit(partition.getAsInt(), command);
     // If the leader knew the key, the first request may have reached another instance.
     return new Changed<>(

@@ -246,8 +246,8 @@ final class OpenApiTest {
             new UnmatchedMessages(0),
             catalog.service.explainer(new Dialects(false)),
             config),
-        new AccessRoutes(catalog.service.access()),
         new EndpointRoutes(catalog.service.reference(), Secrets.NONE),
+        new AccessRoutes(catalog.service.access(), () -> {}),
         new TicketRoute(tickets, request -> Optional.of("")),
         new WebhookRoutes(
             new Webhooks(

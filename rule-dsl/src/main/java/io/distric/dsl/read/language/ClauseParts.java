@@ -46,6 +46,8 @@ record ClauseParts(ExpressionBuilder expressions, SyntaxErrors errors, ReadConte
           "max",
           "parallel",
           "optional",
+          "roles",
+          "payload",
           "ran",
           "not_run",
           "error");

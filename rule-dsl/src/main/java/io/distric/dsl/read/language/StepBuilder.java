@@ -4,8 +4,10 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.read.expression.ExpressionBuilder;
+import io.distric.dsl.read.mapping.AnswerReader;
 import io.distric.dsl.read.mapping.CheckedMap;
 import io.distric.dsl.read.mapping.Keys;
+import io.distric.dsl.read.mapping.ParameterReader;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Value;
 import io.distric.grammar.DistricParser;
@@ -20,7 +22,9 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
 
   private static final Set<String> FOREACH = Keys.of("parallel", "optional");
   private static final Set<String> REPEAT = Keys.of("every", "max", "optional");
-  private static final Set<String> WAIT = Keys.of("timeout", "optional");
+  private static final Set<String> WAIT =
+      Keys.joined(Keys.of("timeout", "optional"), AnswerReader.KEYS);
+  private static final Set<String> FAIL = Keys.of("message");
   private static final Set<String> CHILD = Keys.of("optional");
 
   /**
@@ -47,6 +51,7 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
       case DistricParser.ForeachStepContext it -> foreach(it, place);
       case DistricParser.RepeatStepContext it -> repeat(it, place);
       case DistricParser.WaitStepContext it -> pause(it);
+      case DistricParser.FailStepContext it -> failure(it);
       default -> throw ExpressionBuilder.unknown("step", tree);
     };
   }
@@ -56,7 +61,7 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
   }
 
   private Step task(DistricParser.TaskStepContext tree) {
-    StepParts more = StepParts.of(tree.stepPart(), "a task", "if, with, undo", parts);
+    StepParts more = StepParts.of(tree.stepPart(), "a task", "with, undo", parts);
     return new Step.Task(
         id(tree.id()),
         parts.name(tree.qualified()),
@@ -77,7 +82,7 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
   }
 
   private Step child(DistricParser.ChildStepContext tree) {
-    StepParts more = StepParts.of(tree.stepPart(), "a step with workflow", "if, with", parts);
+    StepParts more = StepParts.of(tree.stepPart(), "a step with workflow", "with", parts);
     return new Step.Child(
         id(tree.id()),
         parts.name(tree.qualified()),
@@ -104,7 +109,13 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
       otherwise = steps(tree.block().step(), place + "/else/tasks/");
     }
     return new Step.Switch(
-        id(tree.id()), parts.expr(tree.expr()), cases, otherwise, more.after(), parts.span(tree));
+        id(tree.id()),
+        parts.expr(tree.expr()),
+        cases,
+        otherwise,
+        more.after(),
+        more.condition(),
+        parts.span(tree));
   }
 
   private Step foreach(DistricParser.ForeachStepContext tree, String place) {
@@ -119,6 +130,7 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
         steps(tree.block().step(), place + "/tasks/"),
         more.after(),
         with.isTrue(Options.OPTIONAL),
+        more.condition(),
         parts.span(tree));
   }
 
@@ -140,6 +152,19 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
         steps(tree.block().step(), place + "/tasks/"),
         more.after(),
         with.isTrue(Options.OPTIONAL),
+        more.condition(),
+        parts.span(tree));
+  }
+
+  private Step failure(DistricParser.FailStepContext tree) {
+    StepParts more = StepParts.of(tree.stepPart(), "fail", "with", parts);
+    CheckedMap with = parts.with(more.with(), "fail", FAIL);
+    return new Step.Fail(
+        id(tree.id()),
+        parts.expr(tree.expr()),
+        with.get("message").map(new ParameterReader(parts.context())::value),
+        more.after(),
+        more.condition(),
         parts.span(tree));
   }
 
@@ -148,7 +173,8 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
     CheckedMap with = parts.with(more.with(), "wait", WAIT);
     Optional<Duration> timeout = with.duration("timeout");
     Expr what = parts.expr(tree.expr());
-    Optional<String> signal = signal(what, tree);
+    List<String> signals = signals(what, tree);
+    Optional<String> signal = signals.stream().findFirst();
     return new Step.Wait(
         id(tree.id()),
         signal,
@@ -156,23 +182,30 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
         timeout,
         more.after(),
         with.isTrue(Options.OPTIONAL),
+        more.condition(),
+        new AnswerReader(parts.context()).answer(with, signals),
         parts.span(tree));
   }
 
-  private Optional<String> signal(Expr what, DistricParser.WaitStepContext tree) {
+  private List<String> signals(Expr what, DistricParser.WaitStepContext tree) {
     if (!(what instanceof Expr.Call call) || !call.function().equals("signal")) {
-      return Optional.empty();
+      return List.of();
     }
-    if (call.arguments().size() == 1
-        && call.arguments().getFirst() instanceof Expr.Literal(Value.Text(String name), _)) {
-      return Optional.of(name);
+    List<String> names = new ArrayList<>();
+    for (Expr argument : call.arguments()) {
+      if (argument instanceof Expr.Literal(Value.Text(String name), _)) {
+        names.add(name);
+      }
+    }
+    if (!names.isEmpty() && names.size() == call.arguments().size()) {
+      return names;
     }
     parts.report(
         DiagnosticCode.BAD_VALUE,
         tree.expr().getStart(),
-        "signal(…) needs the name of one signal",
+        "signal(…) needs the names of signals in quotes",
         "write it as in wait answer: signal(\"approved\")");
-    return Optional.of("");
+    return List.of("");
   }
 
   private Expr checkedLength(Expr what, DistricParser.WaitStepContext tree) {

@@ -22,7 +22,7 @@ record StepParts(
    * Collects the parts, and reports parts that occur twice or are not allowed.
    *
    * @param what kind of the step, for error messages
-   * @param allowed allowed parts in addition to {@code after}, separated by commas
+   * @param allowed allowed parts in addition to {@code after} and {@code if}, separated by commas
    */
   static StepParts of(
       List<DistricParser.StepPartContext> trees, String what, String allowed, ClauseParts parts) {
@@ -33,14 +33,12 @@ record StepParts(
     Set<String> seen = new HashSet<>();
     for (DistricParser.StepPartContext tree : trees) {
       String word = tree.getStart().getText();
-      boolean fits = word.equals("after") || List.of(allowed.split(", ")).contains(word);
+      boolean fits =
+          word.equals("after") || word.equals("if") || List.of(allowed.split(", ")).contains(word);
       if (!fits) {
         String message = "'" + word + "' is not allowed in " + what;
-        String hint =
-            word.equals("if")
-                ? "put the step into a switch: switch NAME: CONDITION { case true { … } }"
-                : "remove this part";
-        parts.report(DiagnosticCode.UNKNOWN_KEY, tree.getStart(), message, hint);
+
+        parts.report(DiagnosticCode.UNKNOWN_KEY, tree.getStart(), message, "remove this part");
       } else if (!seen.add(word)) {
         parts.reportTwice(tree, what + " already has '" + word + "'");
       }

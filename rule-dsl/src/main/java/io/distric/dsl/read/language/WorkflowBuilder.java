@@ -25,6 +25,7 @@ record WorkflowBuilder(ClauseParts parts, ClauseComments comments) {
     List<Step> all = new ArrayList<>();
     Optional<Workflow.OnFailure> onFailure = Optional.empty();
     List<Expr.Entry> output = List.of();
+    Optional<Expr> key = Optional.empty();
     for (DistricParser.WorkflowClauseContext clause : tree.workflowClause()) {
       // One error is reported for each clause, and one for the rest.
       parts.errors().beginPart();
@@ -51,6 +52,10 @@ record WorkflowBuilder(ClauseParts parts, ClauseComments comments) {
           once("output", it, seen);
           output = parts.entries(it.map());
         }
+        case DistricParser.WorkflowKeyContext it -> {
+          once("key", it, seen);
+          key = Optional.of(parts.expr(it.expr()));
+        }
         case DistricParser.WorkflowStepContext it ->
             all.add(steps.step(it.step(), "tasks/" + all.size()));
         default -> throw ExpressionBuilder.unknown("clause", clause);
@@ -66,6 +71,8 @@ record WorkflowBuilder(ClauseParts parts, ClauseComments comments) {
         all,
         onFailure,
         output,
+        key,
+        List.of(),
         comments.byClause(),
         parts.span(tree));
   }

@@ -67,9 +67,7 @@ public final class CheckedMap {
     if (key.endsWith(")")) {
       return "put the whole value in quotes, because it has a comma: \"exponential(1s, 1m)\"";
     }
-    if (key.equals("if") && keys.contains("after")) {
-      return "put this step into a case of a switch; only tasks and child workflows can have 'if'";
-    }
+
     return InvisibleCharacters.hint(key, keys);
   }
 

@@ -60,6 +60,14 @@ record FieldReader(ReadContext context, ParameterReader parameters) {
       }
       return Schema.Type.Scalar.ANY;
     }
+    if (node instanceof Node.Written) {
+      context.error(
+          DiagnosticCode.WRONG_SHAPE,
+          node,
+          "a type is an expression, expected a text",
+          "put it in quotes");
+      return Schema.Type.Scalar.ANY;
+    }
     Optional<CheckedMap> section = CheckedMap.of(node, "a type", KEYS, context);
     Optional<String> form = section.flatMap(s -> s.oneOf(List.copyOf(FORMS), "the type"));
     if (section.isEmpty() || form.isEmpty()) {

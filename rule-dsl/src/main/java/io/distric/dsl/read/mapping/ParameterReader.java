@@ -41,7 +41,8 @@ public record ParameterReader(ReadContext context) {
     return Optional.empty();
   }
 
-  Expr value(Node node) {
+  /** Reads a constant, a field or an expression. */
+  public Expr value(Node node) {
     return switch (node) {
       case Node.Scalar scalar -> scalar(scalar);
       case Node.Items items ->

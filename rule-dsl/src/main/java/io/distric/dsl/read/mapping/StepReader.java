@@ -20,23 +20,25 @@ record StepReader(
     ConditionReader conditions,
     OptionsReader options) {
 
-  private static final Set<String> COMMON = Keys.of("id", "after");
+  private static final Set<String> COMMON = Keys.of("id", "after", "if");
   private static final Set<String> TASK =
-      Keys.joined(COMMON, Keys.of("task", "params", "if", "undo"), Keys.TASK_OPTIONS);
+      Keys.joined(COMMON, Keys.of("task", "params", "undo"), Keys.TASK_OPTIONS);
   private static final Set<String> SWITCH = Keys.joined(COMMON, Keys.of("switch", "cases", "else"));
   private static final Set<String> FOREACH =
       Keys.joined(COMMON, Keys.of("foreach", "tasks", "optional"));
   private static final Set<String> REPEAT =
       Keys.joined(COMMON, Keys.of("repeat", "tasks", "optional"));
   private static final Set<String> WAIT =
-      Keys.joined(COMMON, Keys.of("wait", "timeout", "optional"));
+      Keys.joined(COMMON, Keys.of("wait", "timeout", "optional"), AnswerReader.KEYS);
+  private static final Set<String> FAIL = Keys.joined(COMMON, Keys.of("fail", "message"));
   private static final Set<String> CHILD =
-      Keys.joined(COMMON, Keys.of("workflow", "params", "if", "optional"));
+      Keys.joined(COMMON, Keys.of("workflow", "params", "optional"));
   private static final Set<String> UNDO =
       Keys.joined(Keys.of("id", "task", "params"), Keys.OPTIONS);
-  private static final Set<String> ALL = Keys.joined(TASK, SWITCH, FOREACH, REPEAT, WAIT, CHILD);
+  private static final Set<String> ALL =
+      Keys.joined(TASK, SWITCH, FOREACH, REPEAT, WAIT, FAIL, CHILD);
   private static final List<String> KINDS =
-      List.of("task", "switch", "foreach", "repeat", "wait", "workflow");
+      List.of("task", "switch", "foreach", "repeat", "wait", "fail", "workflow");
 
   List<Step> steps(Node node) {
     return context.list(node, "tasks", "a list", this::step);
@@ -64,6 +66,7 @@ record StepReader(
       case "foreach" -> of(node, "a task with foreach", FOREACH).map(this::foreach);
       case "repeat" -> of(node, "a task with repeat", REPEAT).map(this::repeat);
       case "wait" -> of(node, "a task with wait", WAIT).map(this::pause);
+      case "fail" -> of(node, "a task with fail", FAIL).map(this::failure);
       default -> of(node, "a task with workflow", CHILD).map(this::child);
     };
   }
@@ -79,7 +82,7 @@ record StepReader(
         section.name("task"),
         parameters.entries(section, "params"),
         section.names("after"),
-        section.get("if").map(conditions::condition),
+        condition(section),
         options.options(section),
         section.map("undo", UNDO).map(undo -> undo(undo, id)),
         section.node().span());
@@ -119,6 +122,7 @@ record StepReader(
         cases,
         section.get("else").map(this::block).orElse(List.of()),
         section.names("after"),
+        condition(section),
         section.node().span());
   }
 
@@ -163,6 +167,7 @@ record StepReader(
         tasks(section, "foreach"),
         section.names("after"),
         section.isTrue(Options.OPTIONAL),
+        condition(section),
         section.node().span());
   }
 
@@ -182,13 +187,15 @@ record StepReader(
         tasks(section, "repeat"),
         section.names("after"),
         section.isTrue(Options.OPTIONAL),
+        condition(section),
         section.node().span());
   }
 
   private Step pause(CheckedMap section) {
     Optional<CheckedMap> head = section.map("wait", Keys.of("signal", "for"));
     Optional<String> kind = head.flatMap(s -> s.oneOf(List.of("signal", "for"), "wait"));
-    if (head.isPresent() && kind.isEmpty()) {
+    List<String> signals = head.map(s -> s.names("signal")).orElse(List.of());
+    if (head.isPresent() && signals.isEmpty() && !kind.equals(Optional.of("for"))) {
       context.error(
           DiagnosticCode.MISSING_KEY,
           head.get().node(),
@@ -197,11 +204,13 @@ record StepReader(
     }
     return new Step.Wait(
         id(section),
-        head.flatMap(s -> s.get("signal")).map(n -> context.name(n, "signal")),
+        signals.stream().findFirst(),
         head.flatMap(s -> s.get("for")).map(this::length),
         section.duration("timeout"),
         section.names("after"),
         section.isTrue(Options.OPTIONAL),
+        condition(section),
+        new AnswerReader(context).answer(section, signals),
         section.node().span());
   }
 
@@ -218,9 +227,23 @@ record StepReader(
         section.name("workflow"),
         parameters.entries(section, "params"),
         section.names("after"),
-        section.get("if").map(conditions::condition),
+        condition(section),
         section.isTrue(Options.OPTIONAL),
         section.node().span());
+  }
+
+  private Step failure(CheckedMap section) {
+    return new Step.Fail(
+        id(section),
+        section.get("fail").map(parameters::value).orElseThrow(),
+        section.get("message").map(parameters::value),
+        section.names("after"),
+        condition(section),
+        section.node().span());
+  }
+
+  private Optional<Expr> condition(CheckedMap section) {
+    return section.get("if").map(conditions::condition);
   }
 
   private String id(CheckedMap section) {

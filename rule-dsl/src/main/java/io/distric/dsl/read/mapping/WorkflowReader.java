@@ -33,6 +33,8 @@ record WorkflowReader(
         section.require("tasks", "the workflow").map(steps::steps).orElse(List.of()),
         section.map("on_failure", ON_FAILURE).map(this::onFailure),
         parameters.entries(section, "output"),
+        section.get("key").map(parameters::value),
+        List.of(),
         Comments.NONE,
         section.node().span());
   }

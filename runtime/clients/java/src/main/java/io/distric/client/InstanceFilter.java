@@ -50,6 +50,13 @@ public final class InstanceFilter {
     return where("business_key", key);
   }
 
+  /**
+   * Selects the instances with a step that waits for a signal, also elements and rounds of loops.
+   */
+  public InstanceFilter waitingFor(@Nullable String signal) {
+    return where("waiting_for", signal);
+  }
+
   /** Selects the instances that failed with an error code, such as {@code timeout}. */
   public InstanceFilter errorCode(@Nullable String code) {
     return where("error_code", code);

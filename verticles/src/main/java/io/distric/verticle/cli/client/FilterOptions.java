@@ -50,6 +50,12 @@ final class FilterOptions {
       description = "Only the child workflows and loop elements of this instance.")
   private @Nullable String parent;
 
+  @Option(
+      names = "--waiting-for",
+      paramLabel = "SIGNAL",
+      description = "Only instances with a step that waits for the signal with this name.")
+  private @Nullable String waitingFor;
+
   /** Returns the filter. The node checks statuses and times, and explains their errors. */
   InstanceFilter filter() {
     return InstanceFilter.ALL
@@ -61,12 +67,22 @@ final class FilterOptions {
         .errorCode(errorCode)
         .where("created_from", createdFrom)
         .where("created_before", createdBefore)
-        .parent(parent);
+        .parent(parent)
+        .waitingFor(waitingFor);
   }
 
   /** Returns the workflow for a command that cannot apply the other options. */
   @Nullable String onlyWorkflow(String command) throws CliException {
-    if (Stream.of(status, rule, message, businessKey, errorCode, createdFrom, createdBefore, parent)
+    if (Stream.of(
+            status,
+            rule,
+            message,
+            businessKey,
+            errorCode,
+            createdFrom,
+            createdBefore,
+            parent,
+            waitingFor)
         .anyMatch(Objects::nonNull)) {
       throw CliException.usage("'%s' can select instances only with --workflow".formatted(command));
     }

@@ -57,6 +57,11 @@ public record Instance(JsonMap json) implements View {
     return json.findText("waiting_for");
   }
 
+  /** The signals for which its own steps wait. */
+  public List<AwaitedSignal> awaitedSignals() {
+    return json.objects("awaited_signals", AwaitedSignal::new);
+  }
+
   public @Nullable Object input() {
     return json.get("input");
   }

@@ -1,0 +1,143 @@
+package io.distric.dsl.expand;
+
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Options;
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the constants and lists of a model that its workflows read. Not thread-safe. */
+public final class WorkflowConstants {
+  private static final List<String> FIXED_NAMES = List.of("input", "message", "instance", "error");
+
+  private final Model model;
+
+  /** The constants and lists without macros. Null until a workflow reads one. */
+  private @Nullable Map<String, Expr.Entry> expanded;
+
+  /** Creates the search for a model whose macros have no errors. */
+  public WorkflowConstants(Model model) {
+    this.model = model;
+  }
+
+  /** Returns a workflow with its {@link Workflow#constants}. */
+  public Workflow bind(Workflow workflow) {
+    return workflow.withConstants(of(workflow));
+  }
+
+  /**
+   * Returns the constants and lists that a workflow reads, directly or through others. Each one
+   * follows those that it reads.
+   */
+  public List<Expr.Entry> of(Workflow workflow) {
+    List<Expr.Entry> ordered = new ArrayList<>();
+    Set<String> opened = new HashSet<>();
+    Set<String> added = new HashSet<>();
+    // No recursion, because a chain of constants can have any length.
+    ArrayDeque<String> pending = new ArrayDeque<>(names(workflow));
+    while (!pending.isEmpty()) {
+      String name = pending.removeFirst();
+      Expr.Entry entry = expanded().get(name);
+      if (entry != null && opened.add(name)) {
+        pending.addFirst(name);
+        ReadPaths.of(entry.value()).stream()
+            .map(Expr.Path::head)
+            .filter(read -> !opened.contains(read))
+            .forEach(pending::addFirst);
+      } else if (entry != null && added.add(name)) {
+        ordered.add(entry);
+      }
+    }
+    return ordered;
+  }
+
+  private Map<String, Expr.Entry> expanded() {
+    if (expanded == null) {
+      Model values =
+          Expansion.of(
+              Model.EMPTY
+                  .withConstants(model.constants())
+                  .withLists(model.lists())
+                  .withMacros(model.macros()));
+      Map<String, Expr.Entry> byName = new HashMap<>();
+      Stream.concat(values.constants().stream(), values.lists().stream())
+          .forEach(entry -> byName.put(entry.key(), entry));
+      expanded = byName;
+    }
+    return expanded;
+  }
+
+  /** Returns the names that a workflow reads and does not declare itself. */
+  public static Set<String> names(Workflow workflow) {
+    Set<String> names = names(workflow.steps());
+    workflow.onFailure().ifPresent(failure -> names.addAll(names(failure.steps())));
+    add(Stream.concat(values(workflow.output()), values(workflow.defaults())), names);
+    add(workflow.key().stream(), names);
+    workflow.allSteps().forEach(step -> names.remove(step.id()));
+    FIXED_NAMES.forEach(names::remove);
+    if (!workflow.configuration().isEmpty()) {
+      names.remove("configuration");
+    }
+    return names;
+  }
+
+  private static Set<String> names(List<Step> steps) {
+    Set<String> names = new TreeSet<>();
+    for (Step step : steps) {
+      for (List<Step> inner : step.inside()) {
+        Set<String> inside = names(inner);
+        if (step instanceof Step.Foreach loop) {
+          inside.remove(loop.as());
+        }
+        names.addAll(inside);
+      }
+      add(Stream.concat(step.condition().stream(), expressions(step)), names);
+    }
+    return names;
+  }
+
+  private static void add(Stream<Expr> expressions, Set<String> names) {
+    expressions.forEach(expr -> ReadPaths.of(expr).forEach(path -> names.add(path.head())));
+  }
+
+  private static Stream<Expr> expressions(Step step) {
+    return switch (step) {
+      case Step.Task task ->
+          Stream.concat(
+              values(task.params(), task.options()),
+              task.undo().stream().flatMap(undo -> values(undo.params(), undo.options())));
+      case Step.Switch choice ->
+          Stream.concat(
+              Stream.of(choice.on()), choice.cases().stream().flatMap(each -> each.is().stream()));
+      case Step.Foreach loop -> Stream.of(loop.in());
+      case Step.Repeat loop -> Stream.of(loop.until());
+      case Step.Wait pause ->
+          Stream.concat(pause.length().stream(), pause.answer().where().stream());
+      case Step.Fail failure ->
+          Stream.concat(Stream.of(failure.code()), failure.message().stream());
+      case Step.Child child -> values(child.params());
+    };
+  }
+
+  private static Stream<Expr> values(List<Expr.Entry> params, Options options) {
+    return Stream.concat(values(params), values(options));
+  }
+
+  private static Stream<Expr> values(List<Expr.Entry> entries) {
+    return entries.stream().map(Expr.Entry::value);
+  }
+
+  private static Stream<Expr> values(Options options) {
+    return Stream.concat(options.affinity().stream(), options.idempotencyKey().stream());
+  }
+}

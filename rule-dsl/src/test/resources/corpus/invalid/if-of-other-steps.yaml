@@ -1,1 +1,0 @@
-workflows: [{id: a, tasks: [{id: w, wait: {for: 5s}, if: input.slow}]}]

@@ -1,0 +1,21 @@
+package io.distric.command;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Stores the roles that a client had when it sent a signal. */
+public final class SenderRoles {
+
+  private SenderRoles() {}
+
+  /** Returns the text for {@link TaggedFields.Field#ROLES}; null if there is no role. */
+  public static @Nullable String toText(List<String> roles) {
+    return roles.isEmpty() ? null : String.join(",", roles);
+  }
+
+  /** Returns the roles in the fields of a command. */
+  public static List<String> of(TaggedFields fields) {
+    String text = fields.textOrEmpty(TaggedFields.Field.ROLES);
+    return text.isEmpty() ? List.of() : List.of(text.split(",", -1));
+  }
+}
