@@ -10,8 +10,9 @@ import io.distric.dsl.match.rule.CompiledMatcher;
  * @param environment constants, lists and schemas that the code uses
  * @param slots the numbered message fields that the code reads
  * @param slotsWhenCompiled number of slots when all rules were last compiled; edits only add slots
+ * @param facts the windows and live tables, and how rules use them
  */
-record CodeBasis(Environment environment, SlotTable slots, int slotsWhenCompiled) {
+record CodeBasis(Environment environment, SlotTable slots, int slotsWhenCompiled, FactUses facts) {
 
   static CodeBasis of(CompiledMatcher matcher) {
     return (CodeBasis) matcher.basis();
@@ -24,10 +25,15 @@ record CodeBasis(Environment environment, SlotTable slots, int slotsWhenCompiled
         : new CodeBasis(
             new Environment(model, environment.dialects(), environment.validates()),
             slots,
-            slotsWhenCompiled);
+            slotsWhenCompiled,
+            facts);
   }
 
   CodeBasis withSlots(SlotTable more) {
-    return new CodeBasis(environment, more, slotsWhenCompiled);
+    return new CodeBasis(environment, more, slotsWhenCompiled, facts);
+  }
+
+  CodeBasis withFacts(FactUses others) {
+    return new CodeBasis(environment, slots, slotsWhenCompiled, others);
   }
 }

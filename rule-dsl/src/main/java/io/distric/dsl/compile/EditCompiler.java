@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Scores;
 import io.distric.dsl.expand.Expansion;
+import io.distric.dsl.match.WindowPlan;
 import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.match.rule.ChainMembers;
 import io.distric.dsl.match.rule.CompiledMatcher;
@@ -31,6 +32,7 @@ final class EditCompiler {
     List<Rule> changed = changed(model, change, before, basis);
     if (LayerPolicy.isLarge(previous, changed.size())
         || LayerPolicy.isOverdue(previous, changed.size())
+        || !before.facts().windows().equals(model.windows())
         || changesScores(model, changed, before)) {
       return null;
     }
@@ -39,21 +41,27 @@ final class EditCompiler {
     List<Rule> enabled =
         Expansion.of(model.withRules(changed)).rules().stream().filter(Rule::enabled).toList();
     SlotTable slots = new SlotTable(basis.slots());
-    List<PlannedRule> compiled = RuleCompiler.compile(enabled, basis.environment(), slots);
-    // Rules with a schema need the schema of each message.
-    boolean needed = enabled.stream().anyMatch(rule -> rule.on().isPresent());
+    FactUses facts = basis.facts().after(model, replaced, enabled);
+    List<PlannedRule> compiled =
+        RuleCompiler.compile(facts.resolved(enabled), basis.environment(), slots);
+    WindowPlan windows = WindowCompiler.compile(basis.environment(), facts, slots);
+    CodeBasis next = basis.withSlots(slots).withFacts(facts);
+    // Windows, and rules with a schema, need the schema of each message.
+    boolean needed = !windows.isEmpty() || enabled.stream().anyMatch(rule -> rule.on().isPresent());
     CompiledMatcher matcher =
-        previous.with(
-            version,
-            slots,
-            replaced,
-            compiled,
-            schemas(previous.schemas(), before, basis, slots, needed),
-            ChainMembers.of(model),
-            basis.withSlots(slots));
+        previous
+            .with(
+                version,
+                slots,
+                replaced,
+                compiled,
+                schemas(previous.schemas(), before, basis, slots, needed),
+                ChainMembers.of(model),
+                next)
+            .withWindows(windows);
     // If there are too many layers, all changed rules are put into a single one.
     return LayerPolicy.hasTooManyLayers(matcher)
-        ? matcher.with(slots, matcher.changed(), basis.withSlots(slots))
+        ? matcher.with(slots, matcher.changed(), next)
         : matcher;
   }
 

@@ -7,6 +7,7 @@ import io.distric.dsl.ast.Scores;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.match.Matcher;
+import io.distric.dsl.match.WindowPlan;
 import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.match.rule.ChainMembers;
 import io.distric.dsl.match.rule.CompiledMatcher;
@@ -64,12 +65,15 @@ public final class MatcherCompiler {
     SlotTable slots = new SlotTable();
     Scores.of(model.rules()).forEach(slots::addScore);
     List<Rule> enabled = expanded.rules().stream().filter(Rule::enabled).toList();
-    List<PlannedRule> rules = RuleCompiler.compile(enabled, environment, slots);
-    boolean needed = enabled.stream().anyMatch(rule -> rule.on().isPresent());
+    FactUses facts = FactUses.of(model, enabled);
+    List<PlannedRule> rules = RuleCompiler.compile(facts.resolved(enabled), environment, slots);
+    WindowPlan windows = WindowCompiler.compile(environment, facts, slots);
+    boolean needed = !windows.isEmpty() || enabled.stream().anyMatch(rule -> rule.on().isPresent());
     SchemaSelector schemas = RuleCompiler.schemas(environment, slots, needed);
-    CodeBasis basis = new CodeBasis(environment, slots, slots.size());
+    CodeBasis basis = new CodeBasis(environment, slots, slots.size(), facts);
     return CompiledMatcher.of(
-        catalogVersion, limits, slots, rules, schemas, ChainMembers.of(expanded), basis);
+            catalogVersion, limits, slots, rules, schemas, ChainMembers.of(expanded), basis)
+        .withWindows(windows);
   }
 
   /**

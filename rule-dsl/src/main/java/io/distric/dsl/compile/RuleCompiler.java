@@ -70,7 +70,7 @@ final class RuleCompiler {
         conditional.stream().map(Schema::name).toList(), load(writer), needed, checks);
   }
 
-  private static RuleCode load(DispatchClassWriter writer) {
+  static RuleCode load(DispatchClassWriter writer) {
     return writer.isEmpty() ? NoRules.NONE : writer.define(RuleCode.class);
   }
 

@@ -4,11 +4,13 @@ import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
+import io.distric.dsl.ast.FactNames;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Scores;
 import io.distric.dsl.expand.Expansion;
+import io.distric.dsl.expand.FactReads;
 import io.distric.dsl.expand.TableRows;
 import io.distric.dsl.explain.Explanation.Outcome;
 import io.distric.dsl.match.MalformedMessage;
@@ -21,6 +23,7 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.value.Value.Fields;
+import io.distric.dsl.window.Facts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,6 +52,7 @@ public final class Explainer {
   private final List<Schema> conditional;
   private final ChainProgress chains;
   private final boolean mvel;
+  private final FactReads reads;
   private final Map<String, Value> shared = new HashMap<>();
   private @Nullable String endpoint;
 
@@ -64,7 +68,8 @@ public final class Explainer {
     Model expanded = Expansion.of(model);
     this.matcher = matcher;
     this.chains = new ChainProgress(ChainMembers.of(expanded));
-    this.order = expanded.rules().stream().sorted(Rule.ORDER).toList();
+    this.reads = new FactReads(model);
+    this.order = expanded.rules().stream().map(reads::resolved).sorted(Rule.ORDER).toList();
     order.forEach(rule -> rules.put(rule.id(), rule));
     model.schemas().forEach(schema -> schemas.put(schema.name(), schema));
     this.conditional = expanded.schemas().stream().filter(s -> s.match().isPresent()).toList();
@@ -100,13 +105,25 @@ public final class Explainer {
    */
   public List<Explanation> all(byte[] json, long now, @Nullable String type)
       throws MalformedMessage {
-    return explain(json, now, type, Set.of());
+    return all(json, now, type, Facts.NONE);
+  }
+
+  /** Explains all rules with the values of windows and the rows of live tables. */
+  public List<Explanation> all(byte[] json, long now, @Nullable String type, Facts facts)
+      throws MalformedMessage {
+    return explain(json, now, type, facts, Set.of());
   }
 
   /** Explains one rule, which must exist. See {@link #all}. */
   public Explanation one(String ruleId, byte[] json, long now, @Nullable String type)
       throws MalformedMessage {
-    return explain(json, now, type, Set.of(ruleId)).getFirst();
+    return one(ruleId, json, now, type, Facts.NONE);
+  }
+
+  /** Explains one rule with the values of windows and the rows of live tables. */
+  public Explanation one(String ruleId, byte[] json, long now, @Nullable String type, Facts facts)
+      throws MalformedMessage {
+    return explain(json, now, type, facts, Set.of(ruleId)).getFirst();
   }
 
   /** Returns the rules that a single condition prevented from matching, the closest first. */
@@ -119,13 +136,15 @@ public final class Explainer {
   }
 
   private List<Explanation> explain(
-      byte[] json, long now, @Nullable String type, Set<String> requested) throws MalformedMessage {
+      byte[] json, long now, @Nullable String type, Facts facts, Set<String> requested)
+      throws MalformedMessage {
     MessageView view = matcher.newView();
     view.readData(json, 0, json.length, now, type);
     view.setEndpoint(endpoint);
+    view.setFacts(facts);
     Matches matches = matcher.newMatches();
     matcher.match(view, matches);
-    Fields message = (Fields) Json.trusted(json, 0, json.length);
+    Fields message = withFacts((Fields) Json.trusted(json, 0, json.length), facts);
     Value time = new Value.Time(Instant.ofEpochMilli(now));
     RuleVariables names =
         new RuleVariables(shared, message, time, view.violations().isEmpty(), mvel).from(endpoint);
@@ -150,6 +169,16 @@ public final class Explainer {
       }
     }
     return explained;
+  }
+
+  /** Rules read windows like fields of the message, and live tables like other tables. */
+  private Fields withFacts(Fields message, Facts facts) {
+    reads.liveTables().stream()
+        .map(FactNames::ofTable)
+        .forEach(name -> shared.put(name, facts.value(name)));
+    LinkedHashMap<String, Value> fields = new LinkedHashMap<>(message.fields());
+    facts.windows().fields().forEach((name, it) -> fields.put(FactNames.ofWindow(name), it));
+    return new Fields(fields);
   }
 
   /** Returns the rules that matched and the requested ones, in the order of evaluation. */
@@ -209,8 +238,11 @@ public final class Explainer {
         rule.excepts().stream().filter(e -> evaluator.truth(e.when()) == Truth.TRUE).toList();
     if (failed.isEmpty() && hit.isEmpty()) {
       String reason = held == 0 ? "the rule has no condition" : "all conditions hold";
+      FactValues facts = new FactValues(rule, evaluator);
+      reason += facts.text();
       reason += rule.shadow() ? "" : results(rule, inRule(rule, names));
-      List<Explanation.Seen> values = rule.when().map(wording::values).orElse(List.of());
+      List<Explanation.Seen> values =
+          facts.after(rule.when().map(wording::values).orElse(List.of()));
       List<Explanation.Share> shares =
           rule.shadow() ? List.of() : shares(rule, inRule(rule, names));
       reason += shares.stream().map(share -> "; " + share.sentence()).collect(Collectors.joining());
@@ -224,7 +256,7 @@ public final class Explainer {
         isExcept ? Outcome.EXCEPT : Outcome.CONDITION,
         ReasonText.shown(decisive),
         isExcept ? holds(hit.getFirst()) : wording.whyNot(decisive),
-        wording.values(decisive),
+        new FactValues(rule, evaluator).after(wording.values(decisive)),
         held,
         failed.size() + hit.size(),
         decisive.span());

@@ -26,6 +26,14 @@ public interface Matcher {
     return newView();
   }
 
+  /**
+   * Returns the step before the rules. If it has windows or live tables, the caller passes their
+   * values to {@link MessageView#setFacts} before it calls {@link #match}.
+   */
+  default WindowPlan windows() {
+    return WindowPlan.none();
+  }
+
   /** Creates a reusable object for results. Confined to one thread. */
   Matches newMatches();
 

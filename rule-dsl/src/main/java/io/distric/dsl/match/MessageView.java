@@ -1,5 +1,6 @@
 package io.distric.dsl.match;
 
+import io.distric.dsl.window.Facts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,14 @@ public interface MessageView {
    */
   default void setEndpoint(@Nullable String name) {
     // Only the views of compiled rules evaluate functions.
+  }
+
+  /**
+   * Sets the values of windows and the rows of live tables for the rules. Call it after the message
+   * is read. Without it, they are missing.
+   */
+  default void setFacts(Facts facts) {
+    // Only the views of compiled rules have windows.
   }
 
   /**

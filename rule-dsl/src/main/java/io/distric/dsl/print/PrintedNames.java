@@ -1,6 +1,7 @@
 package io.distric.dsl.print;
 
 import io.distric.dsl.ast.Clause;
+import io.distric.dsl.ast.FactNames;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -49,6 +50,9 @@ final class PrintedNames {
 
   /** Prints a name at the beginning of a path. */
   static String head(String name) {
+    if (FactNames.isFact(name)) {
+      return FactNames.written(name);
+    }
     return isWord(name) && !RESERVED.contains(name) ? name : backQuoted(name);
   }
 

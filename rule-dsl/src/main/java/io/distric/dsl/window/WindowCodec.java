@@ -63,7 +63,7 @@ public record WindowCodec(WindowShape shape, WindowPeriod period, List<String> l
           // The key is part of the hash, so that stored data does not show which keys share a
           // value.
           List<Value> parts = input instanceof Value.Items(var items) ? items : List.of(input);
-          byte[] hash = hasher.hash(key, 0, parts);
+          byte[] hash = parts.isEmpty() ? null : hasher.hash(key, 0, parts);
           out.octet(hash == null ? 0 : 1);
           if (hash != null) {
             out.raw(hash, 0, Long.BYTES);

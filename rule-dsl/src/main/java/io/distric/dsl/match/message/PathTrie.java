@@ -1,5 +1,6 @@
 package io.distric.dsl.match.message;
 
+import io.distric.dsl.ast.FactNames;
 import io.distric.dsl.value.JsonScanner;
 import io.distric.dsl.value.KeyHash;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ public final class PathTrie {
 
   private final Map<String, Integer> schemas;
   private final Map<String, Integer> scores;
+  private final Map<String, List<Integer>> facts = new HashMap<>();
   private final Node root = new Node();
   private final int nodeCount;
   private final Map<String, int[]> byFirstName = new HashMap<>();
@@ -33,7 +35,10 @@ public final class PathTrie {
     for (int slot = 0; slot < this.paths.length; slot++) {
       Object[] steps = this.paths[slot];
       // Slots that are no fields have no path.
-      if (steps.length > 0) {
+      if (steps.length > 0 && FactNames.isFact((String) steps[0])) {
+        // The decoder must not find these slots, or a sender could fill them.
+        facts.computeIfAbsent((String) steps[0], _ -> new ArrayList<>()).add(slot);
+      } else if (steps.length > 0) {
         root.add(steps, slot);
         first.computeIfAbsent((String) steps[0], _ -> new ArrayList<>()).add(slot);
       }
@@ -62,6 +67,11 @@ public final class PathTrie {
   /** The slots of the scores, by their names. */
   public Map<String, Integer> scores() {
     return scores;
+  }
+
+  /** The slots of windows and live tables, by the first names of their paths. */
+  public Map<String, List<Integer>> facts() {
+    return facts;
   }
 
   public Object[] steps(int slot) {

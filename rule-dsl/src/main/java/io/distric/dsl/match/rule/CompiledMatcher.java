@@ -4,6 +4,7 @@ import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
+import io.distric.dsl.match.WindowPlan;
 import io.distric.dsl.match.index.IndexScratch;
 import io.distric.dsl.match.message.PathTrie;
 import io.distric.dsl.match.message.SlotTable;
@@ -33,6 +34,7 @@ public final class CompiledMatcher implements Matcher {
   private final SchemaSelector schemas;
   private final ChainMembers chains;
   private final Object basis;
+  private final WindowPlan windows;
   private final BitSet reads = new BitSet();
   private final int size;
 
@@ -43,7 +45,9 @@ public final class CompiledMatcher implements Matcher {
       List<Layer> layers,
       SchemaSelector schemas,
       ChainMembers chains,
-      Object basis) {
+      Object basis,
+      WindowPlan windows) {
+    this.windows = windows;
     this.catalogVersion = catalogVersion;
     this.limits = limits;
     this.trie = trie;
@@ -78,7 +82,7 @@ public final class CompiledMatcher implements Matcher {
       Object basis) {
     List<Layer> base = List.of(Layer.base(rules));
     return new CompiledMatcher(
-        catalogVersion, limits, slots.snapshot(), base, schemas, chains, basis);
+        catalogVersion, limits, slots.snapshot(), base, schemas, chains, basis, WindowPlan.none());
   }
 
   /**
@@ -145,7 +149,18 @@ public final class CompiledMatcher implements Matcher {
       Object next) {
     boolean sameSlots = slots.size() == trie.size() && slots.schemas() == trie.schemas();
     PathTrie paths = sameSlots ? trie : slots.snapshot();
-    return new CompiledMatcher(version, limits, paths, all, selector, members, next);
+    return new CompiledMatcher(version, limits, paths, all, selector, members, next, windows);
+  }
+
+  /** Returns the same rules with another plan, whose code uses the slots of this matcher. */
+  public CompiledMatcher withWindows(WindowPlan plan) {
+    return new CompiledMatcher(
+        catalogVersion, limits, trie, List.of(layers), schemas, chains, basis, plan);
+  }
+
+  @Override
+  public WindowPlan windows() {
+    return windows;
   }
 
   /** Returns the current rules of all layers above the base. */

@@ -13,6 +13,7 @@ import io.distric.dsl.match.message.PathTrie;
 import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.window.Facts;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +77,16 @@ final class SlotView implements MessageView {
   @Override
   public void setEndpoint(@Nullable String name) {
     slots.setEndpoint(name);
+  }
+
+  @Override
+  public void setFacts(Facts facts) {
+    for (Map.Entry<String, List<Integer>> name : trie.facts().entrySet()) {
+      Value root = facts.value(name.getKey());
+      for (int slot : name.getValue()) {
+        slots.set(slot, below(root, trie.steps(slot)));
+      }
+    }
   }
 
   @Override

@@ -1,0 +1,36 @@
+package io.distric.dsl.ast;
+
+/**
+ * The first names of paths that read a window or a live table, after these were resolved. Such a
+ * name begins with half of a surrogate pair, which neither a rule file nor a message can contain.
+ * So these paths are indexed like fields, and no sender can supply their values.
+ */
+public final class FactNames {
+
+  private static final char WINDOW = '\ud800';
+  private static final char TABLE = '\ud801';
+
+  private FactNames() {}
+
+  /** Returns the name for a read such as {@code per_card} or {@code failures[user]}. */
+  public static String ofWindow(String read) {
+    return WINDOW + read;
+  }
+
+  public static String ofTable(String table) {
+    return TABLE + table;
+  }
+
+  public static boolean isFact(String name) {
+    return isTable(name) || !name.isEmpty() && name.charAt(0) == WINDOW;
+  }
+
+  public static boolean isTable(String name) {
+    return !name.isEmpty() && name.charAt(0) == TABLE;
+  }
+
+  /** Returns the read or the table of such a name, as authors write it. */
+  public static String written(String name) {
+    return name.substring(1);
+  }
+}

@@ -1,0 +1,91 @@
+package io.distric.dsl.compile;
+
+import static io.distric.dsl.compile.ClassDescriptors.SLOTS;
+
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.expand.WindowDefinition;
+import io.distric.dsl.expand.WindowRead;
+import io.distric.dsl.match.message.SlotTable;
+import io.distric.dsl.match.rule.CompiledWindows;
+import io.distric.dsl.match.rule.CompiledWindows.Counting;
+import io.distric.dsl.match.rule.CompiledWindows.Source;
+import io.distric.dsl.match.rule.RuleCode;
+import io.distric.dsl.value.Truth;
+import io.distric.dsl.window.WindowCodec;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Compiles the windows of a catalog, and the keys by which its rules read them. */
+final class WindowCompiler {
+
+  private final Environment environment;
+  private final SlotTable slots;
+  private final DispatchClassWriter writer = new DispatchClassWriter(SLOTS);
+  private final Map<String, WindowDefinition> definitions = new HashMap<>();
+
+  private WindowCompiler(Environment environment, SlotTable slots) {
+    this.environment = environment;
+    this.slots = slots;
+  }
+
+  static CompiledWindows compile(Environment environment, FactUses uses, SlotTable slots) {
+    WindowCompiler compiler = new WindowCompiler(environment, slots);
+    List<Source> sources = new ArrayList<>();
+    uses.facts().windows().forEach(window -> sources.add(compiler.counting(window)));
+    // Many rules make the same read. The order must not depend on the order of changes.
+    TreeMap<String, WindowRead> different = new TreeMap<>();
+    uses.reads().values().stream()
+        .flatMap(List::stream)
+        .forEach(read -> different.put(read.name() + "\n" + read.on(), read));
+    different.values().forEach(read -> sources.add(compiler.reading(read)));
+    RuleCode code = RuleCompiler.load(compiler.writer);
+    return new CompiledWindows(sources, code, uses.facts().liveTables());
+  }
+
+  private Source counting(WindowDefinition window) {
+    WindowCodec codec = window.codec();
+    definitions.put(window.name(), window);
+    RuleNameWriter names = names(window.on());
+    int where =
+        window
+            .where()
+            .map(it -> writer.test(names, code -> code.conditions().returnIs(it, Truth.TRUE)))
+            .orElse(CompiledWindows.ANY);
+    List<Expr> inputs = window.inputs().stream().map(WindowDefinition.Input::value).toList();
+    Counting counting = new Counting(where, values(inputs, names));
+    return new Source(
+        window.name(), codec, schema(window.on()), values(window.keys(), names), counting);
+  }
+
+  /** Without a key, a rule reads the key of the message, also if the window does not count it. */
+  private Source reading(WindowRead read) {
+    // The read can be from an earlier catalog version, in which a macro had another meaning.
+    WindowDefinition window = definitions.getOrDefault(read.window().name(), read.window());
+    boolean ownKey = read.key().isEmpty() && !window.keys().isEmpty();
+    Optional<String> on = ownKey && window.on().isPresent() ? window.on() : read.on();
+    List<Expr> key = read.key().map(WindowDefinition::parts).orElse(window.keys());
+    return new Source(
+        read.name(),
+        window.codec(),
+        schema(on),
+        values(key, names(ownKey ? window.on() : on)),
+        null);
+  }
+
+  private int schema(Optional<String> on) {
+    return on.map(slots::schema).orElse(CompiledWindows.ANY);
+  }
+
+  private RuleNameWriter names(Optional<String> on) {
+    return new RuleNameWriter(environment, slots, on, List.of(), List.of(), new BitSet());
+  }
+
+  private List<Integer> values(List<Expr> exprs, RuleNameWriter names) {
+    return exprs.stream().map(expr -> writer.value(names, code -> code.returning(expr))).toList();
+  }
+}

@@ -1,0 +1,193 @@
+package io.distric.dsl.expand;
+
+import io.distric.dsl.ast.Configured;
+import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.SettingWord;
+import io.distric.dsl.print.ExpressionPrinter;
+import io.distric.dsl.source.Span;
+import io.distric.dsl.value.Value;
+import io.distric.dsl.window.Aggregate;
+import io.distric.dsl.window.WindowCodec;
+import io.distric.dsl.window.WindowHasher;
+import io.distric.dsl.window.WindowPeriod;
+import io.distric.dsl.window.WindowShape;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The meaning of a window's declaration.
+ *
+ * @param on schema of the messages that the window counts; empty for all messages
+ * @param keys the fields of the key; empty if all messages count together
+ * @param period empty if the declaration has no valid one, which the checker reports
+ * @param inputs the named values, in an order that does not depend on their names
+ */
+public record WindowDefinition(
+    String name,
+    Optional<String> on,
+    List<Expr> keys,
+    Optional<Expr> where,
+    Optional<WindowPeriod> period,
+    List<Input> inputs,
+    Span span) {
+
+  /** The shortest sliding window. */
+  public static final Duration LENGTH_MIN = Duration.ofSeconds(1);
+
+  /** The longest sliding window. */
+  public static final Duration LENGTH_MAX = Duration.ofDays(3660);
+
+  /** A named value of a window, such as {@code sum spent: amount}. */
+  public record Input(String label, Aggregate aggregate, Expr value) {
+    private String text() {
+      return aggregate.word() + " " + ExpressionPrinter.print(value);
+    }
+  }
+
+  public WindowDefinition {
+    keys = List.copyOf(keys);
+    inputs = inputs.stream().sorted(Comparator.comparing(Input::text)).toList();
+  }
+
+  /** Returns the windows of a model, with their macros expanded. The macros must have no errors. */
+  public static List<WindowDefinition> all(Model model) {
+    Model names = Model.EMPTY.withMacros(model.macros()).withTables(model.tables());
+    List<WindowDefinition> written = model.windows().stream().map(WindowDefinition::of).toList();
+    List<Rule> rules = written.stream().map(WindowDefinition::asRule).toList();
+    List<Rule> expanded = rules.isEmpty() ? rules : Expansion.of(names.withRules(rules)).rules();
+    List<WindowDefinition> all = new ArrayList<>();
+    for (int i = 0; i < written.size(); i++) {
+      all.add(written.get(i).withExpressionsOf(expanded.get(i)));
+    }
+    return all;
+  }
+
+  /** Returns a window as its author wrote it. */
+  public static WindowDefinition of(Configured window) {
+    List<Input> inputs = new ArrayList<>();
+    for (Configured.Setting setting : window.settings()) {
+      Aggregate.named(setting.word().word())
+          .ifPresent(it -> inputs.add(new Input(setting.label().orElse(""), it, setting.value())));
+    }
+    return new WindowDefinition(
+        window.name(),
+        window.find(SettingWord.ON).flatMap(WindowDefinition::word),
+        window.find(SettingWord.WINDOW_KEY).map(WindowDefinition::parts).orElse(List.of()),
+        window.find(SettingWord.WHERE),
+        window.find(SettingWord.OVER).flatMap(over -> period(over, zone(window))),
+        inputs,
+        window.span());
+  }
+
+  /** Returns the name that an expression is, with or without quotes. */
+  public static Optional<String> word(Expr expr) {
+    if (expr instanceof Expr.Literal(Value.Text(var text), _)) {
+      return Optional.of(text);
+    }
+    return expr instanceof Expr.Path path && path.segments().size() == 1
+        ? Optional.of(path.head())
+        : Optional.empty();
+  }
+
+  /** Returns the fields of a key, which is one expression or a list of them. */
+  public static List<Expr> parts(Expr key) {
+    return key instanceof Expr.ListOf(var elements, _) ? elements : List.of(key);
+  }
+
+  /** Finds a named value. */
+  public Optional<Input> input(String label) {
+    return inputs.stream().filter(input -> input.label().equals(label)).findFirst();
+  }
+
+  /** Returns the names that rules can read, including {@code count}. */
+  public List<String> labels() {
+    List<String> labels = new ArrayList<>(List.of(WindowCodec.COUNT));
+    inputs.forEach(input -> labels.add(input.label()));
+    return labels;
+  }
+
+  /** Returns a rule with the same schema, condition and expressions, for code that takes rules. */
+  public Rule asRule() {
+    List<Expr.Entry> values = new ArrayList<>();
+    keys.forEach(key -> values.add(new Expr.Entry("", key)));
+    inputs.forEach(input -> values.add(new Expr.Entry(input.label(), input.value())));
+    List<Effect> effects = List.of(new Effect.Emit("", values, span));
+    return new Rule(
+        name, "", on, 0, true, false, List.of(), List.of(), where, List.of(), effects, span);
+  }
+
+  /**
+   * Returns the parts of the definition on which the state depends, by their names for users. If
+   * one of them changes, the window starts empty. The texts are part of stored ids, and must not
+   * change.
+   */
+  public Map<String, String> identity() {
+    Map<String, String> parts = new LinkedHashMap<>();
+    parts.put("'on'", on.orElse(""));
+    parts.put("'key'", ExpressionPrinter.print(new Expr.ListOf(keys, span)));
+    parts.put("'where'", where.map(ExpressionPrinter::print).orElse(""));
+    WindowPeriod known = period.orElse(null);
+    parts.put("'over'", known == null ? "" : length(known));
+    parts.put("'zone'", known instanceof WindowPeriod.Calendar(_, var zone) ? zone.getId() : "");
+    parts.put("named values", inputs.stream().map(Input::text).collect(Collectors.joining("\n")));
+    return parts;
+  }
+
+  /** Returns the form for messages and the state. The window must have no errors. */
+  public WindowCodec codec() {
+    WindowPeriod known = period.orElseThrow();
+    long id = WindowHasher.fingerprint(name + "\n" + String.join("\n", identity().values()));
+    long length = known instanceof WindowPeriod.Sliding(var millis) ? millis : 0;
+    WindowShape shape =
+        new WindowShape(id, name, length, inputs.stream().map(Input::aggregate).toList());
+    return new WindowCodec(shape, known, inputs.stream().map(Input::label).toList());
+  }
+
+  private static String length(WindowPeriod period) {
+    return switch (period) {
+      case WindowPeriod.Sliding(var millis) -> Long.toString(millis);
+      case WindowPeriod.Calendar(var unit, _) -> unit.word();
+    };
+  }
+
+  private WindowDefinition withExpressionsOf(Rule rule) {
+    List<Expr> values =
+        ((Effect.Emit) rule.effects().getFirst()).data().stream().map(Expr.Entry::value).toList();
+    List<Input> changed = new ArrayList<>();
+    for (Input input : inputs) {
+      Expr value = values.get(keys.size() + changed.size());
+      changed.add(new Input(input.label(), input.aggregate(), value));
+    }
+    List<Expr> key = values.subList(0, keys.size());
+    return new WindowDefinition(name, on, key, rule.when(), period, changed, span);
+  }
+
+  private static ZoneId zone(Configured window) {
+    return ZoneId.of(
+        window
+            .find(SettingWord.ZONE)
+            .flatMap(WindowDefinition::word)
+            .filter(ZoneId.getAvailableZoneIds()::contains)
+            .orElse("UTC"));
+  }
+
+  private static Optional<WindowPeriod> period(Expr over, ZoneId zone) {
+    if (over instanceof Expr.Literal(Value.Length(var length), _)) {
+      boolean fits = length.compareTo(LENGTH_MIN) >= 0 && length.compareTo(LENGTH_MAX) <= 0;
+      return fits ? Optional.of(new WindowPeriod.Sliding(length.toMillis())) : Optional.empty();
+    }
+    return word(over)
+        .flatMap(WindowPeriod.Unit::named)
+        .map(unit -> new WindowPeriod.Calendar(unit, zone));
+  }
+}

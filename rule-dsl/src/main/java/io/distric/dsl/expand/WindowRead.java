@@ -1,0 +1,27 @@
+package io.distric.dsl.expand;
+
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.print.ExpressionPrinter;
+import io.distric.dsl.source.Span;
+import java.util.Optional;
+
+/**
+ * A place where a rule reads a window.
+ *
+ * @param key the key in {@code failures[user]}, with the rule's variables replaced by their
+ *     expressions; empty if the rule reads the key of the message itself
+ * @param label the first name after the window, such as {@code count}; empty for all values
+ * @param on schema of the rule
+ */
+public record WindowRead(
+    WindowDefinition window,
+    Optional<Expr> key,
+    Optional<String> label,
+    Optional<String> on,
+    Span span) {
+
+  /** The name of the values among the facts of a message, such as {@code failures[user]}. */
+  public String name() {
+    return window.name() + key.map(it -> "[" + ExpressionPrinter.print(it) + "]").orElse("");
+  }
+}

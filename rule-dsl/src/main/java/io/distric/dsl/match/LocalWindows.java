@@ -1,0 +1,64 @@
+package io.distric.dsl.match;
+
+import io.distric.dsl.value.Value;
+import io.distric.dsl.window.WindowHasher;
+import io.distric.dsl.window.WindowState;
+import java.security.SecureRandom;
+
+/**
+ * Confined to one thread. Windows in memory, for programs that evaluate a sequence of messages
+ * without a node. They compute the same values as a node.
+ */
+public final class LocalWindows {
+
+  private static final long BYTES_MAX = 512L << 20;
+
+  private final WindowState state = new WindowState();
+  private final WindowHasher hasher;
+  private final long bytesMax;
+  private long evicted;
+
+  /** Creates empty windows that may take 512 MiB, or a third of the heap if that is less. */
+  public LocalWindows() {
+    this(Math.min(BYTES_MAX, Runtime.getRuntime().maxMemory() / 3));
+  }
+
+  /** Creates empty windows with a limit of their memory, see {@link WindowState#evict}. */
+  public LocalWindows(long bytesMax) {
+    byte[] secret = new byte[16];
+    new SecureRandom().nextBytes(secret);
+    this.hasher = new WindowHasher(secret);
+    this.bytesMax = bytesMax;
+  }
+
+  /**
+   * Counts a message, and returns the values for {@link io.distric.dsl.window.Facts}.
+   *
+   * @param message a view of the matcher that has read the message, which was not matched yet
+   * @param timeMillis the time with which the view has read the message
+   */
+  public Value.Fields count(Matcher matcher, MessageView message, long timeMillis) {
+    WindowRequest request = matcher.windows().request(message, hasher);
+    Value.Fields values =
+        request.values(request.accesses().stream().map(it -> state.apply(it, timeMillis)).toList());
+    // Expired keys stay while there is room, because later messages can have earlier times.
+    while (state.bytes() > bytesMax) {
+      if (state.expire(timeMillis, 1) == 0) {
+        evicted += state.evict(bytesMax);
+      }
+    }
+    return values;
+  }
+
+  /** Returns the same values as {@link #count}, but changes nothing. */
+  public Value.Fields peek(Matcher matcher, MessageView message, long timeMillis) {
+    WindowRequest request = matcher.windows().request(message, hasher);
+    return request.values(
+        request.accesses().stream().map(it -> state.peek(it, timeMillis)).toList());
+  }
+
+  /** Returns the number of keys that were dropped early because of the limit. */
+  public long evicted() {
+    return evicted;
+  }
+}

@@ -1,0 +1,48 @@
+package io.distric.dsl.match;
+
+import io.distric.dsl.window.WindowHasher;
+import io.distric.dsl.window.WindowShape;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The step before the rules: computes, from a message as it was received, which windows count it
+ * and which keys the rules read. Immutable.
+ */
+public interface WindowPlan {
+
+  /** Returns a plan without windows and live tables. */
+  static WindowPlan none() {
+    return new NoWindows();
+  }
+
+  /** Whether the catalog has no windows. */
+  default boolean isEmpty() {
+    return shapes().isEmpty();
+  }
+
+  /** Returns all windows of the catalog. */
+  List<WindowShape> shapes();
+
+  /** Returns the names of the live tables of the catalog. */
+  Set<String> liveTables();
+
+  /**
+   * Computes the accesses of a message. Afterwards {@link MessageView#violations} has the result of
+   * the validation.
+   *
+   * @param message a view of the plan's matcher that has read a message, which was not matched yet
+   */
+  WindowRequest request(MessageView message, WindowHasher hasher);
+
+  /** Returns the number of fields in the key of a window, or -1 if there is no such window. */
+  int keySize(String window);
+
+  /**
+   * Returns a request that reads one key and counts nothing. Empty if there is no such window, or
+   * if its key has another number of fields.
+   */
+  Optional<WindowRequest> lookup(
+      String window, List<String> key, long timeMillis, WindowHasher hasher);
+}

@@ -1,0 +1,50 @@
+package io.distric.dsl.match;
+
+import io.distric.dsl.value.Value;
+import io.distric.dsl.window.WindowAccess;
+import io.distric.dsl.window.WindowCodec;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/**
+ * The accesses of one message to the state of windows.
+ *
+ * @param accesses at most one for each window and key; empty if the message needs no state
+ * @param names the names under which rules read the results
+ */
+public record WindowRequest(List<WindowAccess> accesses, List<Named> names) {
+
+  /** The request of a message that needs no state. */
+  public static final WindowRequest NONE = new WindowRequest(List.of(), List.of());
+
+  /**
+   * A name for the result of an access.
+   *
+   * @param name such as {@code per_card} or {@code failures[user]}
+   * @param access position in {@link #accesses}
+   */
+  public record Named(String name, WindowCodec window, int access) {}
+
+  public WindowRequest {
+    accesses = List.copyOf(accesses);
+    names = List.copyOf(names);
+  }
+
+  /** Whether the message enters a window. */
+  public boolean counts() {
+    return accesses.stream().anyMatch(WindowAccess::counts);
+  }
+
+  /**
+   * Returns the values for {@link io.distric.dsl.window.Facts}.
+   *
+   * @param results the result of each access, in their order
+   */
+  public Value.Fields values(List<byte[]> results) {
+    LinkedHashMap<String, Value> values = LinkedHashMap.newLinkedHashMap(names.size());
+    for (Named named : names) {
+      values.put(named.name(), named.window().values(results.get(named.access())));
+    }
+    return new Value.Fields(values);
+  }
+}

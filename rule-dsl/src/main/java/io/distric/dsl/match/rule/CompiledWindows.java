@@ -1,0 +1,152 @@
+package io.distric.dsl.match.rule;
+
+import io.distric.dsl.match.MessageView;
+import io.distric.dsl.match.WindowPlan;
+import io.distric.dsl.match.WindowRequest;
+import io.distric.dsl.match.message.MessageSlots;
+import io.distric.dsl.match.message.SlotTable;
+import io.distric.dsl.value.Value;
+import io.distric.dsl.window.WindowAccess;
+import io.distric.dsl.window.WindowCodec;
+import io.distric.dsl.window.WindowHasher;
+import io.distric.dsl.window.WindowShape;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The code of the windows of a catalog, and of the keys by which its rules read them.
+ *
+ * @param sources the windows themselves, and then the reads by a key
+ * @param code the conditions and expressions of the sources
+ */
+public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> liveTables)
+    implements WindowPlan {
+
+  /** The schema of a source that applies to all messages, or the number of an absent condition. */
+  public static final int ANY = -1;
+
+  /**
+   * A way in which a message accesses a window.
+   *
+   * @param name the name of the values for rules
+   * @param schema number of the schema of the messages, or {@link #ANY}
+   * @param key the expressions of the key
+   * @param counting null if the source only reads
+   */
+  public record Source(
+      String name,
+      WindowCodec window,
+      int schema,
+      List<Integer> key,
+      @Nullable Counting counting) {}
+
+  /**
+   * How a window counts messages.
+   *
+   * @param where number of the condition, or {@link #ANY}
+   * @param inputs the expressions of the aggregates
+   */
+  public record Counting(int where, List<Integer> inputs) {}
+
+  public CompiledWindows {
+    sources = List.copyOf(sources);
+    liveTables = Set.copyOf(liveTables);
+  }
+
+  @Override
+  public boolean isEmpty() {
+    return sources.isEmpty();
+  }
+
+  @Override
+  public List<WindowShape> shapes() {
+    return sources.stream()
+        .filter(source -> source.counting() != null)
+        .map(source -> source.window().shape())
+        .toList();
+  }
+
+  @Override
+  public WindowRequest request(MessageView message, WindowHasher hasher) {
+    SlotView view = (SlotView) message;
+    ((CompiledMatcher) view.owner()).schemas().select(view);
+    MessageSlots slots = view.slots();
+    List<WindowAccess> accesses = new ArrayList<>();
+    List<WindowRequest.Named> names = new ArrayList<>();
+    for (Source source : sources) {
+      boolean applies = source.schema() == ANY || slots.number(SlotTable.SCHEMA) == source.schema();
+      WindowAccess access = applies && isNew(source, names) ? access(source, slots, hasher) : null;
+      if (access != null) {
+        names.add(new WindowRequest.Named(source.name(), source.window(), add(access, accesses)));
+      }
+    }
+    return new WindowRequest(accesses, names);
+  }
+
+  @Override
+  public int keySize(String window) {
+    return own(window).map(source -> source.key().size()).orElse(-1);
+  }
+
+  @Override
+  public Optional<WindowRequest> lookup(
+      String window, List<String> key, long timeMillis, WindowHasher hasher) {
+    Source source = own(window).filter(it -> it.key().size() == key.size()).orElse(null);
+    List<Value> parts = key.stream().<Value>map(Value.Text::new).toList();
+    WindowAccess access =
+        source == null ? null : source.window().access(parts, null, timeMillis, hasher);
+    if (source == null || access == null) {
+      return Optional.empty();
+    }
+    WindowRequest.Named named = new WindowRequest.Named(window, source.window(), 0);
+    return Optional.of(new WindowRequest(List.of(access), List.of(named)));
+  }
+
+  private Optional<Source> own(String window) {
+    return sources.stream()
+        .filter(source -> source.counting() != null && source.name().equals(window))
+        .findFirst();
+  }
+
+  private static boolean isNew(Source source, List<WindowRequest.Named> names) {
+    for (WindowRequest.Named named : names) {
+      if (named.name().equals(source.name())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns null if the message has no key, or if it fails the condition of a window. */
+  private @Nullable WindowAccess access(Source source, MessageSlots slots, WindowHasher hasher) {
+    Counting counting = source.counting();
+    if (counting != null && counting.where() != ANY && !code.test(counting.where(), slots)) {
+      return null;
+    }
+    List<Value> inputs = counting == null ? null : values(counting.inputs(), slots);
+    long time = ((Value.Time) slots.now()).value().toEpochMilli();
+    return source.window().access(values(source.key(), slots), inputs, time, hasher);
+  }
+
+  private List<Value> values(List<Integer> expressions, MessageSlots slots) {
+    List<Value> values = new ArrayList<>(expressions.size());
+    for (int expression : expressions) {
+      values.add(code.value(expression, slots));
+    }
+    return values;
+  }
+
+  /** Returns the position of an access. A read shares the result of an equal key that counts. */
+  private static int add(WindowAccess access, List<WindowAccess> accesses) {
+    for (int i = 0; i < accesses.size(); i++) {
+      if (accesses.get(i).hasKeyOf(access)) {
+        return i;
+      }
+    }
+    accesses.add(access);
+    return accesses.size() - 1;
+  }
+}

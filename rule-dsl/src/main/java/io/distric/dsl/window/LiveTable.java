@@ -1,0 +1,42 @@
+package io.distric.dsl.window;
+
+import io.distric.dsl.value.Value;
+import java.util.AbstractMap;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A live table as a map that only answers lookups. Rules cannot list its rows. */
+final class LiveTable extends AbstractMap<String, Value> implements SequencedMap<String, Value> {
+
+  private final String name;
+  private final LiveRows rows;
+
+  LiveTable(String name, LiveRows rows) {
+    this.name = name;
+    this.rows = rows;
+  }
+
+  @Override
+  public @Nullable Value get(@Nullable Object key) {
+    return key instanceof String text && rows.row(name, text) instanceof Value.Fields row
+        ? row
+        : null;
+  }
+
+  @Override
+  public boolean containsKey(@Nullable Object key) {
+    return get(key) != null;
+  }
+
+  @Override
+  public Set<Map.Entry<String, Value>> entrySet() {
+    return Set.of();
+  }
+
+  @Override
+  public SequencedMap<String, Value> reversed() {
+    return this;
+  }
+}
