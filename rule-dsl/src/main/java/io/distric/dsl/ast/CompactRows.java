@@ -1,5 +1,6 @@
 package io.distric.dsl.ast;
 
+import io.distric.dsl.value.TextFunctions;
 import io.distric.dsl.value.Value;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -19,25 +20,37 @@ public final class CompactRows extends AbstractList<Expr.MapOf> implements Rando
   public static final int ROWS_MIN = 10_000;
 
   private final RowBytes rows;
-  private final String key;
+  private final List<String> keyColumns;
 
   /** Hash table with open addressing. A slot has the position of a row plus 1, or 0 if free. */
   private final int[] slots;
 
   private int keys;
 
-  private CompactRows(RowBytes rows, String key) {
+  private CompactRows(RowBytes rows, List<String> columns) {
     this.rows = rows;
-    this.key = key;
+    this.keyColumns = List.copyOf(columns);
     this.slots = new int[Integer.highestOneBit(rows.size()) * 4];
     for (int row = 0; row < rows.size(); row++) {
-      String text = rows.key(row, key);
+      String text = key(row);
       int slot = text == null ? -1 : slot(text);
       if (slot >= 0 && slots[slot] == 0) {
         slots[slot] = row + 1;
         keys++;
       }
     }
+  }
+
+  private @Nullable String key(int row) {
+    if (keyColumns.size() == 1) {
+      return rows.key(row, keyColumns.getFirst());
+    }
+    Value[] parts = new Value[keyColumns.size()];
+    for (int i = 0; i < parts.length; i++) {
+      String part = rows.key(row, keyColumns.get(i));
+      parts[i] = part == null ? Value.Missing.MISSING : new Value.Text(part);
+    }
+    return TextFunctions.rowKey(parts) instanceof Value.Text(var text) ? text : null;
   }
 
   /** Returns the slot that has a key, or the free slot in which it belongs. */
@@ -48,7 +61,7 @@ public final class CompactRows extends AbstractList<Expr.MapOf> implements Rando
       hash = (hash ^ hash >>> 29 ^ text.charAt(i)) * 0x9E3779B97F4A7C15L;
     }
     int slot = (int) (hash >>> 32) & (slots.length - 1);
-    while (slots[slot] != 0 && !text.equals(rows.key(slots[slot] - 1, key))) {
+    while (slots[slot] != 0 && !text.equals(key(slots[slot] - 1))) {
       slot = (slot + 1) & (slots.length - 1);
     }
     return slot;
@@ -71,7 +84,12 @@ public final class CompactRows extends AbstractList<Expr.MapOf> implements Rando
 
   /** Whether the index is for this column, and each row has its own key in it. */
   public boolean hasUniqueKeys(String column) {
-    return key.equals(column) && keys == size();
+    return hasUniqueKeys(List.of(column));
+  }
+
+  /** Whether the index is for these columns, and each row has its own key in them. */
+  public boolean hasUniqueKeys(List<String> columns) {
+    return keyColumns.equals(columns) && keys == size();
   }
 
   /** Returns the cells of the first row with a key, or null if there is no such row. */
@@ -134,6 +152,11 @@ public final class CompactRows extends AbstractList<Expr.MapOf> implements Rando
      * @param key name of the column with the keys
      */
     public List<Expr.MapOf> build(String key) {
+      return build(List.of(key));
+    }
+
+    /** Does the same for a key of one or more columns. */
+    public List<Expr.MapOf> build(List<String> key) {
       if (bytes == null) {
         return List.copyOf(plain);
       }

@@ -81,6 +81,15 @@ public sealed interface Expr {
   record Binary(BinaryOperator operator, Expr left, Expr right, Span span) implements Expr {
 
     /**
+     * Whether this is {@code ip in "10.0.0.0/8"} or its negation. Only a literal text means a
+     * network: with a computed text, {@code in} is unknown.
+     */
+    public boolean isNetworkTest() {
+      return (operator == BinaryOperator.IN || operator == BinaryOperator.NOT_IN)
+          && right instanceof Literal(Value.Text _, _);
+    }
+
+    /**
      * The operands of several equal operators in a row, such as {@code a and b and c}, in their
      * order.
      */
@@ -129,6 +138,16 @@ public sealed interface Expr {
       arguments = List.copyOf(arguments);
     }
   }
+
+  /**
+   * An argument that a list function evaluates for each element: {@code item => item.price}.
+   *
+   * @param name the name of the {@link Element} in the body
+   */
+  record Lambda(String name, Expr body, Span span) implements Expr {}
+
+  /** The current element of the nearest {@link Lambda} with this name. It hides other names. */
+  record Element(String name, Span span) implements Expr {}
 
   /** A list: {@code [a, b]}. */
   record ListOf(List<Expr> elements, Span span) implements Expr {
@@ -215,7 +234,9 @@ public sealed interface Expr {
     /** Quotient with 34 digits, rounded half to even. */
     DIVIDE("/"),
     /** {@code a ?? b}: {@code b} if {@code a} is missing or null, otherwise {@code a}. */
-    COALESCE("??");
+    COALESCE("??"),
+    /** Remainder of a division, with the sign of the left operand. */
+    REMAINDER("%");
 
     private final String word;
 
@@ -233,7 +254,7 @@ public sealed interface Expr {
       return switch (this) {
         case EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL -> true;
         case IN, NOT_IN, CONTAINS, STARTS_WITH, ENDS_WITH, MATCHES -> true;
-        case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, COALESCE -> false;
+        case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE -> false;
       };
     }
 
@@ -246,7 +267,7 @@ public sealed interface Expr {
         case GREATER -> LESS;
         case GREATER_OR_EQUAL -> LESS_OR_EQUAL;
         case IN, NOT_IN, CONTAINS, STARTS_WITH, ENDS_WITH, MATCHES -> null;
-        case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, COALESCE -> null;
+        case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE -> null;
       };
     }
   }

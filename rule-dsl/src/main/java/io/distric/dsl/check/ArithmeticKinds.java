@@ -14,6 +14,10 @@ final class ArithmeticKinds {
 
   /** The type of the result; empty if the operator cannot combine the two types. */
   static Optional<Kind> result(BinaryOperator operator, Kind left, Kind right) {
+    if (operator == BinaryOperator.REMAINDER) {
+      boolean numbers = left.isOneOf(Kind.ANY, Kind.NUMBER) && right.isOneOf(Kind.ANY, Kind.NUMBER);
+      return numbers ? Optional.of(Kind.NUMBER) : Optional.empty();
+    }
     if (left == Kind.TEMPORAL || right == Kind.TEMPORAL) {
       return result(operator, withoutTemporal(left), withoutTemporal(right));
     }
@@ -30,6 +34,7 @@ final class ArithmeticKinds {
       case SUBTRACT -> difference(left, right);
       case MULTIPLY -> product(left, right);
       case DIVIDE -> quotient(left, right);
+
       default ->
           throw new IllegalArgumentException(
               "internal error: not an arithmetic operator: " + operator);
@@ -43,7 +48,7 @@ final class ArithmeticKinds {
   static boolean isArithmetic(Expr expr) {
     return expr instanceof Expr.Binary binary
         && switch (binary.operator()) {
-          case ADD, SUBTRACT, MULTIPLY, DIVIDE -> true;
+          case ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER -> true;
           default -> false;
         };
   }

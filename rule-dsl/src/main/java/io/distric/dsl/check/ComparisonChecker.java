@@ -7,6 +7,7 @@ import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Comparison;
+import io.distric.dsl.value.Network;
 import io.distric.dsl.value.TextPattern;
 import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
@@ -18,6 +19,9 @@ import java.util.regex.Pattern;
 record ComparisonChecker(Scope scope, ItemDiagnostics diagnostics) {
 
   private static final Pattern NUMBER = Pattern.compile("-?[0-9][0-9_]*(\\.[0-9]+)?");
+
+  /** Matches the texts that are probably meant as an IP network. */
+  private static final Pattern NETWORK = Pattern.compile("[0-9a-fA-F]*[.:][0-9a-fA-F.:]*/[0-9]*");
 
   void check(Expr.Binary binary, Kind left, Kind right) {
     switch (binary.operator()) {
@@ -31,7 +35,7 @@ record ComparisonChecker(Scope scope, ItemDiagnostics diagnostics) {
         checkTexts(binary, left, right);
         checkPattern(binary.right());
       }
-      case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, COALESCE ->
+      case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE ->
           throw new IllegalArgumentException(
               "internal error: not a comparison: " + binary.operator());
     }
@@ -123,16 +127,31 @@ record ComparisonChecker(Scope scope, ItemDiagnostics diagnostics) {
                   ExpressionPrinter.shown(binary.right()), ExpressionPrinter.shown(binary.left())));
       return;
     }
+    if (binary.right() instanceof Expr.Literal(Value.Text(String text), _)
+        && (Network.parse(text) != null || NETWORK.matcher(text).matches())) {
+      new FunctionChecker(diagnostics).checkNetwork(binary.right());
+      checkText(binary.left(), left, binary);
+      return;
+    }
     if (!right.isOneOf(Kind.ANY, Kind.LIST)) {
       diagnostics.error(
           DiagnosticCode.TYPE_MISMATCH,
           binary.right().span(),
           "the right side of 'in' must be a list, but %s is %s"
               .formatted(ExpressionPrinter.shown(binary.right()), right.words()),
-          "write " + list(binary.right()) + ", or low..high for a range");
+          right == Kind.TEXT && !binary.isNetworkTest()
+              ? "write [a, b]; for an IP network, write in_network(%s, %s)"
+                  .formatted(
+                      ExpressionPrinter.shown(binary.left()),
+                      ExpressionPrinter.shown(binary.right()))
+              : "write " + list(binary.right()) + ", or low..high for a range");
       return;
     }
     if (binary.right() instanceof Expr.ListOf(List<Expr> elements, _)) {
+      elements.stream()
+          .filter(ComparisonChecker::isNetwork)
+          .findFirst()
+          .ifPresent(network -> warnOfNetwork(binary, network));
       for (Expr element : elements) {
         // checkEqual would report null as an error, but the other elements can still be equal.
         if (element instanceof Expr.Literal(Value value, _) && !(value instanceof Value.Null)) {
@@ -143,6 +162,22 @@ record ComparisonChecker(Scope scope, ItemDiagnostics diagnostics) {
         }
       }
     }
+  }
+
+  private static boolean isNetwork(Expr expr) {
+    return expr instanceof Expr.Literal(Value.Text(String text), _)
+        && text.contains("/")
+        && Network.parse(text) != null;
+  }
+
+  private void warnOfNetwork(Expr.Binary binary, Expr network) {
+    diagnostics.warning(
+        DiagnosticCode.MISREAD,
+        network.span(),
+        "in a list, "
+            + ExpressionPrinter.shown(network)
+            + " is compared as a text, not as a network",
+        "write in_network(%s, […])".formatted(ExpressionPrinter.shown(binary.left())));
   }
 
   /** Turns a text such as {@code "a, b"} into the list that its author probably meant. */

@@ -29,6 +29,7 @@ final class DeclaredNames {
 
   private final Set<String> lists = new TreeSet<>();
   private final Map<String, List<String>> tables = new HashMap<>();
+  private final Map<String, List<String>> tableKeys = new HashMap<>();
   private final Macros macros;
   private final Set<String> endpoints = new TreeSet<>();
   private final WorkflowConstants workflowConstants;
@@ -50,6 +51,7 @@ final class DeclaredNames {
     lists.forEach(name -> constants.put(name, Kind.LIST));
     model.tables().forEach(table -> tables.put(table.name(), columns(table)));
     tables.keySet().forEach(name -> constants.put(name, Kind.MAP));
+    model.tables().forEach(table -> tableKeys.put(table.name(), table.keys()));
     macros = new Macros(model.macros());
     model.endpoints().forEach(endpoint -> endpoints.add(endpoint.name()));
     workflowConstants = new WorkflowConstants(model);
@@ -68,7 +70,7 @@ final class DeclaredNames {
   }
 
   private static List<String> columns(Table table) {
-    Set<String> columns = new TreeSet<>(Set.of(table.key()));
+    Set<String> columns = new TreeSet<>(table.keys());
     if (table.rows() instanceof CompactRows compact) {
       columns.addAll(compact.columns());
     } else {
@@ -88,6 +90,11 @@ final class DeclaredNames {
 
   boolean isScore(String name) {
     return scores.contains(name);
+  }
+
+  /** The key columns of a table; empty if there is no table with this name. */
+  List<String> keys(String table) {
+    return tableKeys.getOrDefault(table, List.of());
   }
 
   Macros macros() {

@@ -2,6 +2,8 @@ package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Macro;
+import io.distric.dsl.expand.ListExpression;
+import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.mvel.MvelExpression;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
@@ -28,12 +30,14 @@ final class ExpressionChecker {
   private final ItemDiagnostics diagnostics;
   private final ComparisonChecker comparisons;
   private final Misreadings misreadings;
+  private final ElementTypes elements;
 
   ExpressionChecker(Scope scope, ItemDiagnostics diagnostics) {
     this.scope = scope;
     this.diagnostics = diagnostics;
     this.comparisons = new ComparisonChecker(scope, diagnostics);
     this.misreadings = new Misreadings(scope, diagnostics);
+    this.elements = new ElementTypes(scope, diagnostics);
   }
 
   /** Checks an expression that must be a condition. */
@@ -68,8 +72,8 @@ final class ExpressionChecker {
         misreadings.checkLiteral(literal);
         yield Kind.of(literal.value());
       }
-      case Expr.Path path -> scope.kind(path);
-      case Expr.At(Expr target, Expr key, _) -> checkAll(List.of(target, key));
+      case Expr.Path path -> path(path);
+      case Expr.At at -> at(at);
       case Expr.Member member -> member(member);
       case Expr.Unary unary -> unary(unary);
       case Expr.Binary binary -> binary(binary);
@@ -87,6 +91,8 @@ final class ExpressionChecker {
         yield common(kind(c.then()), kind(c.otherwise()));
       }
       case Expr.Call call -> call(call);
+      case Expr.Lambda lambda -> misplaced(lambda);
+      case Expr.Element element -> elements.kind(element);
       case Expr.ListOf list -> {
         checkAll(list.elements());
         yield Kind.LIST;
@@ -100,6 +106,34 @@ final class ExpressionChecker {
         yield Kind.TEXT;
       }
     };
+  }
+
+  private Kind path(Expr.Path path) {
+    if (path.segments().size() > 1 && scope.keys(path.head()).size() > 1) {
+      wrongKey(path, path.head());
+    }
+    return scope.kind(path);
+  }
+
+  private Kind at(Expr.At at) {
+    if (at.target() instanceof Expr.Path table && table.segments().size() == 1) {
+      int columns = scope.keys(table.head()).size();
+      boolean computed = at.key() instanceof Expr.Call call && call.function().equals("row_key");
+      boolean listed = computed || at.key() instanceof Expr.ListOf;
+      if (columns > 1 && !(listed && SubExpressions.of(at.key()).size() == columns)) {
+        wrongKey(at, table.head());
+      }
+    }
+    return checkAll(List.of(at.target(), at.key()));
+  }
+
+  private void wrongKey(Expr row, String table) {
+    List<String> keys = scope.keys(table);
+    diagnostics.error(
+        DiagnosticCode.TABLE_KEYS,
+        row.span(),
+        "the key of table '%s' has %d columns".formatted(table, keys.size()),
+        "write a list with a value for each: %s[[%s]]".formatted(table, String.join(", ", keys)));
   }
 
   private Kind member(Expr.Member member) {
@@ -118,7 +152,8 @@ final class ExpressionChecker {
             Suggestion.hint(member.name(), columns.get()));
       }
     }
-    return Kind.ANY;
+    elements.checkField(member);
+    return elements.kind(member);
   }
 
   private Kind checkAll(List<Expr> parts) {
@@ -213,6 +248,11 @@ final class ExpressionChecker {
     if (call.function().equals(MvelExpression.FUNCTION)) {
       return new MvelChecker(scope, diagnostics).check(call);
     }
+    if (ListExpression.isOne(call)
+        && scope.reasonAgainst(call.function()).isEmpty()
+        && scope.macros().named(call.function()).isEmpty()) {
+      return listExpression(call, Builtin.named(call.function()).orElseThrow());
+    }
     List<Kind> arguments = call.arguments().stream().map(this::operand).toList();
     Optional<Builtin> found = Builtin.named(call.function());
     Optional<Macro> macro = scope.macros().named(call.function());
@@ -246,43 +286,39 @@ final class ExpressionChecker {
               : Suggestion.hint(call.function(), names));
       return Kind.ANY;
     }
-    arity(call, found.get());
+    Kind result = new FunctionChecker(diagnostics).check(call, found.get(), arguments);
     if (found.get() == Builtin.FROM_ENDPOINT) {
       EndpointChecker.checkCall(call, scope, diagnostics);
-      return Kind.BOOLEAN;
     }
-    Kind expected = Kind.argumentOf(found.get());
-    for (int i = 0; i < arguments.size(); i++) {
-      if (expected != Kind.ANY && arguments.get(i) != Kind.ANY && arguments.get(i) != expected) {
-        Expr argument = call.arguments().get(i);
-        diagnostics.error(
-            DiagnosticCode.NO_SUCH_OPERATION,
-            argument.span(),
-            "%s() takes %s, but %s is %s"
-                .formatted(
-                    call.function(),
-                    expected.words(),
-                    ExpressionPrinter.shown(argument),
-                    arguments.get(i).words()),
-            "");
-      }
-    }
-    return Kind.of(found.get());
+    return result;
   }
 
-  private void arity(Expr.Call call, Builtin function) {
-    int count = call.arguments().size();
-    int min = function.argumentsMin();
-    int max = function.argumentsMax();
-    if (count < min || count > max) {
-      String expected = min == max ? String.valueOf(min) : min + " to " + max;
-      diagnostics.error(
-          DiagnosticCode.ARGUMENT_COUNT,
-          call.span(),
-          "%s() takes %s %s, but this call has %d"
-              .formatted(call.function(), expected, max == 1 ? "argument" : "arguments", count),
-          "");
+  private Kind listExpression(Expr.Call call, Builtin function) {
+    Expr list = call.arguments().getFirst();
+    Expr.Lambda lambda = (Expr.Lambda) call.arguments().getLast();
+    FunctionChecker functions = new FunctionChecker(diagnostics);
+    functions.require(call, list, operand(list), Kind.LIST);
+    elements.enter(lambda.name(), list);
+    Kind body = operand(lambda.body());
+    elements.leave();
+    if (function.needsLambda() && function != Builtin.MAP) {
+      requireCondition(lambda.body(), body);
+    } else if ((function == Builtin.SUM || function == Builtin.AVG)
+        && !body.isOneOf(Kind.DURATION, Kind.TEMPORAL)) {
+      functions.require(call, lambda.body(), body, Kind.NUMBER);
+      return body == Kind.NUMBER ? body : Kind.ANY;
     }
+    return function.needsLambda() ? Kind.of(function) : body;
+  }
+
+  private Kind misplaced(Expr.Lambda lambda) {
+    diagnostics.error(
+        DiagnosticCode.LIST_EXPRESSION,
+        lambda.span(),
+        "'%s => …' can only follow the list in a call of a list function".formatted(lambda.name()),
+        "to compare values, write >=; the list functions are any, all, count, filter, map, sum,"
+            + " avg, min and max, unless a macro has their name");
+    return Kind.ANY;
   }
 
   private void noSuchOperation(Expr expr, String message) {

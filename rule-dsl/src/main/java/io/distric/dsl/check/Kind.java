@@ -61,19 +61,32 @@ enum Kind {
 
   static Kind of(Builtin function) {
     return switch (function) {
-      case IS_VALID, FROM_ENDPOINT -> BOOLEAN;
+      case IS_VALID, FROM_ENDPOINT, ANY, ALL, IN_NETWORK -> BOOLEAN;
+      case FILTER, MAP, SPLIT -> LIST;
+      case SUBSTRING, REPLACE, JOIN, NORMALIZE, DATE, ROW_KEY -> TEXT;
+      case COUNT, HOUR, MINUTE, WEEKDAY, EPOCH_SECONDS, EPOCH_MILLIS, DISTANCE -> NUMBER;
+      case FROM_EPOCH_SECONDS, FROM_EPOCH_MILLIS -> TIME;
       case NOW, TODAY, TIMESTAMP -> TIME;
       case DURATION -> DURATION;
       case LOWER, UPPER, TRIM, TEXT -> TEXT;
       case ROUND, FLOOR, CEIL, ABS, LENGTH, NUMBER -> NUMBER;
-      case MIN, MAX, SUM -> ANY;
+      case MIN, MAX, SUM, AVG, JSON -> ANY;
     };
   }
 
-  /** The type that all arguments of a function must have. */
-  static Kind argumentOf(Builtin function) {
+  /** The type that the argument of a function at a position must have. */
+  static Kind argumentOf(Builtin function, int position) {
     return switch (function) {
-      case LOWER, UPPER, TRIM, FROM_ENDPOINT -> TEXT;
+      case REPLACE, SPLIT, NORMALIZE, JSON -> TEXT;
+      case DISTANCE, FROM_EPOCH_SECONDS, FROM_EPOCH_MILLIS -> NUMBER;
+      case SUBSTRING -> position == 0 ? TEXT : NUMBER;
+      case JOIN -> position == 0 ? LIST : TEXT;
+      case IN_NETWORK -> position == 0 ? TEXT : ANY;
+      case HOUR, MINUTE, WEEKDAY, DATE, EPOCH_SECONDS, EPOCH_MILLIS -> position == 0 ? TIME : TEXT;
+      case AVG -> LIST;
+      case ANY, ALL, COUNT, FILTER, MAP, ROW_KEY -> ANY;
+      case LOWER, UPPER, TRIM -> TEXT;
+      case FROM_ENDPOINT -> ANY;
       case ROUND, FLOOR, CEIL, ABS -> NUMBER;
       case NOW, IS_VALID, TODAY, TIMESTAMP, DURATION, TEXT, LENGTH, NUMBER, MIN, MAX, SUM -> ANY;
     };

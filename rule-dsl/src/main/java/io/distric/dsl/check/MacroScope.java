@@ -98,6 +98,16 @@ final class MacroScope implements Scope {
   }
 
   @Override
+  public List<String> keys(String name) {
+    if (!kinds.containsKey(name)) {
+      return around.keys(name);
+    }
+    return arguments.get(name) instanceof Expr.Path table && table.segments().size() == 1
+        ? caller.keys(table.head())
+        : List.of();
+  }
+
+  @Override
   public Scope declarations() {
     return around;
   }

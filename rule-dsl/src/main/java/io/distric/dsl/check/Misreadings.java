@@ -65,6 +65,15 @@ final class Misreadings {
 
   /** {@code 2026-01-31} and {@code user-id} are subtractions. */
   void checkArithmetic(Expr.Binary binary) {
+    if (binary.operator() == BinaryOperator.REMAINDER
+        && binary.left() instanceof Expr.Literal number
+        && binary.right() instanceof Expr.Path path
+        && path.head().equals("stop")) {
+      warn(
+          binary,
+          "'stop' is read as a field, because % is an operator after a space",
+          "write " + ExpressionPrinter.shown(number) + "% without a space");
+    }
     boolean known = binary.equals(reported);
     reported = null;
     if (known) {

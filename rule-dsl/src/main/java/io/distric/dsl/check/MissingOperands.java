@@ -107,7 +107,7 @@ final class MissingOperands {
       case Expr.Conditional choice -> computes(choice.then()) || computes(choice.otherwise());
       case Expr.Binary _, Expr.Unary _, Expr.Call _ -> true;
       case Expr.Literal _, Expr.At _, Expr.Member _, Expr.Between _, Expr.Is _ -> false;
-      case Expr.ListOf _, Expr.MapOf _, Expr.Template _ -> false;
+      case Expr.ListOf _, Expr.MapOf _, Expr.Template _, Expr.Lambda _, Expr.Element _ -> false;
     };
   }
 
@@ -127,8 +127,10 @@ final class MissingOperands {
         yield first(List.of(choice.then(), choice.otherwise()));
       }
       case Expr.Binary _, Expr.Unary _, Expr.Call _ -> first(SubExpressions.of(expr));
+      case Expr.Lambda lambda -> uncertain(lambda.body());
       case Expr.Literal _,
           Expr.Between _,
+          Expr.Element _,
           Expr.Is _,
           Expr.ListOf _,
           Expr.MapOf _,

@@ -115,6 +115,11 @@ record RuleScope(
   }
 
   @Override
+  public List<String> keys(String name) {
+    return lets.containsKey(name) ? List.of() : declared.keys(name);
+  }
+
+  @Override
   public Scope declarations() {
     return new RuleScope(declared, schema);
   }

@@ -60,7 +60,7 @@ final class ScheduleChecker {
   }
 
   /** Whether both days are set. Many other programs also run if only one of them matches. */
-  private static String zoneHint(String unknown) {
+  static String zoneHint(String unknown) {
     // An abbreviation with similar letters is in another part of the world.
     if (unknown.matches("[A-Za-z]{2,5}")
         && ZoneId.getAvailableZoneIds().stream().noneMatch(unknown::equalsIgnoreCase)) {

@@ -54,6 +54,11 @@ interface Scope {
     return Optional.empty();
   }
 
+  /** The key columns of the table with a name; empty if the name means something else. */
+  default List<String> keys(String name) {
+    return List.of();
+  }
+
   /** The scope for bodies of macros: the same names without the lets of the rule. */
   Scope declarations();
 }

@@ -28,7 +28,7 @@ final class TableChecker {
   static void check(Table table, ItemDiagnostics diagnostics) {
     if (table.rows().isEmpty() && table.from().isPresent()) {
       reportNoRows(table, diagnostics);
-    } else if (!(table.rows() instanceof CompactRows rows && rows.hasUniqueKeys(table.key()))) {
+    } else if (!(table.rows() instanceof CompactRows rows && rows.hasUniqueKeys(table.keys()))) {
       checkRows(table, diagnostics);
     }
   }
@@ -60,6 +60,7 @@ final class TableChecker {
 
   private static void checkRows(Table table, ItemDiagnostics diagnostics) {
     Set<String> keys = new HashSet<>();
+    String columns = String.join(", ", table.keys());
     int number = 0;
     for (Expr.MapOf row : table.rows()) {
       if (diagnostics.errors() >= ERRORS_MAX) {
@@ -82,13 +83,13 @@ final class TableChecker {
             DiagnosticCode.BAD_TABLE,
             row.span(),
             "row %d of table '%s' needs a text or a number in the key column '%s'"
-                .formatted(number, table.name(), table.key()),
-            "add a value for " + table.key());
+                .formatted(number, table.name(), columns),
+            "add a value for " + columns);
       } else if (!keys.add(key.get())) {
         diagnostics.error(
             DiagnosticCode.BAD_TABLE,
             row.span(),
-            "table '%s' has two rows with %s '%s'".formatted(table.name(), table.key(), key.get()),
+            "table '%s' has two rows with %s '%s'".formatted(table.name(), columns, key.get()),
             "remove one of them");
       }
     }

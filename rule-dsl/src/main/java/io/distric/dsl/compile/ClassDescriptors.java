@@ -1,5 +1,6 @@
 package io.distric.dsl.compile;
 
+import io.distric.dsl.expand.ListExpression;
 import io.distric.dsl.match.message.ConstantSet;
 import io.distric.dsl.match.message.MessageSlots;
 import io.distric.dsl.match.message.SlotTests;
@@ -39,6 +40,7 @@ final class ClassDescriptors {
   static final ClassDesc TRUTH = of(Truth.class);
   static final ClassDesc ELEMENT_TEST = of(ElementTest.class);
   static final ClassDesc MVEL = of(MvelExpression.class);
+  static final ClassDesc LIST_EXPRESSION = of(ListExpression.class);
   static final ClassDesc INT = ConstantDescs.CD_int;
 
   /** Type of {@link ElementTest#of}. */

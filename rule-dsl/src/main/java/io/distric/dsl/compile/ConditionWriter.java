@@ -6,6 +6,7 @@ import static io.distric.dsl.compile.ClassDescriptors.VALUE;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
+import io.distric.dsl.value.ElementTest;
 import io.distric.dsl.value.TextPattern;
 import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
@@ -103,6 +104,10 @@ final class ConditionWriter {
         not();
       }
       case Expr.Binary binary when Operators.isChain(binary) -> truthOfChain(binary);
+      case Expr.Binary binary when binary.isNetworkTest() -> {
+        elements.any(ElementTest.IN_NETWORK, binary.left(), binary.right());
+        negateIf(binary.operator() == BinaryOperator.NOT_IN);
+      }
       case Expr.Binary(var operator, var left, var right, _) when operator.isTest() ->
           test(operator, left, right);
       case Expr.Between(var operand, var low, var high, var negated, _) -> {
@@ -116,7 +121,8 @@ final class ConditionWriter {
       case Expr.Literal _, Expr.Path _, Expr.At _, Expr.Member _, Expr.Unary _ ->
           truthOfValue(expr);
       case Expr.Binary _, Expr.Conditional _, Expr.Call _ -> truthOfValue(expr);
-      case Expr.ListOf _, Expr.MapOf _, Expr.Template _ -> truthOfValue(expr);
+      case Expr.ListOf _, Expr.MapOf _, Expr.Template _, Expr.Lambda _, Expr.Element _ ->
+          truthOfValue(expr);
     }
   }
 

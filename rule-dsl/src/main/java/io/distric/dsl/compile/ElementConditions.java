@@ -36,11 +36,16 @@ record ElementConditions(ExpressionWriter writer) {
           ClassDescriptors.ELEMENT_TEST, "anyMatches", INT, VALUES, ClassDescriptors.PATTERN);
       return true;
     }
-    writer.constant(ElementTest.valueOf(operator.name()), ClassDescriptors.ELEMENT_TEST);
+    any(ElementTest.valueOf(operator.name()), left, right);
+    return true;
+  }
+
+  /** Pushes the truth of a test whose sides can have {@code [*]}. */
+  void any(ElementTest test, Expr left, Expr right) {
+    writer.constant(test, ClassDescriptors.ELEMENT_TEST);
     pushAll(left);
     pushAll(right);
     compareAny();
-    return true;
   }
 
   /** Pushes the truth of a range test if the operand has {@code [*]}; else returns false. */

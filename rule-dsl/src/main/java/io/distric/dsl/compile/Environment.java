@@ -8,8 +8,10 @@ import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.expand.FieldPaths;
 import io.distric.dsl.expand.TableRows;
 import io.distric.dsl.match.message.ConstantSet;
+import io.distric.dsl.value.ElementSet;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -25,6 +27,8 @@ final class Environment {
   private final boolean validates;
   private final Map<String, Value> values = new HashMap<>();
   private final IdentityHashMap<Value.Items, ConstantSet> sets = new IdentityHashMap<>();
+  private final Map<Value.Items, ElementSet> elementSets =
+      Collections.synchronizedMap(new IdentityHashMap<>());
 
   /**
    * Evaluates the declarations of a model whose macros are not expanded yet.
@@ -96,6 +100,13 @@ final class Environment {
   ConstantSet set(Value.Items items) {
     ConstantSet named = sets.get(items);
     return named == null ? new ConstantSet(items) : named;
+  }
+
+  /** Does the same for tests inside list expressions. */
+  ElementSet elementSet(Value.Items items) {
+    return sets.containsKey(items)
+        ? elementSets.computeIfAbsent(items, ElementSet::new)
+        : new ElementSet(items);
   }
 
   /** The type that a schema declares for a field, or null. */

@@ -5,6 +5,7 @@ import static io.distric.dsl.compile.ClassDescriptors.VALUE;
 import static io.distric.dsl.compile.ClassDescriptors.VALUES;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.expand.ListExpression;
 import io.distric.dsl.mvel.MvelExpression;
 import io.distric.dsl.value.Builtin;
 import io.distric.dsl.value.Truth;
@@ -145,6 +146,8 @@ final class ExpressionWriter {
       case Expr.Between _, Expr.Is _ -> truth(expr);
       case Expr.Conditional conditional -> conditional(conditional);
       case Expr.Call call -> function(call);
+      // Only a list function evaluates these.
+      case Expr.Lambda _, Expr.Element _ -> constant(Value.Missing.MISSING, VALUE);
       case Expr.ListOf(var elements, _) -> {
         values(elements);
         functions("list", VALUES);
@@ -190,6 +193,8 @@ final class ExpressionWriter {
       case MULTIPLY ->
           binary(ClassDescriptors.ARITHMETIC, "multiply", binary.left(), binary.right());
       case DIVIDE -> binary(ClassDescriptors.ARITHMETIC, "divide", binary.left(), binary.right());
+      case REMAINDER ->
+          binary(ClassDescriptors.ARITHMETIC, "remainder", binary.left(), binary.right());
       case COALESCE -> coalesce(binary.left(), binary.right());
       case AND, OR, EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL ->
           truth(binary);
@@ -228,6 +233,10 @@ final class ExpressionWriter {
       mvel(call);
       return;
     }
+    if (ListExpression.isOne(call)) {
+      list(new ListExpression(call, names::set));
+      return;
+    }
     Builtin builtin = Builtin.named(call.function()).orElse(null);
     if (builtin == null) {
       constant(Value.Missing.MISSING, VALUE);
@@ -259,6 +268,13 @@ final class ExpressionWriter {
     constant(expression, ClassDescriptors.MVEL);
     values(List.copyOf(expression.inputs()));
     code.invokevirtual(ClassDescriptors.MVEL, "evaluate", MethodTypeDesc.of(VALUE, VALUES));
+  }
+
+  private void list(ListExpression expression) {
+    constant(expression, ClassDescriptors.LIST_EXPRESSION);
+    values(expression.inputs());
+    code.invokevirtual(
+        ClassDescriptors.LIST_EXPRESSION, "evaluate", MethodTypeDesc.of(VALUE, VALUES));
   }
 
   private void truth(Expr expr) {

@@ -3,6 +3,7 @@ package io.distric.dsl.compile;
 import static io.distric.dsl.compile.ClassDescriptors.VALUE;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.value.ElementSet;
 import io.distric.dsl.value.Value;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,11 @@ interface NameWriter {
   /** Returns a generator of fast tests if a path is a field of the message, else null. */
   default @Nullable SlotConditions field(ExpressionWriter code, Expr.Path path) {
     return null;
+  }
+
+  /** Prepares a constant list for {@code in}. Returns null for other expressions. */
+  default @Nullable ElementSet set(Expr expr) {
+    return known(expr) instanceof Value.Items items ? new ElementSet(items) : null;
   }
 
   /** Whether expressions may use {@code mvel("…")}. */

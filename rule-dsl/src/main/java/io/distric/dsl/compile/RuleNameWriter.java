@@ -10,6 +10,7 @@ import io.distric.dsl.expand.Constants;
 import io.distric.dsl.expand.FieldPaths;
 import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.plan.FieldResolver;
+import io.distric.dsl.value.ElementSet;
 import io.distric.dsl.value.Value;
 import java.lang.constant.MethodTypeDesc;
 import java.util.BitSet;
@@ -98,6 +99,11 @@ record RuleNameWriter(
   @Override
   public @Nullable Value known(Expr expr) {
     return Constants.of(expr, this::constant);
+  }
+
+  @Override
+  public @Nullable ElementSet set(Expr expr) {
+    return known(expr) instanceof Value.Items items ? environment.elementSet(items) : null;
   }
 
   @Override

@@ -318,6 +318,7 @@ public final class Completer {
           schema(declaration)
               .ifPresent(schema -> proposals.parts(schema, Symbol.Kind.FIELD, Kind.FIELD, 1));
         });
+    context.elements().forEach(name -> proposals.add(name, Kind.VARIABLE, "element", "", name, 0));
     proposals.definitions(Workspace.VALUES, Kind.CONSTANT, 2);
     for (Definition macro : workspace.declared(Set.of(Symbol.Kind.MACRO))) {
       boolean parameters = !macro.symbol().parts().isEmpty();
@@ -326,7 +327,8 @@ public final class Completer {
     }
     for (Builtin builtin : Builtin.values()) {
       String name = FunctionDocs.name(builtin);
-      String call = name + (builtin.argumentsMax() == 0 ? "()" : "($1)");
+      String arguments = builtin.needsLambda() ? "($1, item => $2)" : "($1)";
+      String call = name + (builtin.argumentsMax() == 0 ? "()" : arguments);
       String doc = FunctionDocs.sentence(builtin);
       proposals.add(name, Kind.FUNCTION, FunctionDocs.signature(builtin), doc, call, 3);
     }

@@ -21,6 +21,7 @@ import java.util.Set;
  * @param inTextOrComment whether the cursor is in a comment or a text, where only values of the
  *     compared field are proposed
  * @param declaration the declaration around the cursor, with the parts above the cursor
+ * @param elements names of the elements of the list expressions around the cursor
  */
 record CursorContext(
     OpenBlock.Kind kind,
@@ -34,7 +35,8 @@ record CursorContext(
     TextRange word,
     String prefix,
     boolean inTextOrComment,
-    Optional<Symbol> declaration) {
+    Optional<Symbol> declaration,
+    List<String> elements) {
 
   /** Words after which a value follows, and not an operator. */
   private static final Set<String> CLAUSE_STARTS =
@@ -59,7 +61,8 @@ record CursorContext(
         word,
         prefix,
         comment || scan.inText(),
-        Optional.ofNullable(declared).map(SymbolBuilder::symbol));
+        Optional.ofNullable(declared).map(SymbolBuilder::symbol),
+        scan.elements());
   }
 
   private static boolean endsOperand(Lexeme before) {

@@ -187,7 +187,43 @@ final class DocumentScanner {
       }
       block().begin("");
     }
-    interpreter.name(lexeme);
+    if (!element(lexeme)) {
+      interpreter.name(lexeme);
+    }
+  }
+
+  /**
+   * Scans the name of an element in a list expression; false for other names. Such a name refers to
+   * no declaration. It stands for the path of its list, so that its fields are found.
+   */
+  private boolean element(Lexeme lexeme) {
+    if (block().kind == OpenBlock.Kind.PARENTHESES && ahead(1).is("=>")) {
+      block().element = lexeme.name();
+      return true;
+    }
+    boolean key = block().hasKeys() && block().conditionals == 0 && ahead(1).is(":");
+    for (OpenBlock block : blocks) {
+      if (!key
+          && block.element.equals(lexeme.name())
+          && !block.element.isEmpty()
+          && !ahead(1).is("(")) {
+        ReferenceBuilder path = new ReferenceBuilder(Reference.Kind.PATH, owner());
+        if (block.list == null) {
+          path.addImplied(List.of(lexeme.name()));
+        } else {
+          path.addImplied(block.list.names());
+          references.add(path);
+        }
+        open = path;
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The names of the elements of the list expressions around the current word. */
+  List<String> elements() {
+    return blocks.stream().map(block -> block.element).filter(name -> !name.isEmpty()).toList();
   }
 
   boolean isFirstOfLine(Lexeme lexeme) {
@@ -232,6 +268,11 @@ final class DocumentScanner {
         interpreter.sign(lexeme);
       }
       case "." -> {}
+      case "," -> {
+        block().list = open;
+        endPath();
+        interpreter.sign(lexeme);
+      }
       default -> {
         endPath();
         interpreter.sign(lexeme);

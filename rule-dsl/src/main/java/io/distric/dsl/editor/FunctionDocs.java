@@ -2,62 +2,188 @@ package io.distric.dsl.editor;
 
 import io.distric.dsl.value.Builtin;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 
 /** Documentation of the built-in functions. */
 public final class FunctionDocs {
 
+  private record Doc(String signature, String sentence) {}
+
+  private static final Map<Builtin, Doc> DOCS =
+      Map.ofEntries(
+          doc(
+              Builtin.NOW,
+              "now(): timestamp",
+              "The receive time of the message, which is the same for all rules."),
+          doc(
+              Builtin.IS_VALID,
+              "is_valid(): boolean",
+              "Whether the message has the fields and types of its schema. Only rules can call"
+                  + " it."),
+          doc(
+              Builtin.FROM_ENDPOINT,
+              "from_endpoint(name: string): boolean",
+              "Whether this endpoint has received and verified the message. Only rules can call"
+                  + " it."),
+          doc(Builtin.TODAY, "today(): timestamp", "Midnight (UTC) of the day of `now()`."),
+          doc(
+              Builtin.ROUND,
+              "round(x: decimal, places?: int): decimal",
+              "Rounds half up to a whole number, or to the given number of decimal places."),
+          doc(
+              Builtin.FLOOR,
+              "floor(x: decimal): decimal",
+              "The number, rounded down to a whole number."),
+          doc(
+              Builtin.CEIL,
+              "ceil(x: decimal): decimal",
+              "The number, rounded up to a whole number."),
+          doc(Builtin.ABS, "abs(x: decimal): decimal", "The absolute value."),
+          doc(
+              Builtin.MIN,
+              "min(a, b, …)",
+              "The smallest argument, the smallest element of a list, or `min(list, item =>"
+                  + " value)`."),
+          doc(
+              Builtin.MAX,
+              "max(a, b, …)",
+              "The largest argument, the largest element of a list, or `max(list, item =>"
+                  + " value)`."),
+          doc(
+              Builtin.SUM,
+              "sum(list, item => value?)",
+              "The sum of a list of numbers or durations, or of a value for each element; 0 for an"
+                  + " empty list."),
+          doc(
+              Builtin.LENGTH,
+              "length(x): int",
+              "The number of characters, elements or fields of a text, list or object."),
+          doc(Builtin.LOWER, "lower(text: string): string", "The text in lower case."),
+          doc(Builtin.UPPER, "upper(text: string): string", "The text in upper case."),
+          doc(
+              Builtin.TRIM,
+              "trim(text: string): string",
+              "The text without white space at both ends."),
+          doc(Builtin.TEXT, "text(x): string", "Converts any value to text."),
+          doc(Builtin.NUMBER, "number(text: string): decimal", "Converts text to a number."),
+          doc(
+              Builtin.TIMESTAMP,
+              "timestamp(text: string): timestamp",
+              "Converts text such as `2026-01-15T12:00:00Z` to a timestamp."),
+          doc(
+              Builtin.DURATION,
+              "duration(text: string): duration",
+              "Converts text such as `5m` to a duration."),
+          doc(
+              Builtin.ANY,
+              "any(list, item => condition): boolean",
+              "Whether the condition is true for at least one element."),
+          doc(
+              Builtin.ALL,
+              "all(list, item => condition): boolean",
+              "Whether the condition is true for all elements; true for an empty list."),
+          doc(
+              Builtin.COUNT,
+              "count(list, item => condition): int",
+              "The number of elements for which the condition is true."),
+          doc(
+              Builtin.FILTER,
+              "filter(list, item => condition): list",
+              "The elements for which the condition is true."),
+          doc(
+              Builtin.MAP,
+              "map(list, item => value): list",
+              "The value for each element. A missing value becomes null."),
+          doc(
+              Builtin.AVG,
+              "avg(list, item => value?)",
+              "The average of a list of numbers or durations, or of a value for each element."),
+          doc(
+              Builtin.SUBSTRING,
+              "substring(text: string, from: int, to?: int): string",
+              "The characters from position `from` up to, but without, `to`. The first position is"
+                  + " 0, and the last one is -1."),
+          doc(
+              Builtin.REPLACE,
+              "replace(text: string, old: string, new: string): string",
+              "Replaces each occurrence of a text. Patterns have no meaning."),
+          doc(
+              Builtin.SPLIT,
+              "split(text: string, separator: string): list",
+              "The parts between the separators, including empty ones."),
+          doc(
+              Builtin.JOIN,
+              "join(list, separator: string): string",
+              "The elements as one text, with the separator between them."),
+          doc(
+              Builtin.NORMALIZE,
+              "normalize(text: string): string",
+              "The text in lower case, without accents and invisible characters, and with single"
+                  + " spaces between words."),
+          doc(Builtin.JSON, "json(text: string)", "Reads a text that contains JSON."),
+          doc(
+              Builtin.HOUR,
+              "hour(time: timestamp, zone?: string): int",
+              "The hour, from 0 to 23, in a time zone such as `Europe/Berlin`. The default is"
+                  + " UTC."),
+          doc(
+              Builtin.MINUTE,
+              "minute(time: timestamp, zone?: string): int",
+              "The minute, from 0 to 59, in a time zone."),
+          doc(
+              Builtin.WEEKDAY,
+              "weekday(time: timestamp, zone?: string): int",
+              "The day of the week in a time zone, from 1 for Monday to 7 for Sunday."),
+          doc(
+              Builtin.DATE,
+              "date(time: timestamp, zone?: string): string",
+              "The date in a time zone, as a text such as `2026-01-15`."),
+          doc(
+              Builtin.EPOCH_SECONDS,
+              "epoch_seconds(time: timestamp): int",
+              "The whole seconds since the start of 1970 in UTC."),
+          doc(
+              Builtin.EPOCH_MILLIS,
+              "epoch_millis(time: timestamp): int",
+              "The whole milliseconds since the start of 1970 in UTC."),
+          doc(
+              Builtin.FROM_EPOCH_SECONDS,
+              "from_epoch_seconds(seconds: decimal): timestamp",
+              "Converts seconds since 1970 to a timestamp before the year 10000."),
+          doc(
+              Builtin.FROM_EPOCH_MILLIS,
+              "from_epoch_millis(millis: decimal): timestamp",
+              "Converts milliseconds since 1970 to a timestamp before the year 10000."),
+          doc(
+              Builtin.IN_NETWORK,
+              "in_network(ip: string, networks): boolean",
+              "Whether an IPv4 or IPv6 address is in a network such as `10.0.0.0/8`, or in one of a"
+                  + " list."),
+          doc(
+              Builtin.DISTANCE,
+              "distance(lat1: decimal, lon1: decimal, lat2: decimal, lon2: decimal): decimal",
+              "The kilometres between two places on the earth, whose coordinates are in degrees."),
+          doc(
+              Builtin.ROW_KEY,
+              "row_key(a, b, …): string",
+              "The key of a row in a table with several key columns. `t[[a, b]]` means"
+                  + " `t[row_key(a, b)]`."));
+
   private FunctionDocs() {}
+
+  private static Map.Entry<Builtin, Doc> doc(Builtin function, String signature, String sentence) {
+    return Map.entry(function, new Doc(signature, sentence));
+  }
 
   /** The names and types of the arguments, and the type of the result. */
   public static String signature(Builtin function) {
-    return switch (function) {
-      case NOW -> "now(): timestamp";
-      case IS_VALID -> "is_valid(): boolean";
-      case FROM_ENDPOINT -> "from_endpoint(name: string): boolean";
-      case TODAY -> "today(): timestamp";
-      case ROUND -> "round(x: decimal, places?: int): decimal";
-      case FLOOR -> "floor(x: decimal): decimal";
-      case CEIL -> "ceil(x: decimal): decimal";
-      case ABS -> "abs(x: decimal): decimal";
-      case MIN -> "min(a, b, …)";
-      case MAX -> "max(a, b, …)";
-      case SUM -> "sum(list)";
-      case LENGTH -> "length(x): int";
-      case LOWER -> "lower(text: string): string";
-      case UPPER -> "upper(text: string): string";
-      case TRIM -> "trim(text: string): string";
-      case TEXT -> "text(x): string";
-      case NUMBER -> "number(text: string): decimal";
-      case TIMESTAMP -> "timestamp(text: string): timestamp";
-      case DURATION -> "duration(text: string): duration";
-    };
+    return Objects.requireNonNull(DOCS.get(function)).signature();
   }
 
   /** Describes the result. */
   public static String sentence(Builtin function) {
-    return switch (function) {
-      case NOW -> "The receive time of the message, which is the same for all rules.";
-      case IS_VALID ->
-          "Whether the message has the fields and types of its schema. Only rules can call it.";
-      case FROM_ENDPOINT ->
-          "Whether this endpoint has received and verified the message. Only rules can call it.";
-      case TODAY -> "Midnight (UTC) of the day of `now()`.";
-      case ROUND -> "Rounds half up to a whole number, or to the given number of decimal places.";
-      case FLOOR -> "The number, rounded down to a whole number.";
-      case CEIL -> "The number, rounded up to a whole number.";
-      case ABS -> "The absolute value.";
-      case MIN -> "The smallest argument, or the smallest element of a list.";
-      case MAX -> "The largest argument, or the largest element of a list.";
-      case SUM -> "The sum of a list of numbers or durations; 0 if it is empty.";
-      case LENGTH -> "The number of characters, elements or fields of a text, list or object.";
-      case LOWER -> "The text in lower case.";
-      case UPPER -> "The text in upper case.";
-      case TRIM -> "The text without white space at both ends.";
-      case TEXT -> "Converts any value to text.";
-      case NUMBER -> "Converts text to a number.";
-      case TIMESTAMP -> "Converts text such as `2026-01-15T12:00:00Z` to a timestamp.";
-      case DURATION -> "Converts text such as `5m` to a duration.";
-    };
+    return Objects.requireNonNull(DOCS.get(function)).sentence();
   }
 
   /** The name of a function in the rule language. */

@@ -66,6 +66,12 @@ final class OpenBlock {
   /** Name of the workflow, task or schema to which the next block in braces belongs. */
   String target = "";
 
+  /** In the parentheses of a list expression, the name before {@code =>}; else empty. */
+  String element = "";
+
+  /** The path of the list to which {@link #element} belongs; null if the list is no path. */
+  @Nullable ReferenceBuilder list;
+
   /** The field whose type is being scanned. */
   private @Nullable SymbolBuilder field;
 

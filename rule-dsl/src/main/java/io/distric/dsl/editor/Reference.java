@@ -12,6 +12,9 @@ import java.util.List;
  */
 public record Reference(Kind kind, List<String> names, List<TextRange> places, int owner) {
 
+  /** The place of the names of a list, in a path that begins with one of its elements. */
+  static final TextRange IMPLIED = new TextRange(-1, -1);
+
   public Reference {
     names = List.copyOf(names);
     places = List.copyOf(places);

@@ -24,6 +24,12 @@ final class ReferenceBuilder {
     places.add(new TextRange(name.start(), name.end()));
   }
 
+  /** Adds names that are not in the text. */
+  void addImplied(List<String> implied) {
+    names.addAll(implied);
+    implied.forEach(_ -> places.add(Reference.IMPLIED));
+  }
+
   void kind(Reference.Kind newKind) {
     kind = newKind;
   }

@@ -167,7 +167,9 @@ public record Workspace(Map<String, Document> documents, Map<String, StructuredF
         (uri, document) -> {
           for (Reference reference : document.references()) {
             for (int part = first(reference); part < reference.names().size(); part++) {
-              boolean named = nameOf(reference, part).equals(wanted.symbol().name());
+              boolean named =
+                  nameOf(reference, part).equals(wanted.symbol().name())
+                      && !reference.places().get(part).equals(Reference.IMPLIED);
               if (named
                   && resolve(uri, document, reference, part).filter(wanted::isSame).isPresent()) {
                 found.add(new Occurrence(uri, place(reference, part)));

@@ -38,6 +38,7 @@ public final class Constants {
             : Functions.map(entries.stream().map(Expr.Entry::key).toArray(String[]::new), values);
       }
       case Expr.At _, Expr.Member _, Expr.Unary _, Expr.Binary _, Expr.Between _ -> null;
+      case Expr.Lambda _, Expr.Element _ -> null;
       case Expr.Is _, Expr.Conditional _, Expr.Call _, Expr.Template _ -> null;
     };
   }

@@ -33,12 +33,17 @@ public final class Expansion {
 
   private final Map<String, Macro> macros = new HashMap<>();
   private final Set<String> tables = new HashSet<>();
+  private final Set<String> tablesWithSeveralKeys = new HashSet<>();
   private final Map<String, Expr> bodies = new HashMap<>();
   private final Map<String, Set<String>> freeNames = new HashMap<>();
 
   private Expansion(Model model) {
     model.macros().forEach(macro -> macros.put(macro.name(), macro));
     model.tables().stream().map(Table::name).forEach(tables::add);
+    model.tables().stream()
+        .filter(table -> table.keys().size() > 1)
+        .map(Table::name)
+        .forEach(tablesWithSeveralKeys::add);
   }
 
   /**
@@ -136,7 +141,7 @@ public final class Expansion {
     }
     Expr inside = ExpressionRewriter.parts(expr, part -> expand(part, hidden));
     if (!(inside instanceof Expr.Call(var function, var arguments, var span))) {
-      return inside;
+      return withRowKey(inside, hidden);
     }
     Macro macro = macros.get(function);
     if (macro == null) {
@@ -146,7 +151,8 @@ public final class Expansion {
     for (int i = 0; i < Math.min(macro.parameters().size(), arguments.size()); i++) {
       bound.put(macro.parameters().get(i) + MARK, arguments.get(i));
     }
-    return substituted(body(macro), bound, span, hidden);
+    Set<String> elements = ElementNames.free(inside);
+    return substituted(ElementNames.avoiding(body(macro), elements), bound, span, hidden);
   }
 
   /** Returns the body of a macro with renamed parameters, and with other macros expanded. */
@@ -164,7 +170,8 @@ public final class Expansion {
   /** Replaces parameters by arguments. The result gets the position of the call. */
   private Expr substituted(Expr body, Map<String, Expr> bound, Span span, Set<String> hidden) {
     if (!(body instanceof Expr.Path(var segments, _))) {
-      return ExpressionRewriter.parts(body, span, p -> substituted(p, bound, span, hidden));
+      return withRowKey(
+          ExpressionRewriter.parts(body, span, p -> substituted(p, bound, span, hidden)), hidden);
     }
     Expr argument = bound.get(((Expr.Path) body).head());
     List<Expr.Segment> rest = segments.subList(1, segments.size());
@@ -189,6 +196,16 @@ public final class Expansion {
     }
     Expr table = new Expr.Path(segments.subList(0, 1), path.span());
     return access(table, segments.subList(1, segments.size()), path.span());
+  }
+
+  /** For a table with several key columns, {@code t[[a, b]]} is {@code t[row_key(a, b)]}. */
+  private Expr withRowKey(Expr expr, Set<String> hidden) {
+    return expr instanceof Expr.At(Expr.Path table, Expr.ListOf(var parts, var keySpan), var span)
+            && table.segments().size() == 1
+            && tablesWithSeveralKeys.contains(table.head())
+            && !hidden.contains(table.head())
+        ? new Expr.At(table, new Expr.Call("row_key", parts, keySpan), span)
+        : expr;
   }
 
   /** Writes the steps of a path as accesses to fields and elements of an expression. */

@@ -45,6 +45,8 @@ public record ExpressionRewriter(UnaryOperator<Expr> change) {
               change.apply(condition), change.apply(then), change.apply(otherwise), span);
       case Expr.Call(var function, var arguments, _) ->
           new Expr.Call(function, arguments.stream().map(change).toList(), span);
+      case Expr.Lambda(var name, var body, _) -> new Expr.Lambda(name, change.apply(body), span);
+      case Expr.Element(var name, _) -> new Expr.Element(name, span);
       case Expr.ListOf(var elements, _) ->
           new Expr.ListOf(elements.stream().map(change).toList(), span);
       case Expr.MapOf(var entries, _) ->

@@ -33,7 +33,8 @@ public final class FieldPaths {
     return type;
   }
 
-  private static Optional<Schema.Type> type(Schema.Type type, Segment segment) {
+  /** The declared type of a part of a value; empty if it has no such part. */
+  public static Optional<Schema.Type> type(Schema.Type type, Segment segment) {
     if (!(segment instanceof Segment.Name(var name))) {
       return type instanceof Schema.Type.ListType(var element)
           ? Optional.of(element)

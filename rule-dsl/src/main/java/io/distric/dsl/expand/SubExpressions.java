@@ -51,7 +51,8 @@ public final class SubExpressions {
   /** The expressions directly inside an expression, in the order of the source. */
   public static List<Expr> of(Expr expr) {
     return switch (expr) {
-      case Expr.Literal _, Expr.Path _ -> List.of();
+      case Expr.Literal _, Expr.Path _, Expr.Element _ -> List.of();
+      case Expr.Lambda(_, var body, _) -> List.of(body);
       case Expr.At(var target, var key, _) -> List.of(target, key);
       case Expr.Member(var target, _, _) -> List.of(target);
       case Expr.Unary(_, var operand, _) -> List.of(operand);

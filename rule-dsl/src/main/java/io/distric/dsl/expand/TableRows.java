@@ -4,6 +4,7 @@ import io.distric.dsl.ast.CompactRows;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.value.JsonWriter;
+import io.distric.dsl.value.TextFunctions;
 import io.distric.dsl.value.Value;
 import java.util.LinkedHashMap;
 import java.util.Optional;
@@ -15,7 +16,7 @@ public final class TableRows {
 
   /** Returns a table as a map from keys to rows, so that {@code fx[currency]} is a hash lookup. */
   public static Value.Fields of(Table table) {
-    if (table.rows() instanceof CompactRows compact && compact.hasUniqueKeys(table.key())) {
+    if (table.rows() instanceof CompactRows compact && compact.hasUniqueKeys(table.keys())) {
       return new Value.Fields(new RowsByKey(table, compact));
     }
     LinkedHashMap<String, Value> rows = LinkedHashMap.newLinkedHashMap(table.rows().size());
@@ -31,12 +32,21 @@ public final class TableRows {
    * "978".
    */
   public static Optional<String> key(Table table, Expr.MapOf row) {
+    if (table.keys().size() == 1) {
+      return key(cell(row, table.key()));
+    }
+    return key(
+        TextFunctions.rowKey(
+            table.keys().stream().map(column -> cell(row, column)).toArray(Value[]::new)));
+  }
+
+  private static Value cell(Expr.MapOf row, String column) {
     for (Expr.Entry cell : row.entries()) {
-      if (cell.key().equals(table.key())) {
-        return constant(cell.value()).flatMap(TableRows::key);
+      if (cell.key().equals(column)) {
+        return constant(cell.value()).orElse(Value.Missing.MISSING);
       }
     }
-    return Optional.empty();
+    return Value.Missing.MISSING;
   }
 
   private static Optional<String> key(Value value) {

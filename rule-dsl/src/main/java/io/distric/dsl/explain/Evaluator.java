@@ -2,6 +2,7 @@ package io.distric.dsl.explain;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
+import io.distric.dsl.expand.ListExpression;
 import io.distric.dsl.mvel.MvelExpression;
 import io.distric.dsl.value.Arithmetic;
 import io.distric.dsl.value.Builtin;
@@ -12,6 +13,7 @@ import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Evaluates expressions of one rule, to show their values in explanations. Uses the same operations
@@ -36,6 +38,7 @@ record Evaluator(RuleVariables names) {
       case Expr.Conditional(var condition, var then, var otherwise, _) ->
           value(truth(condition) == Truth.TRUE ? then : otherwise);
       case Expr.Call call -> call(call);
+      case Expr.Lambda _, Expr.Element _ -> Value.Missing.MISSING;
       case Expr.ListOf(var elements, _) -> Functions.list(values(elements));
       case Expr.MapOf(var entries, _) ->
           Functions.map(
@@ -50,6 +53,10 @@ record Evaluator(RuleVariables names) {
     return switch (expr) {
       case Expr.Unary(var operator, var operand, _) when operator == Expr.UnaryOperator.NOT ->
           Truth.not(truth(operand));
+      case Expr.Binary binary when binary.isNetworkTest() -> {
+        int truth = test(ElementTest.IN_NETWORK, binary.left(), binary.right());
+        yield binary.operator() == BinaryOperator.NOT_IN ? Truth.not(truth) : truth;
+      }
       case Expr.Binary(var operator, var left, var right, _) ->
           switch (operator) {
             case AND -> Math.min(truth(left), truth(right));
@@ -60,7 +67,7 @@ record Evaluator(RuleVariables names) {
                 test(ElementTest.valueOf(operator.name()), left, right);
             case IN, CONTAINS, STARTS_WITH, ENDS_WITH, MATCHES ->
                 test(ElementTest.valueOf(operator.name()), left, right);
-            case ADD, SUBTRACT, MULTIPLY, DIVIDE, COALESCE -> Truth.of(value(expr));
+            case ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE -> Truth.of(value(expr));
           };
       case Expr.Between(var operand, var low, var high, var negated, _) -> {
         int truth = ElementTest.anyBetween(many(operand), value(low), value(high));
@@ -72,7 +79,13 @@ record Evaluator(RuleVariables names) {
                 .any(many(operand), new Value[] {Value.Missing.MISSING});
         yield negated ? Truth.not(truth) : truth;
       }
-      case Expr.Literal _, Expr.Path _, Expr.At _, Expr.Member _, Expr.Unary _ ->
+      case Expr.Literal _,
+          Expr.Path _,
+          Expr.At _,
+          Expr.Member _,
+          Expr.Unary _,
+          Expr.Lambda _,
+          Expr.Element _ ->
           Truth.of(value(expr));
       case Expr.Conditional _, Expr.Call _, Expr.ListOf _, Expr.MapOf _, Expr.Template _ ->
           Truth.of(value(expr));
@@ -95,6 +108,7 @@ record Evaluator(RuleVariables names) {
       case SUBTRACT -> Arithmetic.subtract(value(binary.left()), value(binary.right()));
       case MULTIPLY -> Arithmetic.multiply(value(binary.left()), value(binary.right()));
       case DIVIDE -> Arithmetic.divide(value(binary.left()), value(binary.right()));
+      case REMAINDER -> Arithmetic.remainder(value(binary.left()), value(binary.right()));
       case COALESCE -> {
         Value first = value(binary.left());
         yield Comparison.isAbsent(first) ? value(binary.right()) : first;
@@ -112,6 +126,9 @@ record Evaluator(RuleVariables names) {
           ? Value.Missing.MISSING
           : expression.evaluate(values(List.copyOf(expression.inputs())));
     }
+    if (ListExpression.isOne(call)) {
+      return withinLimit(call).orElse(Value.Missing.MISSING);
+    }
     if (call.function().equals("is_valid")) {
       return names.valid();
     }
@@ -123,6 +140,12 @@ record Evaluator(RuleVariables names) {
     return Builtin.named(call.function())
         .map(builtin -> builtin.apply(names.now(), values(call.arguments())))
         .orElse(Value.Missing.MISSING);
+  }
+
+  /** Evaluates a list expression; empty if it takes too many steps. */
+  Optional<Value> withinLimit(Expr.Call call) {
+    ListExpression expression = new ListExpression(call, _ -> null);
+    return expression.withinLimit(values(expression.inputs()));
   }
 
   private Value[] values(List<Expr> exprs) {

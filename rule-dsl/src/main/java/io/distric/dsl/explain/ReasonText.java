@@ -3,6 +3,9 @@ package io.distric.dsl.explain;
 import io.distric.dsl.ast.CompactRows;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
+import io.distric.dsl.expand.Calls;
+import io.distric.dsl.expand.ElementNames;
+import io.distric.dsl.expand.ListExpression;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.print.ExpressionPrinter;
@@ -48,7 +51,14 @@ final class ReasonText {
           whyNot(evaluator.truth(condition) == Truth.TRUE ? then : otherwise);
       case Expr.Literal _, Expr.Path _, Expr.At _, Expr.Member _, Expr.Unary _, Expr.Binary _ ->
           seen(expr) + ", needs to be true";
-      case Expr.Call _, Expr.ListOf _, Expr.MapOf _, Expr.Template _ ->
+      case Expr.Call call when ListExpression.isOne(call) ->
+          seen(expr) + ", needs to be true" + firstFailure(call);
+      case Expr.Call _,
+          Expr.ListOf _,
+          Expr.MapOf _,
+          Expr.Template _,
+          Expr.Lambda _,
+          Expr.Element _ ->
           seen(expr) + ", needs to be true";
     };
   }
@@ -57,7 +67,7 @@ final class ReasonText {
   String whyMissing(Expr expr) {
     if (expr instanceof Expr.Binary || expr instanceof Expr.Unary || expr instanceof Expr.Call) {
       for (Expr operand : SubExpressions.of(expr)) {
-        if (Comparison.isAbsent(evaluator.value(operand))) {
+        if (!(operand instanceof Expr.Lambda) && Comparison.isAbsent(evaluator.value(operand))) {
           return whyMissing(operand);
         }
       }
@@ -76,6 +86,37 @@ final class ReasonText {
     List<Explanation.Seen> values = new ArrayList<>();
     seen.forEach((name, value) -> values.add(new Explanation.Seen(name, value)));
     return values;
+  }
+
+  /** Names the first element that prevents {@code all}, or that makes {@code any} unknown. */
+  private String firstFailure(Expr.Call call) {
+    Expr list = call.arguments().getFirst();
+    int result = evaluator.truth(call);
+    Value each = evaluator.value(new Expr.Call("map", call.arguments(), call.span()));
+    if (each instanceof Value.Items(var results)
+        && evaluator.value(list) instanceof Value.Items(var elements)) {
+      for (int i = 0; i < results.size(); i++) {
+        int truth = Truth.of(results.get(i));
+        if (truth == result && (truth == Truth.UNKNOWN || call.function().equals("all"))) {
+          return ": the condition is %s for element %d, %s"
+              .formatted(truth == Truth.FALSE ? "false" : "not known", i, text(elements.get(i)));
+        }
+      }
+    }
+    return "";
+  }
+
+  /** Says that a list expression in an expression takes too many steps; empty if none does. */
+  private String limitReason(Expr expr) {
+    for (Expr.Call call : Calls.in(expr)) {
+      if (ListExpression.isOne(call)
+          && ElementNames.free(call).isEmpty()
+          && evaluator.withinLimit(call).isEmpty()) {
+        return ", because %s() takes more than %d steps"
+            .formatted(call.function(), ListExpression.STEPS_MAX);
+      }
+    }
+    return "";
   }
 
   private String noneHolds(Expr.Binary or) {
@@ -127,6 +168,7 @@ final class ReasonText {
           ? seen(subject)
               + needs
               + (other instanceof Expr.Literal ? "" : ", which is " + of(other))
+              + (test.isNetworkTest() ? ", but is no IP address" : "")
               + typeReason(subject, other)
           : absent
               + (absent.startsWith(shown(subject) + " is ") ? needs : "")
@@ -190,7 +232,7 @@ final class ReasonText {
         values(expr).stream()
             .map(seen -> seen.name() + " is " + text(seen.value()))
             .collect(Collectors.joining(", "));
-    return fields.isEmpty() ? "" : " (" + fields + ")";
+    return (fields.isEmpty() ? "" : " (" + fields + ")") + limitReason(expr);
   }
 
   private String of(Expr expr) {
@@ -228,7 +270,7 @@ final class ReasonText {
       case STARTS_WITH -> "to start with";
       case ENDS_WITH -> "to end with";
       case MATCHES -> "to match";
-      case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, COALESCE -> "";
+      case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE -> "";
     };
   }
 }

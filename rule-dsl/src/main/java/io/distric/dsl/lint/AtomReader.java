@@ -88,6 +88,7 @@ final class AtomReader {
           add(operand, presence(state, not != negated), whole, lets, atoms);
       case Expr.Path path ->
           add(path, new Test.OneOf(Set.of(Value.Bool.of(!negated))), whole, lets, atoms);
+      case Expr.Lambda _, Expr.Element _ -> {}
       case Expr.Between _, Expr.Literal _, Expr.At _, Expr.Member _, Expr.Unary _ -> {}
       case Expr.Conditional _, Expr.Call _, Expr.ListOf _, Expr.MapOf _, Expr.Template _ -> {}
     }
@@ -141,7 +142,7 @@ final class AtomReader {
               ? Optional.of(new Test.AtMost(number, operator == BinaryOperator.LESS_OR_EQUAL))
               : Optional.empty();
       case CONTAINS, STARTS_WITH, ENDS_WITH, MATCHES, AND, OR -> Optional.empty();
-      case ADD, SUBTRACT, MULTIPLY, DIVIDE, COALESCE -> Optional.empty();
+      case ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE -> Optional.empty();
     };
   }
 
@@ -194,7 +195,7 @@ final class AtomReader {
       case IN -> BinaryOperator.NOT_IN;
       case NOT_IN -> BinaryOperator.IN;
       case CONTAINS, STARTS_WITH, ENDS_WITH, MATCHES -> operator;
-      case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, COALESCE -> operator;
+      case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE -> operator;
     };
   }
 

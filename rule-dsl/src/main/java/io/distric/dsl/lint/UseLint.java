@@ -112,6 +112,7 @@ final class UseLint {
       case Expr.Unary unary -> checkTypes(unary.operand(), rule);
       case Expr.Between(Expr.Path path, Expr.Literal(var value, _), _, _, _) ->
           checkType(path, value, rule);
+      case Expr.Lambda _, Expr.Element _ -> {}
       case Expr.Between _, Expr.Is _, Expr.Literal _, Expr.Path _, Expr.At _, Expr.Member _ -> {}
       case Expr.Conditional _, Expr.Call _, Expr.ListOf _, Expr.MapOf _, Expr.Template _ -> {}
     }

@@ -37,6 +37,7 @@ record FieldTests(FieldResolver fields) {
       case Expr.Path path -> flag(path, wanted);
       case Expr.Literal _, Expr.At _, Expr.Member _, Expr.Unary _, Expr.Conditional _ ->
           Optional.empty();
+      case Expr.Lambda _, Expr.Element _ -> Optional.empty();
       case Expr.Call _, Expr.ListOf _, Expr.MapOf _, Expr.Template _ -> Optional.empty();
     };
   }
@@ -100,7 +101,7 @@ record FieldTests(FieldResolver fields) {
           constant instanceof Value.Text(var text)
               ? TextPattern.compile(text).map(Test.Found::new).orElse(null)
               : null;
-      case NOT_EQUAL, NOT_IN, AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, COALESCE -> null;
+      case NOT_EQUAL, NOT_IN, AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE -> null;
     };
   }
 

@@ -38,6 +38,8 @@ public final class ExpressionPrinter {
               + is.state().name().toLowerCase(java.util.Locale.ROOT);
       case Expr.Conditional conditional -> conditional(conditional);
       case Expr.Call call -> PrintedNames.head(call.function()) + "(" + arguments(call) + ")";
+      case Expr.Lambda lambda -> PrintedNames.head(lambda.name()) + " => " + print(lambda.body());
+      case Expr.Element element -> PrintedNames.head(element.name());
       case Expr.ListOf list -> "[" + listed(list.elements()) + "]";
       case Expr.MapOf map -> map(map);
       case Expr.Template template -> '"' + template(template, TextLiterals::escaped) + '"';

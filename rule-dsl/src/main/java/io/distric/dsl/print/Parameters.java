@@ -37,6 +37,8 @@ final class Parameters {
           Expr.Between _,
           Expr.Is _,
           Expr.Conditional _,
+          Expr.Lambda _,
+          Expr.Element _,
           Expr.Call _ ->
           expression(expr);
     };

@@ -19,7 +19,7 @@ enum Precedence {
 
   static Precedence of(Expr expr) {
     return switch (expr) {
-      case Expr.Conditional _ -> CONDITIONAL;
+      case Expr.Conditional _, Expr.Lambda _ -> CONDITIONAL;
       case Expr.Binary binary -> of(binary.operator());
       case Expr.Between _, Expr.Is _ -> COMPARISON;
       case Expr.Unary unary ->
@@ -29,6 +29,7 @@ enum Precedence {
           };
       case Expr.Literal _ -> isNegative(expr) ? SIGNED : POSTFIX;
       case Expr.Path _,
+          Expr.Element _,
           Expr.At _,
           Expr.Member _,
           Expr.Call _,
@@ -58,7 +59,7 @@ enum Precedence {
           COMPARISON;
       case COALESCE -> COALESCING;
       case ADD, SUBTRACT -> SUM;
-      case MULTIPLY, DIVIDE -> PRODUCT;
+      case MULTIPLY, DIVIDE, REMAINDER -> PRODUCT;
     };
   }
 

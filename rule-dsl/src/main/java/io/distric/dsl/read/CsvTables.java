@@ -121,7 +121,7 @@ public final class CsvTables {
     CompactRows.Builder rows = new CompactRows.Builder();
     List<CsvColumn> content =
         columns.stream()
-            .map(name -> new CsvColumn(name, name.equals(table.key()), file.separator()))
+            .map(name -> new CsvColumn(name, table.keys().contains(name), file.separator()))
             .toList();
     int headerLine = file.line();
     boolean warned = false;
@@ -143,7 +143,7 @@ public final class CsvTables {
     for (CsvColumn column : content) {
       column.doubts().forEach(doubt -> warning(table, doubt.line(), doubt.found(), doubt.hint()));
     }
-    return table.withRows(rows.build(table.key()));
+    return table.withRows(rows.build(table.keys()));
   }
 
   /** Returns an empty table. It names no file, because that would mean that the file is missing. */
@@ -197,11 +197,13 @@ public final class CsvTables {
       error(table, "it is empty", "write the names of the columns in the first line");
     } else if (columns.size() > COLUMNS_MAX) {
       error(table, "it has more than " + COLUMNS_MAX + " columns", "delete unused columns");
-    } else if (!columns.contains(table.key())) {
+    } else if (!columns.containsAll(table.keys())) {
+      String key =
+          table.keys().stream().filter(name -> !columns.contains(name)).findFirst().orElseThrow();
       error(
           table,
-          "it has no column '" + table.key() + "', which is the key of the table",
-          Suggestion.hint(table.key(), columns));
+          "it has no column '" + key + "', which is the key of the table",
+          Suggestion.hint(key, columns));
     } else if (columns.indexOf("") < columns.lastIndexOf("")) {
       error(
           table,

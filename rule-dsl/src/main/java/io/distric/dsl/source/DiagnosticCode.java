@@ -47,6 +47,10 @@ public enum DiagnosticCode {
   MVEL_NOT_HERE("R222", "mvel(…) can only be used in rules"),
   UNKNOWN_COLUMN("R230", "the table has no such column"),
   MACRO_ARGUMENT("R231", "the macro cannot use this argument"),
+  LIST_EXPRESSION("R240", "invalid list expression"),
+  BAD_NETWORK("R241", "invalid IP network"),
+  BAD_ARGUMENT("R242", "the function cannot use this argument"),
+  TABLE_KEYS("R243", "the key does not fit the key columns of the table"),
 
   DUPLICATE_ID("R301", "two declarations have the same id"),
   UNKNOWN_WORKFLOW("R302", "unknown workflow"),

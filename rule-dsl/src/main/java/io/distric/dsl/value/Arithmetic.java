@@ -7,6 +7,7 @@ import io.distric.dsl.value.Value.Num;
 import io.distric.dsl.value.Value.Text;
 import io.distric.dsl.value.Value.Time;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
@@ -93,6 +94,17 @@ public final class Arithmetic {
     return left instanceof Num(var a) && right instanceof Num
         ? number(a.divide(divisor, DIVISION))
         : MISSING;
+  }
+
+  /** The remainder of a division of numbers. It has the sign of the left one. */
+  public static Value remainder(Value left, Value right) {
+    if (!(left instanceof Num(var a) && right instanceof Num(var b)) || b.signum() == 0) {
+      return MISSING;
+    }
+    int scale = Math.max(a.scale(), b.scale());
+    BigInteger rest =
+        a.setScale(scale).unscaledValue().remainder(b.setScale(scale).unscaledValue());
+    return number(new BigDecimal(rest, scale));
   }
 
   /** Changes the sign of a number or duration. */

@@ -5,11 +5,13 @@ import static io.distric.dsl.value.Value.Missing.MISSING;
 import io.distric.dsl.value.Value.Num;
 import io.distric.dsl.value.Value.Text;
 import java.math.RoundingMode;
+import java.time.ZonedDateTime;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -45,6 +47,33 @@ public enum Builtin {
   NUMBER(1, 1, (_, arguments) -> Functions.number(arguments[0])),
   TIMESTAMP(1, 1, (_, arguments) -> Functions.timestamp(arguments[0])),
   DURATION(1, 1, (_, arguments) -> Functions.duration(arguments[0])),
+  ANY(2, 2, (_, _) -> MISSING),
+  ALL(2, 2, (_, _) -> MISSING),
+  COUNT(2, 2, (_, _) -> MISSING),
+  FILTER(2, 2, (_, _) -> MISSING),
+  MAP(2, 2, (_, _) -> MISSING),
+  AVG(
+      1,
+      1,
+      (_, arguments) ->
+          Arithmetic.divide(Functions.sum(arguments[0]), Functions.size(arguments[0]))),
+  SUBSTRING(2, 3, (_, arguments) -> TextFunctions.substring(arguments)),
+  REPLACE(3, 3, (_, arguments) -> TextFunctions.replace(arguments[0], arguments[1], arguments[2])),
+  SPLIT(2, 2, (_, arguments) -> TextFunctions.split(arguments[0], arguments[1])),
+  JOIN(2, 2, (_, arguments) -> TextFunctions.join(arguments[0], arguments[1])),
+  NORMALIZE(1, 1, (_, arguments) -> TextFunctions.normalize(arguments[0])),
+  JSON(1, 1, (_, arguments) -> TextFunctions.json(arguments[0])),
+  HOUR(1, 2, inZone(time -> Num.of(time.getHour()))),
+  MINUTE(1, 2, inZone(time -> Num.of(time.getMinute()))),
+  WEEKDAY(1, 2, inZone(time -> Num.of(time.getDayOfWeek().getValue()))),
+  DATE(1, 2, inZone(time -> new Text(time.toLocalDate().toString()))),
+  EPOCH_SECONDS(1, 1, (_, arguments) -> TimeFunctions.toEpoch(arguments[0], 0)),
+  EPOCH_MILLIS(1, 1, (_, arguments) -> TimeFunctions.toEpoch(arguments[0], 3)),
+  FROM_EPOCH_SECONDS(1, 1, (_, arguments) -> TimeFunctions.fromEpoch(arguments[0], 0)),
+  FROM_EPOCH_MILLIS(1, 1, (_, arguments) -> TimeFunctions.fromEpoch(arguments[0], 3)),
+  IN_NETWORK(2, 2, (_, arguments) -> Truth.value(Network.test(arguments[0], arguments[1]))),
+  DISTANCE(4, 4, (_, arguments) -> Coordinates.distance(arguments)),
+  ROW_KEY(2, 255, (_, arguments) -> TextFunctions.rowKey(arguments)),
 
   /** Rules evaluate this call themselves, because it needs the sender of the message. */
   FROM_ENDPOINT(1, 1, (_, _) -> MISSING);
@@ -72,6 +101,22 @@ public enum Builtin {
   private static BiFunction<Value, Value[], Value> onText(UnaryOperator<String> change) {
     return (_, arguments) ->
         arguments[0] instanceof Text(var text) ? new Text(change.apply(text)) : MISSING;
+  }
+
+  private static BiFunction<Value, Value[], Value> inZone(Function<ZonedDateTime, Value> part) {
+    return (_, arguments) -> TimeFunctions.local(arguments, part);
+  }
+
+  /** Whether the second argument can have the form {@code item => expression}. */
+  public boolean takesLambda() {
+    return needsLambda() || this == SUM || this == MIN || this == MAX || this == AVG;
+  }
+
+  /**
+   * Whether the second argument must have this form. {@link #apply} cannot evaluate such a call.
+   */
+  public boolean needsLambda() {
+    return this == ANY || this == ALL || this == COUNT || this == FILTER || this == MAP;
   }
 
   public static Optional<Builtin> named(String name) {

@@ -13,6 +13,7 @@ public enum ElementTest {
   GREATER(Comparison::greater),
   GREATER_OR_EQUAL(Comparison::greaterOrEqual),
   IN(Comparison::in),
+  IN_NETWORK(Network::test),
   CONTAINS(Comparison::contains),
   STARTS_WITH(Comparison::startsWith),
   ENDS_WITH(Comparison::endsWith),

@@ -107,7 +107,7 @@ final class Oracle {
         Boolean truth = truth(expr);
         yield truth == null ? Missing.MISSING : Bool.of(truth);
       }
-      case Expr.Call _, Expr.Template _ ->
+      case Expr.Call _, Expr.Template _, Expr.Lambda _, Expr.Element _ ->
           throw new IllegalArgumentException("no oracle for " + expr);
     };
   }
@@ -136,7 +136,7 @@ final class Oracle {
                     left,
                     right,
                     (a, b) -> texts(a, b, (x, y) -> Pattern.compile(y).matcher(x).find()));
-            case ADD, SUBTRACT, MULTIPLY, DIVIDE, COALESCE -> known(value(expr));
+            case ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE -> known(value(expr));
           };
       case Expr.Between(var operand, var low, var high, var negated, _) -> {
         Boolean any = false;
@@ -304,7 +304,7 @@ final class Oracle {
 
   private static boolean isArithmetic(Expr.BinaryOperator operator) {
     return switch (operator) {
-      case ADD, SUBTRACT, MULTIPLY, DIVIDE -> true;
+      case ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER -> true;
       default -> false;
     };
   }

@@ -43,6 +43,8 @@ final class CompleterTest {
         "rule a { on Payment let x = user.id when |; x amount",
         "rule a { on Payment when round(|; amount",
         "rule a { on Payment when \"${|; amount HIGH",
+        "rule a { on Payment when any(user, each => |; each amount",
+        "rule a { on Payment when any(user, each => each.|; id country",
         "rule a { run |; review",
         "rule a { run review { |; payment threshold",
         "rule a { run review { payment: 1, |; threshold",

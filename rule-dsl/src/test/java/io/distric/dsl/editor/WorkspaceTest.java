@@ -142,6 +142,26 @@ final class WorkspaceTest {
   }
 
   @Test
+  void shouldRenameThroughTheElementsOfAListExpression() {
+    // given
+    String text =
+        "const i = 1 "
+            + "schema P { items: list<{ price: int }> } "
+            + "rule a { on P when any(items, i => i.price > 1) and i > 0 }";
+    Workspace workspace = workspace(text, "");
+
+    // then
+    for (String name : List.of("items", "price")) {
+      assertEquals(
+          text.replace(name, "x"),
+          applied(workspace, Renames.rename(workspace, A, text.indexOf(name), "x"), A));
+    }
+    assertEquals(
+        text.replace("const i", "const x").replace("and i", "and x"),
+        applied(workspace, Renames.rename(workspace, A, 6, "x"), A));
+  }
+
+  @Test
   void shouldRefuseANameThatIsTaken() {
     Workspace workspace = workspace("rule a { }\nrule b { }", "");
     assertTrue(Renames.rename(workspace, A, 6, "b").refusal().contains("already"));

@@ -36,6 +36,8 @@ final class ConstantParams {
           Expr.Is _,
           Expr.Conditional _,
           Expr.Call _,
+          Expr.Lambda _,
+          Expr.Element _,
           Expr.Template _ ->
           Optional.empty();
     };

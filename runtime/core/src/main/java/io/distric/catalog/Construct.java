@@ -41,6 +41,11 @@ record Construct(
               "an empty list of rows",
               Table.class,
               table -> table.rows().isEmpty()),
+          item(
+              EngineFeature.MORE_EXPRESSIONS,
+              "a key of several columns",
+              Table.class,
+              table -> table.keys().size() > 1),
           step(EngineFeature.ALL_STEPS, "foreach", Step.Foreach.class::isInstance),
           step(EngineFeature.ALL_STEPS, "repeat", Step.Repeat.class::isInstance),
           step(EngineFeature.ALL_STEPS, "wait", Step.Wait.class::isInstance),

@@ -5,7 +5,9 @@ import io.distric.command.EngineFeature;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -37,10 +39,13 @@ final class UpgradeGate {
     return available.test(EngineFeature.APPROVALS);
   }
 
-  /** Checks the items that a change creates or updates. Deletions always pass. */
+  /** Checks the items that a change creates or updates. */
   void check(ChangePlan plan) throws RefusedException {
     if (!available.test(EngineFeature.LARGE_CATALOG_ITEMS)) {
       refuseLargeItems(plan);
+    }
+    if (!available.test(EngineFeature.MORE_EXPRESSIONS)) {
+      refuseNewExpressions(plan);
     }
     List<Construct> missing =
         Construct.ALL.stream().filter(construct -> !available.test(construct.feature())).toList();
@@ -62,6 +67,23 @@ final class UpgradeGate {
           throw refused(key, construct.use());
         }
       }
+    }
+  }
+
+  private static void refuseNewExpressions(ChangePlan plan) throws RefusedException {
+    NewExpressions expressions = new NewExpressions(plan.model());
+    // After the deletion of a macro, unchanged items call the function that it has hidden.
+    boolean all = plan.edits().keySet().stream().anyMatch(key -> key.kind() == ItemKind.MACRO);
+    NavigableMap<ItemKey, String> uses = new TreeMap<>();
+    Declaration.each(
+        plan.model(),
+        (key, declaration) -> {
+          if (all || plan.edits().containsKey(key)) {
+            expressions.firstIn(declaration).ifPresent(use -> uses.put(key, use));
+          }
+        });
+    if (!uses.isEmpty()) {
+      throw refused(uses.firstKey(), "uses " + uses.firstEntry().getValue() + ", which");
     }
   }
 

@@ -175,6 +175,9 @@ public enum EngineFeature {
   /** The catalog can have endpoints. */
   ENDPOINTS(6),
 
+  /** Expressions can use list expressions, {@code %}, IP networks and further functions. */
+  MORE_EXPRESSIONS(6),
+
   /** The catalog can have a lookup table without rows. */
   EMPTY_TABLES(6),
 

@@ -26,6 +26,8 @@ final class ExprCodec {
   private static final int LIST = 11;
   private static final int MAP = 12;
   private static final int TEMPLATE = 13;
+  private static final int LAMBDA = 14;
+  private static final int ELEMENT = 15;
 
   private ExprCodec() {}
 
@@ -53,12 +55,7 @@ final class ExprCodec {
       case Expr.Unary unary -> writeUnary(out, unary);
       case Expr.Binary binary -> writeBinary(out, binary);
       case Expr.Between between -> writeBetween(out, between);
-      case Expr.Is(Expr operand, var state, boolean negated, Span _) -> {
-        out.u8(IS);
-        write(out, operand);
-        out.u8(state.ordinal());
-        out.flag(negated);
-      }
+      case Expr.Is is -> writeIs(out, is);
       case Expr.Conditional(Expr condition, Expr then, Expr otherwise, Span _) -> {
         out.u8(CONDITIONAL);
         write(out, condition);
@@ -81,6 +78,11 @@ final class ExprCodec {
       case Expr.Template(var parts, Span _) -> {
         out.u8(TEMPLATE);
         writeAll(out, parts);
+      }
+      case Expr.Lambda lambda -> writeLambda(out, lambda);
+      case Expr.Element(String name, Span _) -> {
+        out.u8(ELEMENT);
+        out.text(name);
       }
     }
   }
@@ -113,6 +115,8 @@ final class ExprCodec {
       case CALL -> new Expr.Call(in.text(), readAll(in, next), Span.NONE);
       case LIST -> new Expr.ListOf(readAll(in, next), Span.NONE);
       case MAP -> new Expr.MapOf(readEntries(in, next), Span.NONE);
+      case LAMBDA -> new Expr.Lambda(in.text(), read(in, next), Span.NONE);
+      case ELEMENT -> new Expr.Element(in.text(), Span.NONE);
       case TEMPLATE -> new Expr.Template(readAll(in, next), Span.NONE);
       default -> throw in.unknown("expression type " + tag);
     };
@@ -158,6 +162,19 @@ final class ExprCodec {
     write(out, between.low());
     write(out, between.high());
     out.flag(between.negated());
+  }
+
+  private static void writeIs(WireWriter out, Expr.Is is) {
+    out.u8(IS);
+    write(out, is.operand());
+    out.u8(is.state().ordinal());
+    out.flag(is.negated());
+  }
+
+  private static void writeLambda(WireWriter out, Expr.Lambda lambda) {
+    out.u8(LAMBDA);
+    out.text(lambda.name());
+    write(out, lambda.body());
   }
 
   private static void writeSegment(WireWriter out, Expr.Segment segment) {

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class UpgradeGateTest {
 
@@ -115,6 +116,47 @@ final class UpgradeGateTest {
     assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code());
     assertEquals(List.of(), harness.service.reference().get().model().tables().getFirst().rows());
     assertEquals(3, harness.version());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "rules: [{id: r, when: {expr: 'n % 2 == 0'}, actions: [{emit: e}]}]",
+        "rules: [{id: r, when: {field: ip, operator: in, value: 10.0.0.0/8}, actions: [{emit:"
+            + " e}]}]",
+        "workflows: [{id: w, tasks: [{id: t, task: core.echo, params: {a: {expr: 'map(input.l, x =>"
+            + " x)'}}}]}]",
+        "constants: {A: {expr: 'split(\"a,b\", \",\")'}}",
+        "tables: [{name: t, key: [a, b], rows: [{a: 1, b: 2}]}]"
+      })
+  void shouldRefuseNewExpressionsUntilTheUpgradeIsFinished(String yaml) {
+    // given
+    harness.level = 5;
+
+    // when
+    Problem problem = harness.refused(bundle(yaml));
+    harness.level = 6;
+    harness.done(bundle(yaml));
+
+    // then
+    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code(), problem.detail());
+  }
+
+  @Test
+  void shouldAcceptAMacroWithTheNameOfANewFunctionDuringAnUpgrade() {
+    // given
+    harness.level = 5;
+
+    // when
+    harness.done(
+        bundle(
+            """
+            macros: [{name: hour, parameters: [x], expr: x + 1}]
+            rules: [{id: r, when: {expr: 'hour(n) == 2'}, actions: [{emit: e}]}]
+            """));
+
+    // then
+    assertEquals(1, harness.version());
   }
 
   private static CatalogChange blockList(String csv) {

@@ -302,7 +302,12 @@ final class EntryCodecTest {
             new Expr.Conditional(one, one, one, Span.NONE),
             new Expr.Call("round", List.of(one, one), Span.NONE),
             new Expr.MapOf(List.of(new Expr.Entry("k", one)), Span.NONE),
-            new Expr.Template(List.of(one, path("b")), Span.NONE)),
+            new Expr.Template(
+                List.of(
+                    one,
+                    path("b"),
+                    new Expr.Lambda("x", new Expr.Element("x", Span.NONE), Span.NONE)),
+                Span.NONE)),
         Span.NONE);
   }
 

@@ -49,7 +49,13 @@ final class RuleGuideTest {
 
   /** The second argument is the minimum number of examples. */
   @ParameterizedTest
-  @CsvSource({"rules.md, 18", "workflows.md, 5", "endpoints.md, 2", "approvals.md, 1"})
+  @CsvSource({
+    "rules.md, 18",
+    "expressions.md, 1",
+    "workflows.md, 5",
+    "endpoints.md, 2",
+    "approvals.md, 1"
+  })
   void shouldPrintTheOutputOfTheGuide(String page, int examplesMin) throws Exception {
     // given
     Path file = DOCS.resolve(page);

@@ -24,6 +24,9 @@ public final class ExpressionBuilder {
   private final PathBuilder paths;
   private final LiteralBuilder literals;
 
+  /** The names of the lambdas around the current part. */
+  private final List<String> elements = new ArrayList<>();
+
   public ExpressionBuilder(SyntaxErrors errors, ParserLimits limits) {
     this.errors = errors;
     this.paths = new PathBuilder(this, errors, limits);
@@ -156,9 +159,7 @@ public final class ExpressionBuilder {
       case DistricParser.ParenthesesContext p -> expr(p.expr());
       case DistricParser.ListContext l -> new Expr.ListOf(arguments(l.arguments()), span(tree));
       case DistricParser.MapValueContext m -> map(m.map());
-      case DistricParser.FieldContext f ->
-          new Expr.Path(
-              List.of(new Expr.Segment.Name(PathBuilder.name(f.reference()))), span(tree));
+      case DistricParser.FieldContext f -> named(PathBuilder.name(f.reference()), span(tree));
       default -> throw unknown("operand", tree);
     };
   }
@@ -169,6 +170,10 @@ public final class ExpressionBuilder {
     List<Expr.Entry> named = new ArrayList<>();
     int place = 0;
     for (DistricParser.ArgumentContext argument : tree.argument()) {
+      if (argument.ANSWER() != null) {
+        all.add(lambda(argument));
+        continue;
+      }
       Expr value = expr(argument.expr());
       if (argument.name() == null) {
         all.add(value);
@@ -181,6 +186,22 @@ public final class ExpressionBuilder {
       all.add(place, new Expr.MapOf(named, span(tree)));
     }
     return all;
+  }
+
+  private Expr lambda(DistricParser.ArgumentContext tree) {
+    String name = PathBuilder.name(tree.name());
+    elements.add(name);
+    try {
+      return new Expr.Lambda(name, expr(tree.expr()), span(tree));
+    } finally {
+      elements.removeLast();
+    }
+  }
+
+  private Expr named(String name, Span span) {
+    return elements.contains(name)
+        ? new Expr.Element(name, span)
+        : new Expr.Path(List.of(new Expr.Segment.Name(name)), span);
   }
 
   private List<Expr> arguments(DistricParser.ArgumentsContext tree) {
@@ -239,6 +260,7 @@ public final class ExpressionBuilder {
       case DistricLexer.PLUS -> BinaryOperator.ADD;
       case DistricLexer.MINUS -> BinaryOperator.SUBTRACT;
       case DistricLexer.STAR -> BinaryOperator.MULTIPLY;
+      case DistricLexer.REMAINDER -> BinaryOperator.REMAINDER;
       default -> BinaryOperator.DIVIDE;
     };
   }

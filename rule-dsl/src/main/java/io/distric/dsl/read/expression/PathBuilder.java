@@ -111,7 +111,8 @@ public record PathBuilder(ExpressionBuilder expressions, SyntaxErrors errors, Pa
             a.getStart(),
             a.getStop(),
             "[*] can only be used after a field of the message",
-            "for example, write items[*].sku == \"a\"");
+            "for example, write items[*].sku == \"a\"; for other lists, use any(list, x => x.sku =="
+                + " \"a\")");
         yield target;
       }
       default -> throw ExpressionBuilder.unknown("part of a path", suffix);

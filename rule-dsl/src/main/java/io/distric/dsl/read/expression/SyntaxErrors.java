@@ -105,6 +105,32 @@ public final class SyntaxErrors extends BaseErrorListener {
           "close it, or add a quote that is missing before it");
       return;
     }
+    if (!reportSpacedPercent(parser)) {
+      reportToken(parser, token, cause);
+    }
+  }
+
+  /** Reports {@code 20 %}, whose sign was read as an operator before the next word. */
+  private boolean reportSpacedPercent(Parser parser) {
+    for (int back = 1; back <= 2; back++) {
+      Token sign = parser.getTokenStream().LT(-back);
+      Token number = parser.getTokenStream().LT(-back - 1);
+      if (number != null
+          && number.getType() == DistricLexer.NUMBER
+          && sign.getType() == DistricLexer.REMAINDER
+          && parser.getTokenStream().LT(-1).getType() != DistricLexer.NUMBER) {
+        report(
+            DiagnosticCode.EXPRESSION_SYNTAX,
+            sign,
+            "'%' must follow the number without a space",
+            "write " + number.getText() + "%");
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void reportToken(Parser parser, Token token, @Nullable RecognitionException cause) {
     Optional<Sentence> better =
         UnquotedLiterals.at(token).or(() -> phrases.of(parser, token, expected(parser, cause)));
     Sentence sentence = better.orElseGet(() -> sentence(parser, token, cause));

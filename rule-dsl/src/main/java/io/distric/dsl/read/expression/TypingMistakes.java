@@ -43,14 +43,6 @@ final class TypingMistakes {
     if (word.equals("..") && before != null && TokenTypes.isName(before.getType())) {
       return sentence("'..' is not valid in a path", "write one dot, as in user.id");
     }
-    if (word.equals(",")
-        && tokens.get(0).getType() == DistricLexer.TABLE
-        && innermost(tokens, token) == null) {
-      return sentence(
-          "a table has only one key column",
-          "add a column that joins the values, such as DE/7995, and read it with"
-              + " TABLE[\"${country}/${mcc}\"]");
-    }
     if (before != null && word.equals(",") && innermost(tokens, token) == null) {
       return tokens.get(0).getType() == DistricLexer.LIST
           ? sentence(

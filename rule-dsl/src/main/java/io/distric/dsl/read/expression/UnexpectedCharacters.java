@@ -23,9 +23,7 @@ final class UnexpectedCharacters {
     Token before = token.getTokenIndex() > 0 ? tokens.get(token.getTokenIndex() - 1) : null;
     int next = token.getTokenIndex() + 1;
     Token after = next < tokens.size() ? tokens.get(next) : token;
-    if (character.equals("%")) {
-      return sentence("there is no operator '%'", "for a % b, write a - b * floor(a / b)");
-    }
+
     if (isMark(character.codePointAt(0)) && before != null && isNext(before, token)) {
       return ofMark(before.getText() + character, isNext(token, after) ? after.getText() : "");
     }

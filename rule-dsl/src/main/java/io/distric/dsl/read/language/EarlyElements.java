@@ -123,6 +123,6 @@ final class EarlyElements {
       return table;
     }
     table.rows().forEach(rows::add);
-    return table.withRows(rows.build(table.key()));
+    return table.withRows(rows.build(table.keys()));
   }
 }

@@ -6,6 +6,7 @@ import io.distric.dsl.expand.ExpressionDepth;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.value.Network;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -173,7 +174,9 @@ record ConditionReader(ReadContext context, ParameterReader parameters) {
     }
     Expr right = parameters.value(value);
     boolean member = operator == ConditionOperator.IN || operator == ConditionOperator.NOT_IN;
-    if (member && value instanceof Node.Scalar) {
+    boolean network =
+        right instanceof Expr.Literal(Value.Text(var text), _) && Network.parse(text) != null;
+    if (member && value instanceof Node.Scalar && !network) {
       context.wrongShape(value, "value of " + operator.word(), "a list, or {ref: NAME} of one");
     }
     return new Expr.Binary(operator.binary().orElseThrow(), path, right, at.span());

@@ -46,6 +46,6 @@ final class LongLists {
   Table withRows(Table table) {
     CompactRows.Builder moved = rows;
     rows = new CompactRows.Builder();
-    return moved.size() == 0 ? table : table.withRows(moved.build(table.key()));
+    return moved.size() == 0 ? table : table.withRows(moved.build(table.keys()));
   }
 }

@@ -1,0 +1,119 @@
+package io.distric.dsl.check;
+
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.print.ExpressionPrinter;
+import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.value.Builtin;
+import io.distric.dsl.value.Network;
+import io.distric.dsl.value.TextFunctions;
+import io.distric.dsl.value.TimeFunctions;
+import io.distric.dsl.value.Value;
+import java.util.List;
+import java.util.Set;
+
+/** Checks the arguments of a built-in function: their number, their types, and constant values. */
+record FunctionChecker(ItemDiagnostics diagnostics) {
+
+  private static final Set<Builtin> WITH_ZONE =
+      Set.of(Builtin.HOUR, Builtin.MINUTE, Builtin.WEEKDAY, Builtin.DATE);
+
+  /** Checks a call that is no list expression, and returns the type of its result. */
+  Kind check(Expr.Call call, Builtin function, List<Kind> kinds) {
+    List<Expr> arguments = call.arguments();
+    if (arguments.stream().anyMatch(Expr.Lambda.class::isInstance)) {
+      // The lambda has its own error.
+      return Kind.ANY;
+    }
+    if (function.needsLambda()) {
+      diagnostics.error(
+          DiagnosticCode.LIST_EXPRESSION,
+          call.span(),
+          call.function() + "() takes a list and an expression for its elements",
+          "write %s(items, item => item.price > 100)".formatted(call.function()));
+      return Kind.of(function);
+    }
+    checkCount(call, function);
+    for (int i = 0; i < arguments.size(); i++) {
+      require(call, arguments.get(i), kinds.get(i), Kind.argumentOf(function, i));
+    }
+    if (arguments.size() > 1) {
+      checkSecond(function, arguments.get(1));
+    }
+    return Kind.of(function);
+  }
+
+  private void checkCount(Expr.Call call, Builtin function) {
+    int count = call.arguments().size();
+    int min = function.argumentsMin();
+    int max = function.argumentsMax();
+    if (count < min || count > max) {
+      String expected = min == max ? String.valueOf(min) : min + " to " + max;
+      diagnostics.error(
+          DiagnosticCode.ARGUMENT_COUNT,
+          call.span(),
+          "%s() takes %s %s, but this call has %d"
+              .formatted(call.function(), expected, max == 1 ? "argument" : "arguments", count),
+          function.takesLambda()
+              ? "for a value of each element, write %s(items, item => item.price)"
+                  .formatted(call.function())
+              : "");
+    }
+  }
+
+  /** Reports an argument that cannot have the expected type. A text can contain a time. */
+  void require(Expr.Call call, Expr argument, Kind found, Kind expected) {
+    if (expected == Kind.ANY
+        || found.isOneOf(Kind.ANY, expected)
+        || (expected == Kind.TIME && found.canEqual(expected))) {
+      return;
+    }
+    diagnostics.error(
+        DiagnosticCode.NO_SUCH_OPERATION,
+        argument.span(),
+        "%s() takes %s, but %s is %s"
+            .formatted(
+                call.function(),
+                expected.words(),
+                ExpressionPrinter.shown(argument),
+                found.words()),
+        expected == Kind.TIME && found == Kind.NUMBER
+            ? "convert it with from_epoch_seconds() or from_epoch_millis()"
+            : "");
+  }
+
+  private void checkSecond(Builtin function, Expr argument) {
+    if (function == Builtin.IN_NETWORK) {
+      (argument instanceof Expr.ListOf list ? list.elements() : List.of(argument))
+          .forEach(this::checkNetwork);
+    }
+    if (!(argument instanceof Expr.Literal(Value.Text(String text), var span))) {
+      return;
+    }
+    if (WITH_ZONE.contains(function) && TimeFunctions.zone(text).isEmpty()) {
+      diagnostics.error(
+          DiagnosticCode.BAD_ZONE,
+          span,
+          "there is no time zone '" + text + "'",
+          ScheduleChecker.zoneHint(text));
+    } else if ((function == Builtin.SPLIT || function == Builtin.REPLACE)
+        && !TextFunctions.isSearchable(text)) {
+      diagnostics.error(
+          DiagnosticCode.BAD_ARGUMENT,
+          span,
+          "the text to search for has " + text.length() + " characters",
+          "write a text of 1 to " + TextFunctions.SEARCH_CHARS_MAX + " characters");
+    }
+  }
+
+  /** Reports a literal text that is no IP network. */
+  void checkNetwork(Expr expr) {
+    if (expr instanceof Expr.Literal(Value.Text(String text), var span)
+        && Network.parse(text) == null) {
+      diagnostics.error(
+          DiagnosticCode.BAD_NETWORK,
+          span,
+          ExpressionPrinter.shown(expr) + " is no IP network",
+          "write an address and the length of its prefix, as in \"10.0.0.0/8\"");
+    }
+  }
+}
