@@ -198,7 +198,7 @@ execute:
   # option `locality`. The label `zone` is `node.zone`.
   labels: ""
 
-# Values for `secret("name")`.
+# Values for `secret("name")`, see `docs/secrets.md`.
 secrets:
   # Folder with one file for each secret; empty: only the variables `DISTRIC_SECRET_NAME`, and
   # stores in plugins.

@@ -34,9 +34,16 @@ public enum SettingWord {
       "Names of the headers that rules can read in `message_headers`."),
 
   URL(Kind.CONNECTION, Form.VALUE, "The beginning of the URL of each request."),
-  AUTH(Kind.CONNECTION, Form.EXPRESSION, "How requests are authenticated."),
+  AUTH(
+      Kind.CONNECTION,
+      Form.EXPRESSION,
+      "How requests are authenticated: `bearer(TOKEN)`, `basic(USER, PASSWORD)`, `header(NAME,"
+          + " VALUE)` or `oauth2(token_url: URL, client_id: ID, client_secret: SECRET)`."),
   HEADERS(Kind.CONNECTION, Form.VALUE, "Headers of each request."),
   TIMEOUT(Kind.CONNECTION, Form.EXPRESSION, "The time limit of a request."),
+  AUTHORITIES(Kind.CONNECTION, Form.VALUE, "The certificates that can sign the server's, as PEM."),
+  CERTIFICATE(Kind.CONNECTION, Form.VALUE, "The certificate that the server gets, as PEM."),
+  PRIVATE_KEY(Kind.CONNECTION, Form.VALUE, "The key of the certificate, as PEM."),
 
   ON(Kind.WINDOW, Form.EXPRESSION, "Counts only messages of this schema."),
   WINDOW_KEY(Kind.WINDOW, "key", Form.EXPRESSION, "Messages with the same key count together."),

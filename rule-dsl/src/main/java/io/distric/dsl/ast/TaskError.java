@@ -38,6 +38,12 @@ public enum TaskError {
   PLUGIN_ERROR("plugin_error", true),
   /** {@code core.fail} without a code. */
   FAILED("failed", true),
+  /** The worker does not have a secret, or cannot read it. */
+  SECRET_MISSING("secret_missing", true),
+  /** The catalog does not have the connection, or its settings cannot be used. */
+  BAD_CONNECTION("bad_connection", true),
+  /** The connection got no access token. */
+  AUTH_FAILED("auth_failed", true),
   /** The task cannot use its parameters. */
   BAD_INPUT("bad_input", false),
   /** The configuration does not allow the address. */

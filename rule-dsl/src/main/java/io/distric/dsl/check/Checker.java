@@ -10,6 +10,7 @@ import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Scores;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.expand.Connections;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.source.Diagnostic;
 import java.util.ArrayList;
@@ -77,6 +78,7 @@ public final class Checker {
     checkFieldNames(model, fresh);
     ChainChecker.check(
         model.chains(), model.rules(), chain -> diagnosticsOf(Sources.Part.CHAIN, chain.id()));
+    checkConnections(model);
     for (Workflow workflow : model.workflows()) {
       ItemDiagnostics own = diagnosticsOf(Sources.Part.WORKFLOW, workflow.id());
       new WorkflowChecker(workflow, declared, own).check();
@@ -112,6 +114,14 @@ public final class Checker {
             .toList();
     for (Rule rule : Expansion.of(model.withRules(setters).withLists(List.of())).rules()) {
       MissingOperands.check(rule, declared, diagnosticsOf(rule));
+    }
+  }
+
+  private void checkConnections(Model model) {
+    Connections connections = new Connections(model);
+    for (Configured connection : model.connections()) {
+      ItemDiagnostics own = diagnosticsOf(Sources.Part.CONNECTION, connection.name());
+      new ConnectionChecker(connection, connections, declared, own).check();
     }
   }
 

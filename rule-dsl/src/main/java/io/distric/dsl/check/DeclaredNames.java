@@ -37,6 +37,7 @@ final class DeclaredNames {
   private final Map<String, Workflow> workflows = new TreeMap<>();
 
   private final Set<String> compensated = new HashSet<>();
+  private final Set<String> connections = new TreeSet<>();
   private final Dialects dialects;
   private Set<String> scores = Set.of();
 
@@ -52,6 +53,7 @@ final class DeclaredNames {
     model.tables().forEach(table -> tables.put(table.name(), columns(table)));
     tables.keySet().forEach(name -> constants.put(name, Kind.MAP));
     model.tables().forEach(table -> tableKeys.put(table.name(), table.keys()));
+    model.connections().forEach(connection -> connections.add(connection.name()));
     macros = new Macros(model.macros());
     model.endpoints().forEach(endpoint -> endpoints.add(endpoint.name()));
     workflowConstants = new WorkflowConstants(model);
@@ -125,6 +127,10 @@ final class DeclaredNames {
 
   Set<String> endpointNames() {
     return endpoints;
+  }
+
+  Set<String> connectionNames() {
+    return connections;
   }
 
   Set<String> listNames() {

@@ -3,6 +3,7 @@ package io.distric.dsl.check;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.expand.ListExpression;
+import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.mvel.MvelExpression;
 import io.distric.dsl.print.ExpressionPrinter;
@@ -258,6 +259,10 @@ final class ExpressionChecker {
     Optional<Macro> macro = scope.macros().named(call.function());
     if (macro.isPresent() && Macros.isFree(call.function())) {
       return new MacroCall(scope, diagnostics).check(call, macro.get(), arguments);
+    }
+    if (call.function().equals(SecretCalls.FUNCTION)) {
+      SecretChecker.refuse(call, diagnostics);
+      return Kind.ANY;
     }
     String reasonAgainst = scope.reasonAgainst(call.function());
     if (!reasonAgainst.isEmpty()) {

@@ -65,6 +65,7 @@ record TestChecker(DeclaredNames declared, Set<String> rules, ItemDiagnostics di
     declared
         .workflowIds()
         .forEach(id -> declared.workflow(id).map(StepNames::mockable).ifPresent(known::addAll));
+    known.addAll(declared.connectionNames());
     for (Test.Mock mock : test.mocks()) {
       if (!known.contains(mock.task())) {
         diagnostics.warning(

@@ -125,21 +125,25 @@ final class WorkflowChecker {
 
   private void task(Step.Task task) {
     checkDeadline(task.id(), task.options(), task.span());
-
-    expressions.entries(task.params());
+    parameters(task.type(), task.params(), task.span());
     options.check(task.options(), task.type(), task.span());
     SqlStatements.check(task.type(), task.params(), diagnostics);
     if (task.undo().isPresent()) {
       Step.Undo undo = task.undo().get();
       // An undo runs after all other steps, and may read any result.
       scope.leave();
-      expressions.entries(undo.params());
+      parameters(undo.type(), undo.params(), task.span());
       options.check(undo.options(), undo.type(), task.span());
       SqlStatements.check(undo.type(), undo.params(), diagnostics);
       checkUndoRuns(task);
       checkDeadline(undo.id(), undo.options(), task.span());
       checkUndoParameters(task.id(), undo);
     }
+  }
+
+  private void parameters(String type, List<Expr.Entry> params, Span at) {
+    new SecretChecker(expressions, diagnostics).params(params);
+    new CredentialChecker(declared, diagnostics).check(type, params, at);
   }
 
   private void checkUndoRuns(Step.Task task) {

@@ -103,6 +103,13 @@ public enum DiagnosticCode {
   ENDLESS_WORKFLOWS("R416", "a workflow starts itself"),
 
   VALUE_IN_SQL("R417", "a value becomes a part of an SQL statement"),
+  MISPLACED_SECRET("R420", "a secret cannot be used here"),
+  BAD_SECRET_NAME("R421", "invalid name of a secret"),
+  LITERAL_CREDENTIAL("R422", "a credential is written in the catalog"),
+  UNKNOWN_CONNECTION("R423", "unknown connection"),
+  BAD_CONNECTION("R424", "invalid setting of a connection"),
+  BAD_PATH("R425", "the parameters connection and path do not fit"),
+  SECRET_TO_ANY_HOST("R426", "data chooses the server that gets a secret"),
   BAD_ROLE("R435", "invalid name of a role"),
   WAIT_WITHOUT_SIGNAL("R436", "the option needs a wait for a signal"),
   PAYLOAD_DEFAULT("R437", "a field of a payload has a default"),

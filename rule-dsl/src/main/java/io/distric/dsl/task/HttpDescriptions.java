@@ -48,7 +48,14 @@ final class HttpDescriptions {
 
   private static TaskDescription request(TaskDescription task) {
     return response(task)
-        .required("url", TEXT, URL)
+        .required("url", TEXT, URL + ". Left out with `connection`")
+        .optional(
+            "connection",
+            TEXT,
+            "none",
+            "name of a [connection](../secrets.md#connections), in place of `url`")
+        .optional(
+            "path", TEXT, "none", "continues the URL of `connection`, which needs it: `/orders`")
         .optional(
             "query",
             MAP,

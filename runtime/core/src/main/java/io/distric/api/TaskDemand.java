@@ -2,6 +2,7 @@ package io.distric.api;
 
 import io.distric.command.Entry;
 import io.distric.dsl.ast.Locality;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +14,23 @@ import org.jspecify.annotations.Nullable;
  *     run on another worker; empty: none
  * @param affinity whether the task has an affinity, so that it should run on the same worker as
  *     other tasks with this affinity
+ * @param needs what the worker must support for the type
  */
 public record TaskDemand(
-    String type, @Nullable Locality locality, String failedOn, boolean affinity) {
+    String type,
+    @Nullable Locality locality,
+    String failedOn,
+    boolean affinity,
+    List<WorkerFeature> needs) {
+
+  public TaskDemand {
+    needs = List.copyOf(needs);
+  }
+
+  /** Creates the demand of a task without secrets and connection. */
+  public TaskDemand(String type, @Nullable Locality locality, String failedOn, boolean affinity) {
+    this(type, locality, failedOn, affinity, List.of());
+  }
 
   /** Creates the demand of a task that has not failed. */
   public TaskDemand(String type, @Nullable Locality locality) {
@@ -24,7 +39,7 @@ public record TaskDemand(
 
   /** Returns whether every worker that runs the type will do. */
   public boolean isPlain() {
-    return locality == null && failedOn.isEmpty() && !affinity;
+    return locality == null && failedOn.isEmpty() && !affinity && needs.isEmpty();
   }
 
   /**
@@ -35,7 +50,13 @@ public record TaskDemand(
   public String key() {
     String labels = locality == null ? type : type + ' ' + locality;
     String key = affinity ? labels + " by affinity" : labels;
+    key = needs.isEmpty() ? key : key + " with " + needsText();
     return failedOn.isEmpty() ? key : key + " not on " + failedOn;
+  }
+
+  /** Returns the needed features, such as "secrets and connections". */
+  public String needsText() {
+    return String.join(" and ", needs.stream().map(WorkerFeature::word).toList());
   }
 
   /** Returns the task type of a {@link #key}. */

@@ -29,6 +29,8 @@ record Construct(
       List.of(
           kind(EngineFeature.ALL_STEPS, ItemKind.DESCRIPTOR),
           kind(EngineFeature.SCHEDULES, ItemKind.SCHEDULE),
+          kind(EngineFeature.CONNECTIONS, ItemKind.CONNECTION),
+          step(EngineFeature.SECRETS, "secret()", step -> !SecretUses.of(step).isEmpty()),
           // from_endpoint needs no entry, because it must name an endpoint of the catalog.
           kind(EngineFeature.ENDPOINTS, ItemKind.ENDPOINT),
           item(

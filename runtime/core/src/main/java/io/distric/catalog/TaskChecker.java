@@ -2,6 +2,7 @@ package io.distric.catalog;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
@@ -148,7 +149,10 @@ public final class TaskChecker {
     }
     for (TaskDescription.Parameter parameter : known.parameters()) {
       String name = parameter.name();
-      if (parameter.isRequired() && params.stream().noneMatch(param -> param.key().equals(name))) {
+      boolean replaced = name.equals("url") && TaskConnection.of(type, params).isPresent();
+      if (parameter.isRequired()
+          && !replaced
+          && params.stream().noneMatch(param -> param.key().equals(name))) {
         report(
             DiagnosticCode.BAD_PARAMETERS,
             Severity.WARNING,

@@ -172,6 +172,12 @@ public enum EngineFeature {
   /** A child workflow stores how its input violates the declared types. */
   CHILD_INPUT_VIOLATIONS(6),
 
+  /** Parameters of tasks can contain {@code secret("name")}. */
+  SECRETS(6),
+
+  /** The catalog can have connections, and HTTP tasks can use them. */
+  CONNECTIONS(6),
+
   /** The catalog can have endpoints. */
   ENDPOINTS(6),
 

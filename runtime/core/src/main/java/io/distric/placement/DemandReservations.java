@@ -2,7 +2,6 @@ package io.distric.placement;
 
 import io.distric.api.TaskDemand;
 import io.distric.command.Entry;
-import io.distric.protocol.WorkerHello;
 import io.distric.task.api.PlacementStrategy;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -134,13 +133,7 @@ final class DemandReservations {
    */
   private List<WorkerSession> candidates(TaskDemand demand) {
     List<WorkerSession> able =
-        sessions.values().stream()
-            .filter(
-                session ->
-                    session.offers(demand.type())
-                        && (WorkerHello.isCoordinator(session.worker)
-                            || demand.allows(session.labels)))
-            .toList();
+        sessions.values().stream().filter(session -> session.meets(demand)).toList();
     List<WorkerSession> others =
         able.stream()
             .filter(session -> !session.worker.equals(demand.failedOn()))

@@ -73,6 +73,7 @@ public final class WorkerLoads {
       }
       boolean full = known.room(type) == 0;
       type.capacity = slots.capacity();
+      type.features = slots.features();
       type.strays = Math.max(0, slots.running() - type.running);
       more |= full && known.room(type) > 0;
     }

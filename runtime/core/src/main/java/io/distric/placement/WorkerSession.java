@@ -1,7 +1,9 @@
 package io.distric.placement;
 
 import io.distric.api.TaskDemand;
+import io.distric.api.WorkerFeature;
 import io.distric.command.Entry;
+import io.distric.protocol.WorkerHello;
 import io.distric.task.api.PlacementStrategy;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,6 +64,8 @@ final class WorkerSession {
 
     boolean hidden;
 
+    List<WorkerFeature> features = List.of();
+
     void halve() {
       ended /= 2;
       failed /= 2;
@@ -100,6 +104,13 @@ final class WorkerSession {
   boolean offers(String name) {
     Type type = types.get(name);
     return capacity > 0 && type != null && type.capacity > 0 && !type.hidden;
+  }
+
+  /** Returns whether the worker can run the tasks with a demand, even if all slots are in use. */
+  boolean meets(TaskDemand demand) {
+    return offers(demand.type())
+        && (WorkerHello.isCoordinator(worker) || demand.allows(labels))
+        && type(demand.type()).features.containsAll(demand.needs());
   }
 
   /** Returns whether other workers have to run a type. */

@@ -86,4 +86,14 @@ public final class Addresses {
   public static String scale(String worker) {
     return worker + ".scale";
   }
+
+  /**
+   * Takes the names of secrets as a JSON array. The worker replies with a JSON object that has a
+   * sentence for each one that it cannot read.
+   *
+   * @param worker address of the worker
+   */
+  public static String secrets(String worker) {
+    return worker + ".secrets";
+  }
 }

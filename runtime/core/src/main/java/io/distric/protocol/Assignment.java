@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     starting again elsewhere
  * @param trace refers to the span of the workflow instance, or to that of the client if the
  *     instance is not traced; see {@link TraceContext}. Null if there is neither
+ * @param references secrets and connection, which the worker resolves
  */
 public record Assignment(
     int partition,
@@ -36,4 +37,60 @@ public record Assignment(
     byte[] input,
     boolean exclusive,
     boolean atMostOnce,
-    @Nullable String trace) {}
+    @Nullable String trace,
+    TaskReferences references) {
+
+  /** Creates the assignment of a task without secrets and connection. */
+  public Assignment(
+      int partition,
+      UUID task,
+      UUID instance,
+      String step,
+      String type,
+      int attempt,
+      String worker,
+      String session,
+      long deadline,
+      String idempotencyKey,
+      byte[] input,
+      boolean exclusive,
+      boolean atMostOnce,
+      @Nullable String trace) {
+    this(
+        partition,
+        task,
+        instance,
+        step,
+        type,
+        attempt,
+        worker,
+        session,
+        deadline,
+        idempotencyKey,
+        input,
+        exclusive,
+        atMostOnce,
+        trace,
+        TaskReferences.NONE);
+  }
+
+  /** Returns a copy with another deadline, input and references. */
+  public Assignment with(long newDeadline, byte[] newInput, TaskReferences newReferences) {
+    return new Assignment(
+        partition,
+        task,
+        instance,
+        step,
+        type,
+        attempt,
+        worker,
+        session,
+        newDeadline,
+        idempotencyKey,
+        newInput,
+        exclusive,
+        atMostOnce,
+        trace,
+        newReferences);
+  }
+}

@@ -1,6 +1,7 @@
 package io.distric.protocol;
 
 import io.distric.api.NodeResources;
+import io.distric.api.WorkerFeature;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -66,13 +67,34 @@ public record WorkerHello(
    * @param capacity maximum number of attempts at the same time
    * @param running number of running attempts
    * @param hideable whether the type is built in, and a user's type with its name replaces it
+   * @param features what the worker supports for tasks of this type
    */
-  public record Slots(String type, int capacity, int running, boolean hideable) {
+  public record Slots(
+      String type, int capacity, int running, boolean hideable, List<WorkerFeature> features) {
+
+    public Slots {
+      features = List.copyOf(features);
+    }
+
+    /** Creates the slots of a type without optional features. */
+    public Slots(String type, int capacity, int running, boolean hideable) {
+      this(type, capacity, running, hideable, List.of());
+    }
 
     /** Creates the slots of a user's type, or of one with a reserved name. */
     public Slots(String type, int capacity, int running) {
       this(type, capacity, running, false);
     }
+  }
+
+  /** Returns what the worker supports for the tasks of a type. */
+  public List<WorkerFeature> features(String type) {
+    for (Slots slots : tasks) {
+      if (slots.type.equals(type)) {
+        return slots.features;
+      }
+    }
+    return List.of();
   }
 
   /** Returns the task types that the worker runs. */

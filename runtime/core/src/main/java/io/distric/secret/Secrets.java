@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The secrets of this process. It looks in {@code secrets.dir}, in the environment, and then in the
@@ -30,6 +31,7 @@ public final class Secrets {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
   private final SecretsConfig config;
+  private final SecretHosts hosts;
   private final List<SecretStore> stores = new ArrayList<>();
 
   /** The reads that run, or that ended less than {@link #CACHED} ago. */
@@ -43,6 +45,7 @@ public final class Secrets {
    */
   public Secrets(SecretsConfig config, Map<String, String> variables, List<SecretStore> plugins) {
     this.config = config;
+    this.hosts = new SecretHosts(config.hostMap());
     if (!config.dir().isEmpty()) {
       stores.add(new SecretFolder(Path.of(config.dir())));
     }
@@ -116,6 +119,37 @@ public final class Secrets {
     } catch (IOException | InterruptedException e) {
       result.completeExceptionally(e);
     }
+  }
+
+  /** Returns a sentence for each of these secrets that cannot be read, by name. Never blocks. */
+  public CompletableFuture<Map<String, String>> problems(List<String> names) {
+    Map<String, String> problems = new ConcurrentHashMap<>();
+    CompletableFuture<?>[] checks =
+        names.stream()
+            .map(
+                name ->
+                    readAsync(name)
+                        .thenApply(value -> value.isPresent() ? "" : missing(name))
+                        .exceptionally(failure -> unreadable(name, failure.getCause()))
+                        .thenAccept(problem -> problems.put(name, problem)))
+            .toArray(CompletableFuture<?>[]::new);
+    return CompletableFuture.allOf(checks)
+        .thenApply(
+            _ -> {
+              problems.values().removeIf(String::isEmpty);
+              return problems;
+            });
+  }
+
+  private static String unreadable(String name, @Nullable Throwable cause) {
+    return cause instanceof IOException
+        ? String.valueOf(cause.getMessage())
+        : "cannot read the secret '" + name + "': its store does not answer";
+  }
+
+  /** Returns the hosts to which the operator has restricted secrets. */
+  public SecretHosts hosts() {
+    return hosts;
   }
 
   /** Returns the sentence that tells an operator how to supply a secret that is missing. */

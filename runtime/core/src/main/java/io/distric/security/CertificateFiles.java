@@ -139,7 +139,7 @@ final class CertificateFiles {
     }
   }
 
-  private static X509ExtendedKeyManager keys(List<X509Certificate> chain, PrivateKey key)
+  static X509ExtendedKeyManager keys(List<X509Certificate> chain, PrivateKey key)
       throws IOException, GeneralSecurityException {
     KeyStore store = emptyStore();
     store.setKeyEntry("node", key, NO_PASSWORD, chain.toArray(Certificate[]::new));

@@ -26,8 +26,18 @@ import org.jspecify.annotations.Nullable;
  * A PEM file with certificates or a private key.
  *
  * @param setting key of the configuration that names the file, for error messages
+ * @param content the text if it is not in a file; else null
  */
-record PemFile(String setting, Path path) {
+record PemFile(String setting, Path path, @Nullable String content) {
+
+  PemFile(String setting, Path path) {
+    this(setting, path, null);
+  }
+
+  /** Returns a text that a setting contains itself. */
+  static PemFile of(String setting, String content) {
+    return new PemFile(setting, Path.of(""), content);
+  }
 
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
@@ -94,7 +104,12 @@ record PemFile(String setting, Path path) {
       return KeyFactory.getInstance(certified.getAlgorithm())
           .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
     } catch (GeneralSecurityException other) {
-      throw wrong("is not the " + certified.getAlgorithm() + " key of tls.certificateFile", other);
+      throw wrong(
+          "is not the "
+              + certified.getAlgorithm()
+              + " key of "
+              + (content == null ? "tls.certificateFile" : "the certificate"),
+          other);
     }
   }
 
@@ -142,7 +157,7 @@ record PemFile(String setting, Path path) {
 
   private String text() throws IOException {
     try {
-      return Files.readString(path, StandardCharsets.ISO_8859_1);
+      return content != null ? content : Files.readString(path, StandardCharsets.ISO_8859_1);
     } catch (IOException unreadable) {
       throw wrong(UnreadableFile.reason(unreadable), unreadable);
     }
@@ -157,6 +172,7 @@ record PemFile(String setting, Path path) {
   }
 
   private IOException wrong(String what, @Nullable Throwable cause) {
-    return new IOException("%s: file '%s' %s".formatted(setting, path, what), cause);
+    String subject = content == null ? "%s: file '%s'".formatted(setting, path) : setting;
+    return new IOException(subject + " " + what, cause);
   }
 }

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
@@ -121,10 +122,10 @@ record HttpBody(String contentType, byte[] bytes, String fault) {
   /**
    * Returns a colon and the beginning of the body for an error message; empty without a body.
    *
-   * @param address of the request, which error pages often repeat
+   * @param hide removes credentials, because error pages often repeat the request
    */
-  String excerpt(HttpAddress address) {
-    String text = address.hideSecrets(new String(bytes, charset())).strip();
+  String excerpt(UnaryOperator<String> hide) {
+    String text = hide.apply(new String(bytes, charset())).strip();
     return text.isEmpty() ? "" : ": " + beginning(text, EXCERPT_CHARS);
   }
 
@@ -132,12 +133,12 @@ record HttpBody(String contentType, byte[] bytes, String fault) {
    * Returns the fields {@code status} and {@code body} of an error, as JSON. The body is the parsed
    * value of a short JSON text, or else the beginning of the text.
    *
-   * @param address of the request, which error pages often repeat
+   * @param hide removes credentials, because error pages often repeat the request
    */
-  String details(int status, HttpAddress address) {
+  String details(int status, UnaryOperator<String> hide) {
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("status", status);
-    String text = address.hideSecrets(new String(bytes, charset()));
+    String text = hide.apply(new String(bytes, charset()));
     boolean json = contentType.contains("json") && text.length() <= DETAIL_CHARS;
     if (!text.isEmpty()) {
       details.put("body", json ? parsed(text) : beginning(text, DETAIL_CHARS));

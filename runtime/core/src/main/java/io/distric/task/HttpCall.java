@@ -33,6 +33,7 @@ final class HttpCall {
   private final int bytesMax;
   private final TaskContext context;
   private final TaskRunner.@Nullable Context attempt;
+  private final HttpAccess access;
   private final HttpAddress first;
   private HttpAddress address;
   private String method;
@@ -57,6 +58,7 @@ final class HttpCall {
     this.bytesMax = bytesMax;
     this.context = context;
     this.attempt = context instanceof TaskRunner.Context known ? known : null;
+    this.access = attempt == null ? HttpAccess.PLAIN : attempt.access();
     this.method = method;
     this.first = address;
     this.address = address;
@@ -128,13 +130,14 @@ final class HttpCall {
 
   /** Sends one request, in a span of its own. */
   private HttpResponse<InputStream> exchange() throws IOException, InterruptedException {
-    HttpSpan span = HttpSpan.start(context, method, address);
+    HttpSpan span = HttpSpan.start(context, method, address, access.mask());
     try {
-      HttpResponse<InputStream> response = connections.send(address, request(span));
+      HttpResponse<InputStream> response =
+          access.connections(connections, first, address).send(address, request(span));
       span.answered(response.statusCode());
       return response;
     } catch (IOException | InterruptedException | RuntimeException e) {
-      span.failed(e, address.hideSecrets(e.toString()));
+      span.failed(e, hide(e.toString()));
       throw e;
     }
   }
@@ -168,7 +171,7 @@ final class HttpCall {
     String answered = address + " answered " + status;
     TaskOutcome refusal = ok.contains(status) ? null : refusal(status, body, ok);
     if (refusal != null) {
-      setDetails(body.details(status, address));
+      setDetails(body.details(status, this::hide));
       return refusal;
     }
     if (deliversEvent()) {
@@ -184,6 +187,8 @@ final class HttpCall {
       return TaskOutcome.rejected("io_error", answered + ", but " + body.fault());
     }
     Map<String, Object> result = body.result(status);
+    // The parser quotes a part of the body.
+    result.computeIfPresent("body_error", (_, error) -> access.mask().inMessage(error.toString()));
     ResponseHeaders.add(result, response.headers(), address);
     return TaskOutcome.completed(result);
   }
@@ -194,7 +199,7 @@ final class HttpCall {
     if (status >= 400) {
       String code = status < 600 ? "http_" + status : "http_5xx";
       return new TaskOutcome.Failed(
-          code, answered + body.excerpt(address), TaskError.isRetryable(code));
+          code, answered + body.excerpt(this::hide), TaskError.isRetryable(code));
     }
     if (status >= 300 && !READING.contains(method)) {
       return TaskOutcome.rejected("http_3xx", answered + ", which does not confirm the request");
@@ -202,6 +207,11 @@ final class HttpCall {
     return ok.listed().isEmpty()
         ? null
         : TaskOutcome.rejected("unexpected_status", answered + ", but ok is " + ok.listed());
+  }
+
+  /** Removes credentials from a text that others have written, before it is shortened. */
+  private String hide(String text) {
+    return access.mask().inMessage(address.hideSecrets(text));
   }
 
   private void setDetails(String json) {

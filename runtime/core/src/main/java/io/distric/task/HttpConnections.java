@@ -50,11 +50,14 @@ public final class HttpConnections {
   /** The most recently used client is the last. */
   private final LinkedHashMap<String, HttpClient> byHost = new LinkedHashMap<>(16, 0.75f, true);
 
+  private final LinkedHashMap<SSLContext, HttpConnections> byTls =
+      new LinkedHashMap<>(16, 0.75f, true);
+
   /**
    * Creates the connections when they are needed.
    *
    * @param guard null: all addresses are allowed
-   * @param tls for addresses that the guard permits; null: that of the JVM
+   * @param tls certificates for all requests; null: that of the JVM
    */
   HttpConnections(@Nullable Guard guard, @Nullable SSLContext tls) {
     allowHostHeader();
@@ -76,7 +79,7 @@ public final class HttpConnections {
   HttpResponse<InputStream> send(HttpAddress address, HttpRequest.Builder request)
       throws IOException, InterruptedException {
     InetAddress ip = ipOf(address);
-    HttpClient client = Shared.CLIENT;
+    HttpClient client = tls == null ? Shared.CLIENT : clientOf("");
     if (ip == null || address.isNumeric()) {
       request.uri(address.uri());
     } else {
@@ -121,11 +124,26 @@ public final class HttpConnections {
     }
   }
 
-  /** Returns a client that expects the certificate of a host from every IP address. */
+  /** Returns connections with the same guard and other certificates. */
+  synchronized HttpConnections with(SSLContext other) {
+    HttpConnections connections =
+        byTls.computeIfAbsent(other, _ -> new HttpConnections(guard, other));
+    if (byTls.size() > HOSTS_MAX) {
+      byTls.pollFirstEntry();
+    }
+    return connections;
+  }
+
+  /**
+   * Returns a client that expects the certificate of a host from every IP address.
+   *
+   * @param host empty: the host of each request
+   */
   private synchronized HttpClient clientOf(String host) throws SSLHandshakeException {
     HttpClient client = byHost.get(host);
     if (client == null) {
-      client = builder().sslContext(HostTls.of(tls == null ? systemTls() : tls, host)).build();
+      SSLContext context = tls == null ? systemTls() : tls;
+      client = builder().sslContext(host.isEmpty() ? context : HostTls.of(context, host)).build();
       byHost.put(host, client);
       if (byHost.size() > HOSTS_MAX) {
         // The client ends its requests, and then the garbage collector closes it.

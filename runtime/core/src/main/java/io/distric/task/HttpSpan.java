@@ -1,5 +1,6 @@
 package io.distric.task;
 
+import io.distric.secret.Mask;
 import io.distric.task.api.TaskContext;
 import io.distric.tracing.Tracing;
 import io.opentelemetry.api.trace.Span;
@@ -14,16 +15,16 @@ import java.net.http.HttpRequest;
  */
 record HttpSpan(Span span, String state) {
 
-  static HttpSpan start(TaskContext context, String method, HttpAddress address) {
+  static HttpSpan start(TaskContext context, String method, HttpAddress address, Mask mask) {
     Span span =
         context instanceof TaskRunner.Context attempt
             ? attempt.startCall(method)
             : Span.getInvalid();
     if (span.isRecording()) {
       span.setAttribute("http.request.method", method);
-      span.setAttribute("server.address", address.host());
+      span.setAttribute("server.address", mask.inMessage(address.host()));
       span.setAttribute("server.port", address.port());
-      span.setAttribute("url.full", address.toString());
+      span.setAttribute("url.full", mask.inMessage(address.toString()));
     }
     return new HttpSpan(span, context.tracestate().orElse(""));
   }

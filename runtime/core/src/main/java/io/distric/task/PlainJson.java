@@ -32,6 +32,10 @@ public final class PlainJson {
 
   private PlainJson() {}
 
+  static JsonFactory factory() {
+    return FACTORY;
+  }
+
   /** Parses a JSON object. The result is unmodifiable. */
   public static Map<String, Object> readObject(byte[] json) throws IOException {
     if (json.length <= EMPTY_OBJECT.length) {

@@ -1,5 +1,6 @@
 package io.distric.task;
 
+import io.distric.secret.UsedSecrets;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
@@ -70,8 +71,8 @@ final class ProcessLog {
         if (c != '\n') {
           line.append((char) c);
         }
-        if (c == '\n' || line.length() == LINE_MAX) {
-          line(line.toString());
+        if (c == '\n' || line.length() == OUTPUT_MAX) {
+          lines(line.toString());
           line.setLength(0);
         }
       }
@@ -79,7 +80,15 @@ final class ProcessLog {
       LOG.debug("The output of {} ended with an error", name, e);
     }
     if (!line.isEmpty()) {
-      line(line.toString());
+      lines(line.toString());
+    }
+  }
+
+  /** Hides secrets before a long line is split, because a short part of one cannot be found. */
+  private void lines(String printedLine) {
+    String text = UsedSecrets.hide(printedLine);
+    for (int from = 0; from == 0 || from < text.length(); from += LINE_MAX) {
+      line(text.substring(from, Math.min(text.length(), from + LINE_MAX)));
     }
   }
 

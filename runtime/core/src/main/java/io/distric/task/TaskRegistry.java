@@ -1,5 +1,6 @@
 package io.distric.task;
 
+import io.distric.api.WorkerFeature;
 import io.distric.config.ExecuteConfig;
 import io.distric.config.NodeConfig;
 import io.distric.config.SecretsConfig;
@@ -117,6 +118,19 @@ public final class TaskRegistry {
   /** Returns whether a type is built in, and a user's type with the same name replaces it. */
   public boolean isHideable(String type) {
     return plugins.get(type) instanceof HideableTask;
+  }
+
+  /** Returns whether a type is one of the built-in HTTP tasks. */
+  boolean isHttp(String type) {
+    TaskPlugin plugin = plugins.get(type);
+    return plugin instanceof HttpTask || plugin instanceof HttpShortForm;
+  }
+
+  /** Returns what this worker supports for the tasks of a type. */
+  public List<WorkerFeature> features(String type) {
+    return isHttp(type)
+        ? List.of(WorkerFeature.SECRETS, WorkerFeature.CONNECTIONS)
+        : List.of(WorkerFeature.SECRETS);
   }
 
   /** Returns all task types, sorted. */

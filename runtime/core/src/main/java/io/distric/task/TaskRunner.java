@@ -4,6 +4,7 @@ import io.distric.command.Command;
 import io.distric.command.TraceContext;
 import io.distric.dsl.ast.TaskError;
 import io.distric.protocol.Assignment;
+import io.distric.secret.Mask;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
 import io.distric.task.api.TaskPlugin;
@@ -30,6 +31,7 @@ public final class TaskRunner {
   private final TaskRegistry registry;
   private final int resultBytesMax;
   private final Tracing tracing;
+  private final ResolvingRunner resolving;
 
   /**
    * Creates a runner.
@@ -40,6 +42,7 @@ public final class TaskRunner {
    */
   public TaskRunner(TaskRegistry registry, int resultBytesMax, Tracing tracing) {
     this.registry = registry;
+    this.resolving = new ResolvingRunner(registry);
     this.resultBytesMax = resultBytesMax;
     this.tracing = tracing;
   }
@@ -47,6 +50,14 @@ public final class TaskRunner {
   /** Returns the kind of thread on which a task type must run. */
   public TaskThread thread(String type) {
     return registry.thread(type);
+  }
+
+  /** Returns the kind of thread on which an attempt must run. Reading a secret can block. */
+  public TaskThread thread(Assignment assignment) {
+    TaskThread usual = thread(assignment.type());
+    return usual == TaskThread.EVENT_LOOP && !assignment.references().isEmpty()
+        ? TaskThread.VIRTUAL
+        : usual;
   }
 
   /** Runs an attempt and returns its report. Never throws an exception. */
@@ -81,6 +92,21 @@ public final class TaskRunner {
   }
 
   private Command run(Assignment assignment, Span span, boolean event) {
+    if (assignment.references().isEmpty()) {
+      return execute(assignment, span, event, HttpAccess.PLAIN);
+    }
+    try {
+      return resolving.run(assignment, (filled, access) -> execute(filled, span, event, access));
+    } catch (InterruptedException e) {
+      return interrupted(assignment);
+    } catch (RuntimeException | StackOverflowError e) {
+      // The message of the exception can quote a secret.
+      String message = "the secrets of the task cannot be used: " + e.getClass().getName();
+      return failure(assignment, TaskError.EFFECT_UNKNOWN.code(), message);
+    }
+  }
+
+  private Command execute(Assignment assignment, Span span, boolean event, HttpAccess access) {
     TaskPlugin plugin = registry.find(assignment.type());
     if (plugin == null) {
       return failure(
@@ -88,12 +114,13 @@ public final class TaskRunner {
     }
     try {
       Context context = new Context(assignment, tracing, span, resultBytesMax, event);
+      context.access = access;
       TaskOutcome outcome = plugin.execute(context);
       Command report = report(assignment, outcome, context.retryAfter);
       if (report instanceof Command.FailTask failed && !context.details.isEmpty()) {
         report = failed.withDetails(context.details);
       }
-      cleanUp(plugin, outcome);
+      cleanUp(plugin, outcome, access.mask());
       return context.effectPossible && report instanceof Command.FailTask failed
           ? afterEffect(failed)
           : report;
@@ -108,7 +135,7 @@ public final class TaskRunner {
           "An attempt of task {} failed, because the plugin for '{}' threw an exception",
           assignment.task(),
           assignment.type(),
-          e);
+          MaskedReports.of(e, access.mask()));
       return failure(assignment, "plugin_error", assignment.type() + " threw " + e);
     }
   }
@@ -130,7 +157,7 @@ public final class TaskRunner {
   }
 
   /** Ignores errors: the task has ended and must not run again because of its cleanup. */
-  private static void cleanUp(TaskPlugin plugin, TaskOutcome outcome) {
+  private static void cleanUp(TaskPlugin plugin, TaskOutcome outcome, Mask mask) {
     try {
       plugin.cleanup(outcome);
     } catch (Throwable e) {
@@ -138,7 +165,7 @@ public final class TaskRunner {
           "The method cleanup of the plugin for '{}' threw an exception; the result of the task is"
               + " kept",
           plugin.name(),
-          e);
+          MaskedReports.of(e, mask));
     }
   }
 
@@ -159,8 +186,7 @@ public final class TaskRunner {
   private Command.FailTask failure(
       Assignment assignment, String code, String message, boolean retryable, Duration retryAfter) {
     // Results show a general code such as http_5xx, but retry.on can also select http_503.
-    TaskPlugin plugin = registry.find(assignment.type());
-    boolean http = plugin instanceof HttpTask || plugin instanceof HttpShortForm;
+    boolean http = registry.isHttp(assignment.type());
     boolean hasStatus = http && code.matches("http_[45][0-9][0-9]");
     return new Command.FailTask(
         assignment.task(),
@@ -210,6 +236,7 @@ public final class TaskRunner {
     private final Span span;
     private final int resultBytesMax;
     private final boolean event;
+    private HttpAccess access = HttpAccess.PLAIN;
     private boolean effectPossible;
     private @Nullable Map<String, Object> input;
     private Duration retryAfter = Duration.ZERO;
@@ -221,6 +248,11 @@ public final class TaskRunner {
       this.span = span;
       this.event = event;
       this.resultBytesMax = resultBytesMax;
+    }
+
+    /** Returns the effects of secrets and of a connection on requests. */
+    HttpAccess access() {
+      return access;
     }
 
     /** Starts the span of a request to another system. */

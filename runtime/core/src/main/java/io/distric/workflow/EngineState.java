@@ -208,7 +208,8 @@ final class EngineState {
         work.type(),
         instance.policy(ordinal).locality(),
         last == null ? "" : last.worker(),
-        withAffinity && (instance.affinity != null || work.affinity() != null));
+        withAffinity && (instance.affinity != null || work.affinity() != null),
+        work.references().needs());
   }
 
   private static WorkerRef worker(TaskState task) {

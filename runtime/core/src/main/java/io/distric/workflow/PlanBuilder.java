@@ -9,6 +9,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.expand.ResultReads;
+import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.source.Span;
 import io.distric.workflow.PlanNode.Guard;
 import io.distric.workflow.PlanNode.Part;
@@ -247,8 +248,10 @@ final class PlanBuilder {
    */
   private Supplier<PlanNode.Work> task(
       PlanDraft draft, String type, List<Expr.Entry> params, Options options, List<Expr> reads) {
-    Supplier<Binding> input = bind(draft, params);
-    @Nullable Supplier<UrlTemplate> url = UrlTemplate.add(type, params, expressions);
+    List<Expr.Entry> hidden = SecretCalls.replace(params, _ -> SecretCalls.HIDDEN);
+    Supplier<Binding> input = bind(draft, hidden);
+    @Nullable Supplier<UrlTemplate> url = UrlTemplate.add(type, hidden, expressions, level);
+    Supplier<ReferencePlan> references = ReferencePlan.add(type, params, expressions, level);
     @Nullable Supplier<CompiledExpression> key = compile(draft, options.idempotencyKey());
     @Nullable Supplier<CompiledExpression> affinity = affinity(options);
     List<Supplier<CompiledExpression>> needed = reads.stream().map(expressions::add).toList();
@@ -257,6 +260,7 @@ final class PlanBuilder {
             type,
             input.get(),
             url == null ? null : url.get(),
+            references.get(),
             options,
             key == null ? null : key.get(),
             affinity == null ? null : affinity.get(),

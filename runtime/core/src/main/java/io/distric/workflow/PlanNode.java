@@ -65,6 +65,7 @@ record PlanNode(
    * @param type task type, which selects the plugin
    * @param input input of the task, in which the values in its URL are not encoded
    * @param url the URL of an HTTP task if values are inserted into it, else null
+   * @param references its secrets and its connection
    * @param options options of the task
    * @param idempotencyKey key that the task sets itself, or null
    * @param affinity affinity of the task or of the workflow, or null; always null up to engine
@@ -76,6 +77,7 @@ record PlanNode(
       String type,
       Binding input,
       @Nullable UrlTemplate url,
+      ReferencePlan references,
       Options options,
       @Nullable CompiledExpression idempotencyKey,
       @Nullable CompiledExpression affinity,

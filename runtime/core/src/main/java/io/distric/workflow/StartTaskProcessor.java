@@ -5,6 +5,7 @@ import io.distric.command.EngineFeature;
 import io.distric.command.KeyText;
 import io.distric.command.TaggedFields;
 import io.distric.command.TraceContext;
+import io.distric.dsl.value.Scope;
 import io.distric.protocol.Assignment;
 import java.util.Objects;
 import java.util.UUID;
@@ -37,6 +38,8 @@ final class StartTaskProcessor {
     PlanNode.RunTask work = node.task();
     UUID task = instance.header.taskId(ordinal);
     TaskState state = instance.task(ordinal);
+    Scope scope = instance.scope();
+    byte[] input = UrlTemplate.input(work, instance.context).bind(scope);
     return new Assignment(
         instance.context.partition(),
         task,
@@ -48,12 +51,12 @@ final class StartTaskProcessor {
         worker.session(),
         deadline(instance, node, state.mark()),
         IdempotencyKeys.of(instance, node),
-        ChainDepth.addTo(
-            UrlTemplate.input(work, instance.context).bind(instance.scope()), instance, worker),
+        ChainDepth.addTo(input, instance, worker),
         instance.header.policy(ordinal).exclusive(),
         Attempts.startsOnce(instance, ordinal),
         TraceContext.ofTasks(
-            instance.header.trace(), instance.header.fields.text(TaggedFields.Field.CLIENT_TRACE)));
+            instance.header.trace(), instance.header.fields.text(TaggedFields.Field.CLIENT_TRACE)),
+        work.references().of(work.type(), input, scope, instance.context));
   }
 
   /**

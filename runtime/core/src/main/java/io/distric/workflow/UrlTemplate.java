@@ -3,6 +3,7 @@ package io.distric.workflow;
 import io.distric.api.Event;
 import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.value.Functions;
@@ -21,10 +22,11 @@ import org.jspecify.annotations.Nullable;
  * the beginning, which can be a whole address, and one that is the rest of the path or the query.
  * No value can add an empty segment, {@code .} or {@code ..} to the path.
  *
+ * @param parameter {@code url}, or {@code path} for a task with a connection
  * @param parts literal texts and inserted values, in order
  * @param kinds one for each part
  */
-record UrlTemplate(List<CompiledExpression> parts, List<Kind> kinds) {
+record UrlTemplate(String parameter, List<CompiledExpression> parts, List<Kind> kinds) {
 
   private static final String PARAMETER = "url";
   private static final String REQUEST = "http.request";
@@ -96,14 +98,18 @@ record UrlTemplate(List<CompiledExpression> parts, List<Kind> kinds) {
 
   /** Adds the expressions of a task's url. Returns null if no values are inserted into it. */
   static @Nullable Supplier<UrlTemplate> add(
-      String type, List<Expr.Entry> params, Expressions expressions) {
-    if (isHttp(type)) {
+      String type, List<Expr.Entry> params, Expressions expressions, int level) {
+    boolean connected =
+        EngineFeature.CONNECTIONS.isIn(level) && TaskConnection.of(type, params).isPresent();
+    String parameter = connected ? TaskConnection.PATH : PARAMETER;
+    if (connected || isHttp(type)) {
       for (Expr.Entry param : params) {
-        if (param.key().equals(PARAMETER) && param.value() instanceof Expr.Template template) {
+        if (param.key().equals(parameter) && param.value() instanceof Expr.Template template) {
           List<Kind> kinds = kinds(template.parts());
           List<Supplier<CompiledExpression>> parts =
               template.parts().stream().map(expressions::add).toList();
-          return () -> new UrlTemplate(parts.stream().map(Supplier::get).toList(), kinds);
+          return () ->
+              new UrlTemplate(parameter, parts.stream().map(Supplier::get).toList(), kinds);
         }
       }
     }
@@ -128,16 +134,18 @@ record UrlTemplate(List<CompiledExpression> parts, List<Kind> kinds) {
 
   /** Returns the input of a task, with the encoding of the current engine level in its URL. */
   static Binding input(PlanNode.RunTask task, EntryContext context) {
-    UrlTemplate template = task.url();
+    return input(task.type(), task.input(), task.url(), context);
+  }
+
+  static Binding input(
+      String type, Binding input, @Nullable UrlTemplate template, EntryContext context) {
     EngineFeature encoding =
-        task.type().equals(REQUEST)
-            ? EngineFeature.URL_ENCODING_OF_REQUESTS
-            : EngineFeature.URL_ENCODING;
-    if (template == null || !context.has(encoding) || !context.isBuiltIn(task.type())) {
-      return task.input();
+        type.equals(REQUEST) ? EngineFeature.URL_ENCODING_OF_REQUESTS : EngineFeature.URL_ENCODING;
+    if (template == null || !context.has(encoding) || !context.isBuiltIn(type)) {
+      return input;
     }
     boolean protects = context.has(EngineFeature.URL_PATH_PROTECTION);
-    return task.input().with(PARAMETER, scope -> template.evaluate(scope, protects));
+    return input.with(template.parameter, scope -> template.evaluate(scope, protects));
   }
 
   /** Fails a task that has become ready if a value adds a dot segment or an empty one. */
@@ -153,7 +161,9 @@ record UrlTemplate(List<CompiledExpression> parts, List<Kind> kinds) {
     String fault = url == null ? null : url.fault();
     if (fault != null) {
       String message =
-          "a value in 'url' "
+          "a value in '"
+              + template.parameter
+              + "' "
               + fault
               + ", which would lead to another"
               + " address; the request was not sent. Correct the value";

@@ -103,7 +103,11 @@ public final class ConnectedWorkers {
     if (demand == null) {
       return Optional.empty();
     }
-    List<WorkerHello> fit = offers.stream().filter(hello -> demand.allows(hello.labels())).toList();
+    List<WorkerHello> able = offers.stream().filter(hello -> supports(hello, demand)).toList();
+    if (able.isEmpty()) {
+      return Optional.of("a worker for '%s' that supports %s".formatted(type, demand.needsText()));
+    }
+    List<WorkerHello> fit = able.stream().filter(hello -> demand.allows(hello.labels())).toList();
     if (fit.isEmpty()) {
       return Optional.of(
           "a worker for '%s' with the labels of %s".formatted(type, demand.locality()));
@@ -131,7 +135,9 @@ public final class ConnectedWorkers {
     }
     List<String> candidates = new ArrayList<>(leader.missingWorkers());
     for (WorkerHello hello : all(nanos)) {
-      if (!offers(hello, task.type()) || !demand.allows(hello.labels())) {
+      if (!offers(hello, task.type())
+          || !supports(hello, demand)
+          || !demand.allows(hello.labels())) {
         candidates.remove(hello.worker());
       } else if (!candidates.contains(hello.worker())) {
         return Optional.empty();
@@ -147,6 +153,10 @@ public final class ConnectedWorkers {
 
   private static boolean offers(WorkerHello hello, String type) {
     return hello.types().isEmpty() || hello.types().contains(type);
+  }
+
+  private static boolean supports(WorkerHello hello, TaskDemand demand) {
+    return hello.features(demand.type()).containsAll(demand.needs());
   }
 
   private static String names(List<WorkerHello> workers) {

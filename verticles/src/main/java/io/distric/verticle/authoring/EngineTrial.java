@@ -19,6 +19,7 @@ import io.distric.dsl.testing.WorkflowTrials.Trial;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.TaskReferences;
 import io.distric.task.TaskDuration;
 import io.distric.task.TaskRunner;
 import io.distric.task.TaskThread;
@@ -235,13 +236,14 @@ final class EngineTrial {
     Optional<Answer> answer =
         mocks
             .next(steps.workflow(assignment.task()) + "." + assignment.step())
+            .or(() -> connectionMock(assignment))
             .or(() -> mocks.next(assignment.type()));
     if (answer.isPresent()) {
       return report(now, command(assignment, answer.get()));
     }
     if (TaskDescriptions.types(TaskDescription.Origin.RESERVED).contains(assignment.type())
         && core.thread(assignment.type()) == TaskThread.EVENT_LOOP) {
-      return report(now, core.run(assignment));
+      return report(now, run(assignment));
     }
     if (assignment.type().equals(SLEEP)) {
       return sleepReport(assignment);
@@ -249,6 +251,17 @@ final class EngineTrial {
     throw new UntestableException(
         "task '%s' is of type %s, which has no mock and is no core task; add mock %s => …"
             .formatted(assignment.step(), assignment.type(), assignment.type()));
+  }
+
+  private Optional<Answer> connectionMock(Assignment assignment) {
+    return Optional.ofNullable(assignment.references().connection())
+        .flatMap(connection -> mocks.next(connection.name()));
+  }
+
+  /** Runs a core task. Its secrets have the value that results show in their place. */
+  private Command run(Assignment assignment) {
+    return core.run(
+        assignment.with(assignment.deadline(), assignment.input(), TaskReferences.NONE));
   }
 
   private Report report(long at, Command command) {
@@ -276,7 +289,7 @@ final class EngineTrial {
         ? report(
             now + duration.get().toMillis(),
             new Command.CompleteTask(assignment.task(), assignment.attempt(), NOTHING))
-        : report(now, core.run(assignment));
+        : report(now, run(assignment));
   }
 
   private Trial ended(InstanceRecord instance) {

@@ -168,7 +168,7 @@ public final class CoordinateVerticle extends VerticleBase {
                 config.coordinate().builtInTaskTypes()),
             clock,
             replies,
-            new Outbox(bus, partition, workers, clock),
+            new Outbox(bus, partition, workers, clock, catalogs),
             meters,
             engineLevel);
     ForwardedMessages forwarded = new ForwardedMessages(bus, partition, catalogs, machine, replies);

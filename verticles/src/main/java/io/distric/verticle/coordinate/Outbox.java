@@ -1,10 +1,13 @@
 package io.distric.verticle.coordinate;
 
+import io.distric.api.WorkerFeature;
+import io.distric.catalog.CatalogReference;
 import io.distric.partition.PartitionMachine;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AssignmentBatch;
 import io.distric.protocol.EventBatch;
+import io.distric.protocol.TaskReferences;
 import io.distric.verticle.Delivery;
 import io.distric.workflow.Applied;
 import io.vertx.core.eventbus.EventBus;
@@ -24,8 +27,11 @@ final class Outbox {
   private final int partition;
   private final Workers workers;
   private final EngineClock clock;
+  private final CurrentConnections connections;
 
-  Outbox(EventBus bus, int partition, Workers workers, EngineClock clock) {
+  Outbox(
+      EventBus bus, int partition, Workers workers, EngineClock clock, CatalogReference catalogs) {
+    this.connections = new CurrentConnections(catalogs);
     this.bus = bus;
     this.partition = partition;
     this.workers = workers;
@@ -67,10 +73,7 @@ final class Outbox {
     for (Assignment assignment : applied.assignments()) {
       String address = workers.started(assignment);
       if (address != null) {
-        byAddress
-            .computeIfAbsent(address, a -> new Orders())
-            .start
-            .add(withWallClockDeadline(assignment));
+        add(assignment, byAddress.computeIfAbsent(address, a -> new Orders()), true);
       }
     }
     byAddress.forEach((address, orders) -> send(address, term, false, orders));
@@ -81,19 +84,32 @@ final class Outbox {
    * not run yet, and interrupts others.
    */
   void sendRunning(List<String> sessions, PartitionMachine machine, long term) {
+    sendRunning(sessions, machine, term, true);
+  }
+
+  /** Sends the assignments that have waited for the catalog. Call it several times a second. */
+  void sendDelayed(PartitionMachine machine, long term) {
+    List<String> due = connections.due(System.nanoTime());
+    if (!due.isEmpty()) {
+      sendRunning(due, machine, term, false);
+    }
+  }
+
+  private void sendRunning(
+      List<String> sessions, PartitionMachine machine, long term, boolean mayWait) {
     Map<String, Orders> bySession = new LinkedHashMap<>();
     sessions.forEach(session -> bySession.put(session, new Orders()));
     for (Assignment assignment : machine.running(bySession.keySet())) {
       Orders orders = bySession.get(assignment.session());
       if (orders != null && workers.started(assignment) != null) {
-        orders.start.add(withWallClockDeadline(assignment));
+        add(assignment, orders, mayWait);
       }
     }
     bySession.forEach(
         (session, orders) -> {
           String address = workers.address(session);
           if (address != null) {
-            send(address, term, true, orders);
+            send(address, term, !orders.partial, orders);
           }
         });
   }
@@ -105,28 +121,37 @@ final class Outbox {
         Delivery.LOCAL);
   }
 
-  /** Workers and task plug-ins compare the deadline with the wall clock. */
-  private Assignment withWallClockDeadline(Assignment assignment) {
-    return new Assignment(
-        assignment.partition(),
-        assignment.task(),
-        assignment.instance(),
-        assignment.step(),
-        assignment.type(),
-        assignment.attempt(),
-        assignment.worker(),
-        assignment.session(),
-        clock.toWall(assignment.deadline()),
-        assignment.idempotencyKey(),
-        assignment.input(),
-        assignment.exclusive(),
-        assignment.atMostOnce(),
-        assignment.trace());
+  /**
+   * Completes an assignment, and adds it to the orders of its worker.
+   *
+   * @param mayWait whether it waits for the catalog if its connection is unknown
+   */
+  private void add(Assignment assignment, Orders orders, boolean mayWait) {
+    TaskReferences references = assignment.references();
+    TaskReferences.Connection named = references.connection();
+    if (named != null) {
+      // A user's type that hides a built-in one has its own meaning of the parameter.
+      boolean wanted = workers.supports(assignment, WorkerFeature.CONNECTIONS);
+      TaskReferences.Connection found = wanted ? connections.find(named.name()) : null;
+      if (wanted && found == null && mayWait) {
+        connections.await(assignment.session(), System.nanoTime());
+        orders.partial = true;
+        return;
+      }
+      references =
+          new TaskReferences(references.secrets(), wanted && found == null ? named : found);
+    }
+    // Workers and task plug-ins compare the deadline with the wall clock.
+    orders.start.add(
+        assignment.with(clock.toWall(assignment.deadline()), assignment.input(), references));
   }
 
   /** Tasks that one worker has to start and to cancel. */
   private static final class Orders {
     private final List<Assignment> start = new ArrayList<>();
     private final List<UUID> cancel = new ArrayList<>();
+
+    /** Whether an assignment was left out. */
+    private boolean partial;
   }
 }

@@ -291,6 +291,9 @@ final class PartitionLeader {
     queue.takeMessagesBefore(oldest).forEach(slice -> replies.refuse(slice, problems.notLeading()));
     inflight.failOlderThan(oldest);
     endExpiredSessions();
+    if (leads) {
+      outbox.sendDelayed(machine, term);
+    }
     if (leads && now - settingsCheckedAt > SETTINGS_NANOS) {
       updateSettings();
     }

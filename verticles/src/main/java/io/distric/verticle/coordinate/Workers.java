@@ -1,6 +1,7 @@
 package io.distric.verticle.coordinate;
 
 import io.distric.api.TaskDemand;
+import io.distric.api.WorkerFeature;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.placement.WorkerContacts;
@@ -301,6 +302,14 @@ final class Workers {
   @Nullable String cancelled(UUID task) {
     String session = loads.cancelled(task);
     return session == null ? null : address(session);
+  }
+
+  /** Whether the worker of an assignment has announced a feature for its task type. */
+  boolean supports(Assignment assignment, WorkerFeature feature) {
+    Session known = sessions.get(assignment.session());
+    return known != null
+        && known.heartbeat != null
+        && known.heartbeat.features(assignment.type()).contains(feature);
   }
 
   /** Event-bus address of a session; null if it is unknown or has not sent a heartbeat. */

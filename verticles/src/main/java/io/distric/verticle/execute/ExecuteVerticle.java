@@ -23,9 +23,14 @@ import io.micrometer.core.instrument.Timer;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -118,6 +123,7 @@ public final class ExecuteVerticle extends VerticleBase {
     String address = Addresses.worker(session);
     bus.<AssignmentBatch>localConsumer(address, message -> onOrders(message.body()));
     bus.<Integer>localConsumer(Addresses.scale(address), message -> scale(message.body()));
+    bus.<JsonArray>localConsumer(Addresses.secrets(address), this::checkSecrets);
     bus.<Integer>localConsumer(Addresses.ISOLATED, message -> onIsolated(message.body()));
     bus.<Integer>localConsumer(Addresses.LEASE_ENDED, message -> onLeaseEnded(message.body()));
     bus.localConsumer(Addresses.DRAIN, message -> drain());
@@ -125,6 +131,12 @@ public final class ExecuteVerticle extends VerticleBase {
     vertx.setPeriodic(
         TIME_LIMIT_CHECK_MILLIS, timer -> attempts.interruptOverdue(System.nanoTime()));
     return Future.succeededFuture();
+  }
+
+  private void checkSecrets(Message<JsonArray> request) {
+    List<String> names = request.body().stream().map(String::valueOf).toList();
+    Future.fromCompletionStage(registry.secrets().problems(names), context)
+        .onSuccess(problems -> request.reply(new JsonObject(new TreeMap<>(problems))));
   }
 
   /** Takes no more tasks. Those that are running continue. */
@@ -165,7 +177,11 @@ public final class ExecuteVerticle extends VerticleBase {
                 .map(
                     type ->
                         new WorkerHello.Slots(
-                            type, slots(type), attempts.size(type), registry.isHideable(type)))
+                            type,
+                            slots(type),
+                            attempts.size(type),
+                            registry.isHideable(type),
+                            registry.features(type)))
                 .toList(),
             capacity(),
             instances,
@@ -278,7 +294,7 @@ public final class ExecuteVerticle extends VerticleBase {
     long timeLeft = TimeUnit.MILLISECONDS.toNanos(assignment.deadline() - clock.millis());
     RunningAttempts.Attempt attempt =
         new RunningAttempts.Attempt(assignment, System.nanoTime() + timeLeft);
-    TaskThread thread = runner.thread(assignment.type());
+    TaskThread thread = runner.thread(assignment);
     if (thread == TaskThread.EVENT_LOOP) {
       finish(attempt, runner.run(assignment));
       return;

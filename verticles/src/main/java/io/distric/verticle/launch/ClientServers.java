@@ -31,6 +31,7 @@ import io.distric.verticle.admin.MoveAllRoute;
 import io.distric.verticle.admin.NodeRoutes;
 import io.distric.verticle.admin.OperatorRoutes;
 import io.distric.verticle.admin.ReleaseRoute;
+import io.distric.verticle.admin.SecretRoute;
 import io.distric.verticle.admin.SignalRoutes;
 import io.distric.verticle.admin.TaskLimitRoutes;
 import io.distric.verticle.admin.WebhookRoutes;
@@ -232,6 +233,8 @@ record ClientServers(
         new TaskLimitRoutes(new Limits(gateway, queries), reads),
         new ReleaseRoute(new ClusterHold(gateway, status), reads),
         new WorkerRoutes(workers),
+        new SecretRoute(
+            identity.nodeId(), tasks.secrets(), () -> catalog.reference().get().model(), workers),
         new CatalogRoutes(catalog, config, registry),
         new MessageRoutes(gateway, partitions.history(), unmatched, explainer, config),
         new BackupRoutes(new NodeBackup(identity, replicas, partitions)),

@@ -67,7 +67,7 @@ public final class WorkerNode implements RunningMember {
     requireValid(loaded);
     WorkerNode worker = new WorkerNode(loaded.config().tracing());
     try {
-      worker.run(loaded, TaskRegistry.load(loaded.config().execute(), more));
+      worker.run(loaded, TaskRegistry.load(loaded.config(), more));
       return worker;
     } catch (IOException | InterruptedException | RuntimeException | Error failed) {
       worker.stop();

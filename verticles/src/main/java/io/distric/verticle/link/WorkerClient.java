@@ -142,6 +142,9 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
               Addresses.scale(Addresses.worker(hello.session())),
               message.getScale().getInstances(),
               Delivery.LOCAL);
+      case CHECK_SECRETS ->
+          SecretChecks.answer(bus, hello.session(), message.getCheckSecrets())
+              .onSuccess(stream::send);
       case CONTENT_NOT_SET -> {
         // A newer release may send messages that this one does not know.
       }

@@ -3,6 +3,7 @@ package io.distric.verticle.link;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.distric.api.NodeResources;
+import io.distric.api.WorkerFeature;
 import io.distric.command.Command;
 import io.distric.command.TraceContext;
 import io.distric.grpc.v1.Assignments;
@@ -53,7 +54,9 @@ final class WorkerMessages {
               .setName(slots.type())
               .setSlots(slots.capacity())
               .setRunning(slots.running())
-              .setHideable(slots.hideable()));
+              .setHideable(slots.hideable())
+              .setSecrets(slots.features().contains(WorkerFeature.SECRETS))
+              .setConnections(slots.features().contains(WorkerFeature.CONNECTIONS)));
     }
     return encoded.build();
   }
@@ -72,7 +75,11 @@ final class WorkerMessages {
     for (TaskType type : hello.getTaskTypesList()) {
       slots.add(
           new WorkerHello.Slots(
-              type.getName(), type.getSlots(), type.getRunning(), type.getHideable()));
+              type.getName(),
+              type.getSlots(),
+              type.getRunning(),
+              type.getHideable(),
+              ReferenceMessages.features(type)));
     }
     return new WorkerHello(
         hello.getWorker(),
@@ -117,7 +124,7 @@ final class WorkerMessages {
             .setComplete(batch.complete());
     for (Assignment assignment : batch.start()) {
       encoded.addStart(
-          io.distric.grpc.v1.Assignment.newBuilder()
+          ReferenceMessages.encode(assignment.references())
               .setTask(encode(assignment.task()))
               .setInstance(encode(assignment.instance()))
               .setStep(assignment.step())
@@ -153,7 +160,8 @@ final class WorkerMessages {
               assignment.getInput().toByteArray(),
               assignment.getExclusive(),
               assignment.getAtMostOnce(),
-              TraceContext.of(assignment.getTraceparent(), assignment.getTracestate())));
+              TraceContext.of(assignment.getTraceparent(), assignment.getTracestate()),
+              ReferenceMessages.decode(assignment)));
     }
     return new AssignmentBatch(
         batch.getPartition(),

@@ -14,6 +14,7 @@ import io.distric.verticle.Delivery;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
+import io.vertx.core.json.JsonArray;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.time.InstantSource;
@@ -46,6 +47,7 @@ final class WorkerServer {
   private final BooleanSupplier revoked;
   private final ServerStream<WorkerMessage, CoordinatorMessage> stream;
   private final String connection = UUID.randomUUID().toString();
+  private final SecretChecks secretChecks = new SecretChecks();
   private String session = "";
   private long heardAt;
   private long keyCheckedAt = System.nanoTime();
@@ -102,6 +104,7 @@ final class WorkerServer {
     switch (message.getContentCase()) {
       case HELLO -> onHello(message.getHello());
       case REPORTS -> onReports(message.getReports());
+      case SECRET_PROBLEMS -> secretChecks.answered(message.getSecretProblems());
       case CONTENT_NOT_SET -> {
         // A newer worker may send messages that this release does not know.
       }
@@ -131,7 +134,9 @@ final class WorkerServer {
       orders =
           List.of(
               bus.<AssignmentBatch>localConsumer(address(), order -> send(order.body())),
-              bus.<Integer>localConsumer(Addresses.scale(address()), order -> scale(order.body())));
+              bus.<Integer>localConsumer(Addresses.scale(address()), order -> scale(order.body())),
+              bus.<JsonArray>localConsumer(
+                  Addresses.secrets(address()), request -> stream.send(secretChecks.ask(request))));
       send(welcome.get());
     }
     // An address of its own for each connection tells the leader that earlier orders may be lost.

@@ -1,5 +1,6 @@
 package io.distric.verticle.process;
 
+import io.distric.secret.UsedSecrets;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 
@@ -22,7 +23,7 @@ final class QueuedStream extends OutputStream {
   public void write(int one) {
     line.write(one);
     if (one == '\n' || line.size() >= LINE_BYTES_MAX) {
-      queue.add(line.toByteArray());
+      queue.add(UsedSecrets.hide(line.toByteArray()));
       line.reset();
     }
   }

@@ -4,6 +4,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.spi.StackTraceElementProxy;
+import io.distric.secret.UsedSecrets;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -57,10 +58,11 @@ final class ShortEvent extends LoggingEvent {
       this.escaped = escaped;
     }
 
-    String take(@Nullable String text) {
-      if (text == null) {
+    String take(@Nullable String whole) {
+      if (whole == null) {
         return "";
       }
+      String text = UsedSecrets.hide(whole);
       int length = Math.min(text.length(), chars);
       chars -= length;
       String cut = text.substring(0, length);

@@ -53,7 +53,7 @@ final class LocalWorker implements AutoCloseable {
             null);
     worker.link = loops.deploy(link);
     worker.resources.add("link", worker::disconnect);
-    TaskRegistry tasks = TaskRegistry.load(config.execute());
+    TaskRegistry tasks = TaskRegistry.load(config);
     SimpleMeterRegistry registry = new SimpleMeterRegistry();
     Tracing tracing = Tracing.open(config.tracing(), id, "test", registry);
     worker.resources.add("trace collector", tracing);

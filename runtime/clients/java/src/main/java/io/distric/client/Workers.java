@@ -1,5 +1,6 @@
 package io.distric.client;
 
+import io.distric.client.model.SecretReport;
 import io.distric.client.model.TaskLimit;
 import io.distric.client.model.Worker;
 import java.util.List;
@@ -25,6 +26,11 @@ public final class Workers {
   public Worker scale(String worker, int instances) {
     Request request = Request.post("/workers/{}/scale", worker).query("instances", instances);
     return transport.call(request.repeatable(), Worker::new);
+  }
+
+  /** Asks the coordinator and its workers whether they have the secrets of the catalog. */
+  public SecretReport secrets() {
+    return transport.call(Request.get("/secrets"), SecretReport::new);
   }
 
   /** Lists the limits of task types. */

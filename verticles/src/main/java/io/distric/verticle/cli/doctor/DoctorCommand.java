@@ -17,8 +17,10 @@ import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,6 +43,7 @@ public final class DoctorCommand implements CliCommand {
     List<Finding> findings = new ArrayList<>();
     List<Report> reports = new ArrayList<>();
     List<Finding> hints = List.of();
+    Set<Finding> secrets = new LinkedHashSet<>();
     Client cluster = node.client();
     for (URI url : cluster.urls()) {
       Client client = cluster.at(url);
@@ -50,6 +53,7 @@ public final class DoctorCommand implements CliCommand {
           hints = PartitionHints.of(report, client);
         }
         reports.add(report);
+        optional(client.workers()::secrets).map(SecretFindings::of).ifPresent(secrets::addAll);
         optional(client.cluster()::endpoints)
             .ifPresent(all -> findings.addAll(EndpointFindings.of(url, all)));
       } catch (ProblemException | UnreachableException e) {
@@ -59,6 +63,7 @@ public final class DoctorCommand implements CliCommand {
     }
     if (!reports.isEmpty()) {
       findings.addAll(Diagnosis.of(reports));
+      findings.addAll(secrets);
       reports.stream()
           .flatMap(it -> ReplicaFindings.of(it.health()).stream())
           .distinct()

@@ -1,0 +1,85 @@
+package io.distric.workflow;
+
+import io.distric.api.WorkerFeature;
+import io.distric.command.EngineFeature;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.TaskConnection;
+import io.distric.dsl.compile.CompiledExpression;
+import io.distric.dsl.expand.SecretCalls;
+import io.distric.dsl.value.Scope;
+import io.distric.dsl.value.Value;
+import io.distric.protocol.SecretText;
+import io.distric.protocol.TaskReferences;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes the references of a task to secrets and to a connection. Immutable.
+ *
+ * @param secrets names of the secrets in the parameters
+ * @param marked the input with the markers of the secrets, see {@link SecretText}; null without
+ *     secrets
+ * @param markedUrl the URL in this input if values are inserted into it
+ * @param connection name of the connection, or null
+ * @param needs what a worker must support to get the task
+ */
+record ReferencePlan(
+    List<String> secrets,
+    @Nullable Binding marked,
+    @Nullable UrlTemplate markedUrl,
+    @Nullable CompiledExpression connection,
+    List<WorkerFeature> needs) {
+
+  private static final ReferencePlan NONE =
+      new ReferencePlan(List.of(), null, null, null, List.of());
+
+  /** Adds the expressions of a task. Call the supplier only after {@link Expressions#compile}. */
+  static Supplier<ReferencePlan> add(
+      String type, List<Expr.Entry> params, Expressions expressions, int level) {
+    List<String> names = SecretCalls.names(params);
+    Optional<Supplier<CompiledExpression>> connection =
+        expressions.add(
+            TaskConnection.of(type, params).filter(_ -> EngineFeature.CONNECTIONS.isIn(level)));
+    if (names.isEmpty() && connection.isEmpty()) {
+      return () -> NONE;
+    }
+    List<WorkerFeature> needs = new ArrayList<>();
+    if (!names.isEmpty()) {
+      needs.add(WorkerFeature.SECRETS);
+    }
+    if (connection.isPresent() && TaskConnection.needsSupport(type, params)) {
+      needs.add(WorkerFeature.CONNECTIONS);
+    }
+    List<Expr.Entry> markers = SecretCalls.replace(params, name -> SecretText.marker(names, name));
+    @Nullable Supplier<Binding> marked = names.isEmpty() ? null : expressions.addParams(markers);
+    @Nullable Supplier<UrlTemplate> url =
+        names.isEmpty() ? null : UrlTemplate.add(type, markers, expressions, level);
+    return () ->
+        new ReferencePlan(
+            names,
+            marked == null ? null : marked.get(),
+            url == null ? null : url.get(),
+            connection.map(Supplier::get).orElse(null),
+            List.copyOf(needs));
+  }
+
+  /** Returns the references for an input of a task, which was computed in the same scope. */
+  TaskReferences of(String type, byte[] input, Scope scope, EntryContext context) {
+    if (marked == null && connection == null) {
+      return TaskReferences.NONE;
+    }
+    List<SecretText> texts =
+        marked == null
+            ? List.of()
+            : SecretText.between(
+                input, UrlTemplate.input(type, marked, markedUrl, context).bind(scope), secrets);
+    return new TaskReferences(
+        texts,
+        connection != null && connection.evaluate(scope) instanceof Value.Text(String name)
+            ? new TaskReferences.Connection(name)
+            : null);
+  }
+}

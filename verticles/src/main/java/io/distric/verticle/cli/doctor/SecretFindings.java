@@ -1,0 +1,36 @@
+package io.distric.verticle.cli.doctor;
+
+import io.distric.client.model.SecretReport;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds secrets that a node needs but does not have, and tasks that no worker supports. */
+final class SecretFindings {
+
+  private SecretFindings() {}
+
+  static List<Finding> of(SecretReport report) {
+    List<Finding> findings = new ArrayList<>();
+    for (SecretReport.Secret secret : report.secrets()) {
+      String users = String.join(", ", secret.usedBy());
+      for (SecretReport.NodeProblem problem : secret.problems()) {
+        findings.add(
+            new Finding(
+                true,
+                "node %s needs the secret '%s' for %s, but does not have it"
+                    .formatted(problem.node(), secret.name(), users),
+                problem.detail()));
+      }
+    }
+    for (SecretReport.Unsupported need : report.unsupported()) {
+      findings.add(
+          new Finding(
+              true,
+              "tasks of type %s use %s, but no worker for this type supports them"
+                  .formatted(need.taskType(), need.feature()),
+              "these tasks wait; upgrade the workers, or see 'Secrets and connections' in"
+                  + " docs/workers.md"));
+    }
+    return findings;
+  }
+}
