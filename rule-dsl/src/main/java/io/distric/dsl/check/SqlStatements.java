@@ -6,6 +6,7 @@ import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Finds values that become a part of an SQL statement, so that a message could change it. */
 final class SqlStatements {
@@ -13,10 +14,7 @@ final class SqlStatements {
   private SqlStatements() {}
 
   static void check(String taskType, List<Expr.Entry> params, ItemDiagnostics diagnostics) {
-    if (!taskType.equals("sql.query")) {
-      return;
-    }
-    params.stream()
+    texts(taskType, params)
         .filter(param -> param.key().equals("sql"))
         .flatMap(param -> inserted(param.value()).stream())
         .findFirst()
@@ -29,6 +27,24 @@ final class SqlStatements {
                         .formatted(ExpressionPrinter.path(path)),
                     "write ? in its place, without quotes, and pass it in values: [%s]"
                         .formatted(ExpressionPrinter.path(path))));
+  }
+
+  /** Returns the entries among which one has the key {@code sql}. */
+  private static Stream<Expr.Entry> texts(String taskType, List<Expr.Entry> params) {
+    return switch (taskType) {
+      case "sql.query" -> params.stream();
+      case "sql.transaction" ->
+          params.stream()
+              .filter(param -> param.key().equals("statements"))
+              .flatMap(param -> outermostEntries(param.value()));
+      default -> Stream.empty();
+    };
+  }
+
+  private static Stream<Expr.Entry> outermostEntries(Expr expr) {
+    return expr instanceof Expr.MapOf map
+        ? map.entries().stream()
+        : SubExpressions.of(expr).stream().flatMap(SqlStatements::outermostEntries);
   }
 
   /** The values from outside the workflow that can be a part of the text of an expression. */

@@ -1,7 +1,9 @@
 package io.distric.dsl.task;
 
 import static io.distric.dsl.task.TaskDescription.Origin.COORDINATOR;
+import static io.distric.dsl.task.TaskDescription.Origin.PACKAGE;
 import static io.distric.dsl.task.TaskDescription.Shape.ANY;
+import static io.distric.dsl.task.TaskDescription.Shape.BOOLEAN;
 import static io.distric.dsl.task.TaskDescription.Shape.MAP;
 import static io.distric.dsl.task.TaskDescription.Shape.TEXT;
 
@@ -25,6 +27,29 @@ final class MessageDescriptions {
             .result("accepted", "`false` if the message had no effect, and was not stored")
             .result("duplicate", "`true` if the cluster already had the message")
             .result("rules", "ids of the rules that matched")
-            .result("instances", "ids of the workflow instances that the message started"));
+            .result(
+                "instances", "ids of the workflow instances that the message started or signalled"),
+        TaskDescription.of(
+                "kafka.send", PACKAGE, "Writes a record to a Kafka topic. Needs the Kafka package.")
+            .required("topic", TEXT, "a topic that `kafka.sendTopics` allows")
+            .required(
+                "value",
+                ANY,
+                "a text is sent as it is, and any other value as JSON; null deletes the key")
+            .optional("key", ANY, "none", "key of the record, a text or a number")
+            .optional("headers", MAP, "none", "map of header names and texts or numbers")
+            .result("partition", "partition of the record")
+            .result("offset", "offset of the record"),
+        TaskDescription.of(
+                "mqtt.send",
+                PACKAGE,
+                "Publishes a message to an MQTT topic. Needs the MQTT package.")
+            .required("topic", TEXT, "a topic that `mqtt.sendTopics` allows")
+            .required("payload", ANY, "a text is sent as it is, and any other value as JSON")
+            .optional(
+                "retain",
+                BOOLEAN,
+                "`false`",
+                "`true`: the broker keeps the message for later subscribers"));
   }
 }

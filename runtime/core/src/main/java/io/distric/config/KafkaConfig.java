@@ -11,6 +11,8 @@ import java.util.List;
  * @param servers addresses of Kafka brokers, separated by commas, such as {@code
  *     kafka1.example.com:9092,kafka2.example.com:9092}; empty: off
  * @param topics topics to read, separated by commas
+ * @param sendTopics topics to which the task {@code kafka.send} may write on this node or worker,
+ *     separated by commas; {@code orders.*} allows all names that begin with {@code orders.}
  * @param packageDir folder with the jars of the Kafka package; empty: the package is on the class
  *     path
  * @param propertiesFile file with further settings of the Kafka client, for example for TLS and
@@ -27,6 +29,7 @@ import java.util.List;
 public record KafkaConfig(
     @Default("") String servers,
     @Default("") String topics,
+    @Default("") String sendTopics,
     @Default("") String packageDir,
     @Default("") String propertiesFile,
     @Default("") String startTime,
@@ -37,13 +40,19 @@ public record KafkaConfig(
   public KafkaConfig {
     new Constraints()
         .require(
-            servers.isBlank() || !ValueParser.list(topics).isEmpty(),
+            servers.isBlank()
+                || !ValueParser.list(topics).isEmpty()
+                || !ValueParser.list(sendTopics).isEmpty(),
             "topics",
             "must be set, because kafka.servers is set")
         .require(
             topics.isBlank() || !servers.isBlank(),
             "servers",
             "must be set, because kafka.topics is set")
+        .require(
+            sendTopics.isBlank() || !servers.isBlank(),
+            "servers",
+            "must be set, because kafka.sendTopics is set")
         .require(
             startTime.isEmpty() || isTime(startTime),
             "startTime",
@@ -62,11 +71,16 @@ public record KafkaConfig(
 
   /** Whether the node reads from Kafka. */
   public boolean enabled() {
-    return !servers.isBlank();
+    return !topicNames().isEmpty();
   }
 
   /** Returns the names in {@code topics}. */
   public List<String> topicNames() {
     return ValueParser.list(topics);
+  }
+
+  /** Returns the names in {@code sendTopics}. */
+  public List<String> sendTopicNames() {
+    return ValueParser.list(sendTopics);
   }
 }

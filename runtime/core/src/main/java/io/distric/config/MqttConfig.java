@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
  *     mqtt} instead of {@code mqtts} for connections without TLS; empty: off
  * @param topics topic filters to subscribe to, separated by commas, such as {@code
  *     orders/+/created,sensors/#}
+ * @param sendTopics topic filters to which the task {@code mqtt.send} may publish on this node or
+ *     worker, separated by commas
  * @param packageDir folder with the jars of the MQTT package; empty: the package is on the class
  *     path
  * @param user user name for the broker; empty: connect without a login
@@ -29,6 +31,7 @@ import java.util.regex.Pattern;
 public record MqttConfig(
     @Default("") String url,
     @Default("") String topics,
+    @Default("") String sendTopics,
     @Default("") String packageDir,
     @Default("") String user,
     @Default("") String password,
@@ -49,7 +52,9 @@ public record MqttConfig(
             "url",
             "must be an address such as mqtts://mqtt.example.com:8883, without a user or a path")
         .require(
-            url.isEmpty() || !ValueParser.list(topics).isEmpty(),
+            url.isEmpty()
+                || !ValueParser.list(topics).isEmpty()
+                || !ValueParser.list(sendTopics).isEmpty(),
             "topics",
             "must be set, because mqtt.url is set")
         .require(
@@ -58,6 +63,14 @@ public record MqttConfig(
             ValueParser.list(topics).stream().allMatch(it -> FILTER.matcher(it).matches()),
             "topics",
             "must be topic filters such as orders/+/created or sensors/#")
+        .require(
+            sendTopics.isBlank() || !url.isEmpty(),
+            "url",
+            "must be set, because mqtt.sendTopics is set")
+        .require(
+            ValueParser.list(sendTopics).stream().allMatch(it -> FILTER.matcher(it).matches()),
+            "sendTopics",
+            "must be topic filters such as devices/+/commands")
         .require(
             password.isEmpty() || !user.isEmpty(),
             "user",
@@ -83,11 +96,16 @@ public record MqttConfig(
 
   /** Whether the node reads from a broker. */
   public boolean enabled() {
-    return !url.isEmpty();
+    return !filters().isEmpty();
   }
 
   /** Returns the different filters in {@code topics}. */
   public List<String> filters() {
     return ValueParser.list(topics).stream().distinct().toList();
+  }
+
+  /** Returns the filters in {@code sendTopics}. */
+  public List<String> sendFilters() {
+    return ValueParser.list(sendTopics);
   }
 }

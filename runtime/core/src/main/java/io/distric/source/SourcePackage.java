@@ -2,7 +2,10 @@ package io.distric.source;
 
 import io.distric.config.NodeConfig;
 import io.distric.storage.HistoryPackage;
+import io.distric.task.SendingTask;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 
@@ -24,11 +27,37 @@ public final class SourcePackage {
    */
   public static Source open(String name, String packageDir, NodeConfig config, SourceNode node)
       throws IOException {
+    return use(name, packageDir, provider -> provider.open(config, node));
+  }
+
+  /**
+   * Creates the tasks that send to the brokers in the configuration.
+   *
+   * @throws IOException if a package is missing, or if the configuration is wrong; the message is
+   *     for the operator
+   */
+  public static List<SendingTask> senders(NodeConfig config) throws IOException {
+    List<SendingTask> tasks = new ArrayList<>();
+    if (!config.kafka().sendTopicNames().isEmpty()) {
+      tasks.add(use("kafka", config.kafka().packageDir(), provider -> provider.sender(config)));
+    }
+    if (!config.mqtt().sendFilters().isEmpty()) {
+      tasks.add(use("mqtt", config.mqtt().packageDir(), provider -> provider.sender(config)));
+    }
+    return tasks;
+  }
+
+  /** Creates something with the provider of a package. */
+  private interface Use<T> {
+    T of(SourceProvider provider) throws IOException;
+  }
+
+  private static <T> T use(String name, String packageDir, Use<T> use) throws IOException {
     ClassLoader loader = HistoryPackage.loader(packageDir, name + ".packageDir");
     try {
       for (SourceProvider provider : ServiceLoader.load(SourceProvider.class, loader)) {
         if (provider.name().equals(name)) {
-          return provider.open(config, node);
+          return use.of(provider);
         }
       }
     } catch (ServiceConfigurationError | LinkageError broken) {

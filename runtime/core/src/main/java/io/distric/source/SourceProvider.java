@@ -1,6 +1,7 @@
 package io.distric.source;
 
 import io.distric.config.NodeConfig;
+import io.distric.task.SendingTask;
 import java.io.IOException;
 
 /** Opens a {@link Source}. Packages name their class in {@code META-INF/services}. */
@@ -16,4 +17,11 @@ public interface SourceProvider {
    * @throws IOException if the configuration is wrong; the message is for the operator
    */
   Source open(NodeConfig config, SourceNode node) throws IOException;
+
+  /**
+   * Creates the task that sends to the broker. It connects at its first attempt.
+   *
+   * @throws IOException if the configuration is wrong; the message is for the operator
+   */
+  SendingTask sender(NodeConfig config) throws IOException;
 }

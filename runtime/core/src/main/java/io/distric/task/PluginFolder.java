@@ -1,6 +1,8 @@
 package io.distric.task;
 
 import io.distric.config.ExecuteConfig;
+import io.distric.dsl.task.TaskDescription;
+import io.distric.dsl.task.TaskDescriptions;
 import io.distric.task.api.PlacementStrategy;
 import io.distric.task.api.SecretStore;
 import io.distric.task.api.TaskPlugin;
@@ -26,6 +28,9 @@ final class PluginFolder {
 
   /** File in a JAR file that names the classes of its task plugins. */
   private static final String TASKS = "META-INF/services/" + TaskPlugin.class.getName();
+
+  /** Only the SQL package of DistriC has this file. */
+  private static final String SQL_PACKAGE = "io/distric/sql/SqlTransactionTask.class";
 
   /** Advice for a JAR file without task plugins. */
   static final String NO_TASKS = "name its classes in the file " + TASKS + " of the jar";
@@ -59,20 +64,33 @@ final class PluginFolder {
 
   /** Whether a JAR file has task plugins, and not only placement strategies. */
   private static boolean hasTasks(Path jar) throws IOException {
+    return contains(jar, TASKS);
+  }
+
+  private static boolean contains(Path jar, String entry) throws IOException {
     try (ZipFile file = new ZipFile(jar.toFile())) {
-      return file.getEntry(TASKS) != null;
+      return file.getEntry(entry) != null;
     }
   }
 
   private void isolate(Path file, TaskRegistry registry) {
     try {
-      new TaskProcesses(file.toAbsolutePath(), config)
-          .load()
-          .forEach(task -> registry.add(task, file.toString()));
+      add(new TaskProcesses(file.toAbsolutePath(), config).load(), file, registry);
     } catch (IOException e) {
       registry.problem("cannot load task plugin " + file + ": " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  private static void add(List<? extends TaskPlugin> plugins, Path file, TaskRegistry registry)
+      throws IOException {
+    for (TaskPlugin plugin : plugins) {
+      boolean packaged =
+          TaskDescriptions.types(TaskDescription.Origin.PACKAGE).contains(plugin.name())
+              && file.toString().endsWith(".jar")
+              && contains(file, SQL_PACKAGE);
+      registry.add(plugin, file.toString(), packaged);
     }
   }
 
@@ -98,7 +116,7 @@ final class PluginFolder {
 
   private static void load(Path jar, TaskRegistry registry) throws IOException {
     List<TaskPlugin> plugins = services(jar, TaskPlugin.class);
-    plugins.forEach(plugin -> registry.add(plugin, jar.toString()));
+    add(plugins, jar, registry);
     List<SecretStore> stores = services(jar, SecretStore.class);
     stores.forEach(registry::add);
     if (plugins.isEmpty() && stores.isEmpty() && services(jar, PlacementStrategy.class).isEmpty()) {

@@ -9,11 +9,13 @@ import io.distric.task.api.SecretStore;
 import io.distric.task.api.TaskPlugin;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,12 @@ public final class TaskRegistry {
 
   /** The file of each task type, or another origin. */
   private final Map<String, String> origins = new HashMap<>();
+
+  /** The types that come with DistriC, and that a user's type replaces. */
+  private final Set<String> hideable = new HashSet<>();
+
+  /** The tasks that have connections to brokers. */
+  private final List<SendingTask> senders = new ArrayList<>();
 
   private final List<String> problems = new ArrayList<>();
 
@@ -87,6 +95,19 @@ public final class TaskRegistry {
     return registry;
   }
 
+  /** Adds tasks that send to brokers. Call it before other threads use the registry. */
+  public void addSenders(List<SendingTask> tasks) {
+    for (SendingTask task : tasks) {
+      senders.add(task);
+      add(task, "DistriC");
+    }
+  }
+
+  /** Closes the connections to brokers. */
+  public void closeSenders() {
+    senders.forEach(SendingTask::close);
+  }
+
   /** Returns the secrets of this process. */
   public Secrets secrets() {
     return secrets;
@@ -117,7 +138,7 @@ public final class TaskRegistry {
 
   /** Returns whether a type is built in, and a user's type with the same name replaces it. */
   public boolean isHideable(String type) {
-    return plugins.get(type) instanceof HideableTask;
+    return hideable.contains(type);
   }
 
   /** Returns whether a type is one of the built-in HTTP tasks. */
@@ -144,8 +165,22 @@ public final class TaskRegistry {
   }
 
   void add(TaskPlugin plugin, String origin) {
+    add(plugin, origin, plugin instanceof HideableTask);
+  }
+
+  /**
+   * Adds a task type.
+   *
+   * @param yields whether a user's type with the same name replaces it
+   */
+  void add(TaskPlugin plugin, String origin, boolean yields) {
     String type = plugin.name();
-    if (isHideable(type)) {
+    if (yields && plugins.containsKey(type)) {
+      return;
+    }
+    if (yields) {
+      hideable.add(type);
+    } else if (hideable.remove(type)) {
       plugins.remove(type);
     }
     if (plugins.putIfAbsent(type, plugin) != null) {

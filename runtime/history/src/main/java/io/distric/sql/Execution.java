@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -25,15 +26,16 @@ final class Execution {
   private Execution() {}
 
   /**
-   * Executes a statement.
+   * Executes a statement with values.
    *
    * @return whether its first result consists of rows
    * @throws SQLTimeoutException after an interrupt, or at the deadline
    */
-  static boolean run(PreparedStatement statement, Instant deadline) throws SQLException {
+  static boolean run(PreparedStatement statement, List<?> values, Instant deadline)
+      throws SQLException {
     Connection connection = statement.getConnection();
     CompletableFuture<Boolean> done = new CompletableFuture<>();
-    Thread.ofVirtual().name("sql statement").start(() -> execute(statement, done));
+    Thread.ofVirtual().name("sql statement").start(() -> execute(statement, values, done));
     try {
       return done.get(Duration.between(Instant.now(), deadline).toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
@@ -56,8 +58,10 @@ final class Execution {
         "the statement was stopped, because the task was cancelled or reached its time limit");
   }
 
-  private static void execute(PreparedStatement statement, CompletableFuture<Boolean> done) {
+  private static void execute(
+      PreparedStatement statement, List<?> values, CompletableFuture<Boolean> done) {
     try {
+      SqlValues.set(statement, values);
       done.complete(statement.execute());
     } catch (SQLException | RuntimeException | Error e) {
       done.completeExceptionally(e);

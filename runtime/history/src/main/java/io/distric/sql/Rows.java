@@ -49,7 +49,7 @@ final class Rows {
               "two columns of the result are called '" + name + "'; rename one with 'as'");
         }
         Object value = value(rows, i, columns);
-        bytes += name.length() + PUNCTUATION_BYTES + bytesMin(value);
+        bytes += name.length() + PUNCTUATION_BYTES + valueBytesMin(value);
         if (bytes > bytesMax) {
           throw UnusableResultException.tooLarge(bytesMax);
         }
@@ -60,8 +60,17 @@ final class Rows {
     return all;
   }
 
+  /** Returns a lower bound of the size of rows in JSON. */
+  static long bytesMin(List<Map<String, @Nullable Object>> rows) {
+    return rows.stream()
+        .flatMap(row -> row.entrySet().stream())
+        .mapToLong(
+            cell -> cell.getKey().length() + PUNCTUATION_BYTES + valueBytesMin(cell.getValue()))
+        .sum();
+  }
+
   /** Returns a lower bound of the size in JSON. The worker checks the exact size. */
-  private static long bytesMin(@Nullable Object value) {
+  private static long valueBytesMin(@Nullable Object value) {
     return switch (value) {
       case String text -> text.length() + 2L;
       case byte[] bytes -> bytes.length * 4L / 3;

@@ -12,6 +12,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code sql.query { database, sql, values }}: runs SQL in one transaction. The result is {@code {
@@ -22,6 +24,8 @@ public final class SqlTask implements TaskPlugin {
   private static final String FILE = "databases.properties";
   private static final Duration CONNECT_MAX = Duration.ofSeconds(10);
 
+  private static @Nullable Databases shared;
+
   private final Databases databases;
 
   /**
@@ -30,11 +34,21 @@ public final class SqlTask implements TaskPlugin {
    * @throws IOException if the file is missing or wrong
    */
   public SqlTask() throws IOException {
-    this(new Databases(folder().resolve(FILE), CONNECT_MAX));
+    this(sharedDatabases());
   }
 
   SqlTask(Databases databases) {
     this.databases = databases;
+  }
+
+  /** Returns the databases of both task types, so that they share their connections. */
+  private static synchronized Databases sharedDatabases() throws IOException {
+    Databases known = shared;
+    if (known == null) {
+      known = new Databases(folder().resolve(FILE), CONNECT_MAX);
+      shared = known;
+    }
+    return known;
   }
 
   private static Path folder() throws IOException {
@@ -65,6 +79,21 @@ public final class SqlTask implements TaskPlugin {
       return TaskOutcome.rejected(
           "bad_input", "sql.query needs the parameters 'database' and 'sql', both as texts");
     }
+    SqlStatement statement;
+    try {
+      statement = SqlStatement.of(sql, context.input().get("values"));
+    } catch (IllegalArgumentException e) {
+      return TaskOutcome.rejected("bad_input", String.valueOf(e.getMessage()));
+    }
+    return run(name, List.of(statement), context, Transaction::runText);
+  }
+
+  /** Runs statements on a connection to a database. */
+  TaskOutcome run(
+      String name,
+      List<SqlStatement> statements,
+      TaskContext context,
+      Function<Transaction, TaskOutcome> work) {
     if (!databases.names().contains(name)) {
       return TaskOutcome.rejected("bad_input", databases.unknownMessage(name));
     }
@@ -76,8 +105,8 @@ public final class SqlTask implements TaskPlugin {
     }
     boolean reusable = false;
     try {
-      Transaction transaction = new Transaction(name, connection, sql, context);
-      TaskOutcome outcome = transaction.run();
+      Transaction transaction = new Transaction(name, connection, statements, context);
+      TaskOutcome outcome = work.apply(transaction);
       reusable = transaction.end();
       return outcome;
     } finally {

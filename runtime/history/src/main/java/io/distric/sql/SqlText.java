@@ -18,6 +18,8 @@ record SqlText(List<String> verbs) {
   private static final Set<String> CHANGING = Set.of("insert", "update", "delete", "merge");
   private static final Set<String> READING = Set.of("select", "values", "table");
   private static final Set<String> COMMITTING = Set.of("commit", "end");
+  private static final Set<String> CONTROLLING =
+      Set.of("begin", "start", "rollback", "abort", "prepare");
 
   /** Other statements that leave nothing in the session when their transaction has ended. */
   private static final Set<String> TRANSIENT =
@@ -62,6 +64,11 @@ record SqlText(List<String> verbs) {
   /** Whether the text has a {@code commit} of its own. */
   boolean commits() {
     return verbs.stream().anyMatch(COMMITTING::contains);
+  }
+
+  /** Whether the text begins or ends a transaction, or a part of it. */
+  boolean controlsTransaction() {
+    return commits() || verbs.stream().anyMatch(CONTROLLING::contains);
   }
 
   /** Whether a statement follows a {@code commit}, so that an error can leave changes behind. */

@@ -8,15 +8,15 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
-import java.sql.Types;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the text of one attempt, and commits only when its result is accepted. Confined to the
- * thread of the attempt.
+ * Runs the statements of one attempt, and commits only when their result is accepted. Confined to
+ * the thread of the attempt.
  */
 final class Transaction {
 
@@ -33,8 +33,7 @@ final class Transaction {
 
   private final String database;
   private final Connection connection;
-  private final String sql;
-  private final SqlText text;
+  private final List<SqlStatement> statements;
   private final TaskContext context;
 
   /** Whether changes can be stored although a statement fails. */
@@ -43,47 +42,82 @@ final class Transaction {
   /** Whether the changes are stored before the rows are read. */
   private boolean commitsItself;
 
-  Transaction(String database, Connection connection, String sql, TaskContext context) {
+  /** Begins error messages: names the statement of a list that is running. */
+  private String place = "";
+
+  /** Size of the rows of all statements. */
+  private long rowBytes;
+
+  Transaction(
+      String database, Connection connection, List<SqlStatement> statements, TaskContext context) {
     this.database = database;
     this.connection = connection;
-    this.sql = sql;
-    this.text = SqlText.of(sql);
+    this.statements = List.copyOf(statements);
     this.context = context;
-    this.commitsInParts = text.continuesAfterCommit();
-    this.commitsItself = text.commits();
+    this.commitsInParts = statements.stream().anyMatch(it -> it.text().continuesAfterCommit());
+    this.commitsItself = statements.stream().anyMatch(it -> it.text().commits());
   }
 
-  /** Runs the text. Call {@link #end} afterwards. */
-  TaskOutcome run() {
+  /** Runs the only text, which can also be one that needs no transaction. Call {@link #end}. */
+  TaskOutcome runText() {
     try {
-      Map<String, Object> result = execute();
-      if (Thread.currentThread().isInterrupted()) {
-        throw Execution.interrupted();
-      }
-      connection.commit();
-      return TaskOutcome.completed(result);
+      return commit(execute(statements.getFirst()));
     } catch (SQLException e) {
       return failure(e);
     } catch (UnusableResultException e) {
       return failure(e);
-    } catch (IllegalArgumentException e) {
-      return TaskOutcome.rejected("bad_input", String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Runs all statements, or none. Call {@link #end} afterwards. */
+  TaskOutcome runAll() {
+    List<Map<String, Object>> results = new ArrayList<>();
+    try {
+      for (SqlStatement statement : statements) {
+        place = "statements[" + results.size() + "]: ";
+        Map<String, Object> result = executeOnce(statement);
+        BigDecimal expected = statement.changed();
+        if (expected != null
+            && result.get("changed") instanceof Long changed
+            && expected.compareTo(BigDecimal.valueOf(changed)) != 0) {
+          return TaskOutcome.rejected(
+              "sql_changed",
+              "%sit changed %d rows instead of %s, so the transaction was rolled back"
+                  .formatted(place, changed, expected));
+        }
+        results.add(result);
+      }
+      place = "";
+      return commit(Map.of("results", results));
+    } catch (SQLException e) {
+      return failure(e);
+    } catch (UnusableResultException e) {
+      return failure(e);
+    }
+  }
+
+  private TaskOutcome commit(Map<String, Object> result) throws SQLException {
+    if (Thread.currentThread().isInterrupted()) {
+      throw Execution.interrupted();
+    }
+    connection.commit();
+    return TaskOutcome.completed(result);
   }
 
   /** Rolls back uncommitted changes. Returns whether other tasks can use the connection. */
   boolean end() {
     try {
       connection.rollback();
-      return !text.mayChangeSession();
+      return statements.stream().noneMatch(it -> it.text().mayChangeSession());
     } catch (SQLException broken) {
       return false;
     }
   }
 
-  private Map<String, Object> execute() throws SQLException, UnusableResultException {
+  private Map<String, Object> execute(SqlStatement only)
+      throws SQLException, UnusableResultException {
     try {
-      return executeOnce();
+      return executeOnce(only);
     } catch (SQLException e) {
       boolean procedure = COMMIT_IN_PROCEDURE.equals(e.getSQLState());
       if (commitsItself || !(procedure || NOT_IN_TRANSACTION.equals(e.getSQLState()))) {
@@ -96,7 +130,7 @@ final class Transaction {
     }
     connection.setAutoCommit(true);
     try {
-      return executeOnce();
+      return executeOnce(only);
     } finally {
       if (!connection.isClosed()) {
         connection.setAutoCommit(false);
@@ -104,34 +138,28 @@ final class Transaction {
     }
   }
 
-  private Map<String, Object> executeOnce() throws SQLException, UnusableResultException {
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+  private Map<String, Object> executeOnce(SqlStatement next)
+      throws SQLException, UnusableResultException {
+    try (PreparedStatement statement = connection.prepareStatement(next.sql())) {
       // With one row more, Rows notices that there are too many.
       statement.setMaxRows(Rows.MAX + 1);
-      Object values = context.input().get("values");
-      if (values instanceof List<?> list) {
-        for (int i = 0; i < list.size(); i++) {
-          set(statement, i + 1, list.get(i));
-        }
-      } else if (values != null) {
-        throw new IllegalArgumentException(
-            "'values' must be a list, with a value for each ? in 'sql'");
-      }
-      return result(statement, Execution.run(statement, context.deadline()));
+      return result(
+          statement, next.text(), Execution.run(statement, next.values(), context.deadline()));
     }
   }
 
   /** Returns the rows of the first statement that has some, and the count of the first change. */
-  private Map<String, Object> result(PreparedStatement statement, boolean firstHasRows)
+  private Map<String, Object> result(
+      PreparedStatement statement, SqlText text, boolean firstHasRows)
       throws SQLException, UnusableResultException {
-    List<?> rows = null;
+    List<Map<String, @Nullable Object>> rows = null;
     Long changed = null;
     boolean hasRows = firstHasRows;
     for (int i = 0; hasRows || statement.getLargeUpdateCount() >= 0; i++) {
       long count;
       if (hasRows) {
         // Also for rows that are not returned: a query over the limit has not run to its end.
-        List<?> read = read(statement);
+        List<Map<String, @Nullable Object>> read = read(statement);
         rows = rows == null ? read : rows;
         count = text.changesRows(i) ? read.size() : 0;
       } else {
@@ -142,12 +170,17 @@ final class Transaction {
       }
       hasRows = statement.getMoreResults();
     }
+    rowBytes += rows == null ? 0 : Rows.bytesMin(rows);
+    if (rowBytes > context.resultBytesMax()) {
+      throw UnusableResultException.tooLarge(context.resultBytesMax());
+    }
     return Map.of(
         "rows", Objects.requireNonNullElse(rows, List.of()),
         "changed", Objects.requireNonNullElse(changed, 0L));
   }
 
-  private List<?> read(PreparedStatement statement) throws UnusableResultException {
+  private List<Map<String, @Nullable Object>> read(PreparedStatement statement)
+      throws UnusableResultException {
     try (ResultSet rows = statement.getResultSet()) {
       return Rows.read(rows, context.resultBytesMax());
     } catch (SQLException e) {
@@ -156,29 +189,8 @@ final class Transaction {
     }
   }
 
-  private static void set(PreparedStatement statement, int index, @Nullable Object value)
-      throws SQLException {
-    switch (value) {
-      case null -> statement.setNull(index, Types.NULL);
-      case String text -> statement.setString(index, text);
-      case Boolean truth -> statement.setBoolean(index, truth);
-      case BigDecimal number when isLong(number) ->
-          statement.setLong(index, number.longValueExact());
-      case BigDecimal number -> statement.setBigDecimal(index, number);
-      default ->
-          throw new IllegalArgumentException(
-              "'values' can contain texts, numbers, booleans and null, but value %d is %s"
-                  .formatted(index, value));
-    }
-  }
-
-  /** Whether a number can be sent as an integer, so that the database uses indexes of integers. */
-  private static boolean isLong(BigDecimal number) {
-    return number.scale() <= 0 && number.abs().compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) <= 0;
-  }
-
   private TaskOutcome failure(UnusableResultException cause) {
-    String message = String.valueOf(cause.getMessage());
+    String message = place + cause.getMessage();
     if (cause.isTooLarge()) {
       return TaskOutcome.rejected("result_too_large", message);
     }
@@ -192,7 +204,7 @@ final class Transaction {
       return failure(UnusableResultException.tooLarge(context.resultBytesMax()));
     }
     String state = cause.getSQLState() == null ? "" : cause.getSQLState();
-    String message = "database '%s': %s".formatted(database, cause.getMessage());
+    String message = "%sdatabase '%s': %s".formatted(place, database, cause.getMessage());
     if (cause instanceof SQLTimeoutException || state.equals(CANCELLED)) {
       return TaskOutcome.failed("timeout", message);
     }

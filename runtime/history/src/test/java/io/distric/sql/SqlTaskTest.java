@@ -276,9 +276,79 @@ final class SqlTaskTest {
     assertFailure("bad_input", false, failure("other", "select 1"));
     assertFailure("bad_input", false, failure("shop", "select 1 as a, 2 as a"));
     assertFailure("bad_input", false, failure("shop", "select * from generate_series(1, 10001)"));
-    assertFailure("bad_input", false, failure("shop", "select ?", Map.of("a", 1)));
+    Map<String, Object> noList = Map.of("database", "shop", "sql", "select ?", "values", "a");
+    TaskOutcome outcome = task.execute(new Attempt(noList, Instant.now()));
+    assertFailure("bad_input", false, assertInstanceOf(TaskOutcome.Failed.class, outcome));
     assertEquals(1, task.validate(Map.of("database", "other")).size());
     assertEquals(List.of(), task.validate(Map.of("database", "shop")));
+  }
+
+  @Test
+  void shouldPassListsAsArraysOrJsonAndMapsAsJson() {
+    // given
+    String odd = "a\"\\,{b}'\nNULL";
+    List<Object> texts = Arrays.asList(odd, null, "NULL");
+    Map<String, Object> map = Map.of(odd, List.of(new BigDecimal("1E+3"), true));
+    result("create table carts (id int, tags text[], items jsonb, extra jsonb, parts jsonb[])");
+
+    // when
+    result("insert into carts values (1000, ?, ?, ?, ?)", texts, texts, map, List.of(map, "t"));
+    Map<String, ?> found =
+        result(
+            "select tags[1] a, tags[2] is null b, tags[3] c, items->>0 d, extra->?->>0 e,"
+                + " parts[1] = extra f, parts[2] g from carts where id = any(?) and id <> all(?)",
+            odd,
+            List.of(BigDecimal.ONE, new BigDecimal("1E+3")),
+            List.of());
+
+    // then
+    assertEquals(
+        List.of(
+            Map.of(
+                "a", odd, "b", true, "c", "NULL", "d", odd, "e", "1000", "f", true, "g", "\"t\"")),
+        found.get("rows"));
+  }
+
+  @Test
+  void shouldRunAllStatementsOfATransactionOrNone() {
+    // given
+    result("create table stock (id int primary key); create table sold (id int primary key)");
+    result("insert into stock values (1), (2)");
+    Map<String, Object> sell = Map.of("sql", "insert into sold values (?)", "values", List.of("1"));
+    Map<String, Object> take =
+        Map.of("sql", "delete from stock where id = 1 returning id", "changed", BigDecimal.ONE);
+    Map<String, Object> other = Map.of("sql", "insert into sold values (2)");
+    Map<String, Object> large = Map.of("sql", "select repeat('x', 600000)");
+
+    // when
+    TaskOutcome sold = transaction(sell, take);
+
+    // then
+    assertEquals(
+        List.of(
+            Map.of("rows", List.of(), "changed", 1L),
+            Map.of("rows", List.of(Map.of("id", 1)), "changed", 1L)),
+        assertInstanceOf(TaskOutcome.Completed.class, sold).output().get("results"));
+    Map.of(
+            "sql_changed", transaction(other, take),
+            "sql_23505", transaction(other, sell),
+            "sql_25001", transaction(other, Map.of("sql", "vacuum")),
+            "bad_input", transaction(other, Map.of("sql", "commit")),
+            "result_too_large", transaction(large, large, other))
+        .forEach(
+            (code, outcome) -> {
+              TaskOutcome.Failed failed = assertInstanceOf(TaskOutcome.Failed.class, outcome);
+              assertFailure(code, false, failed);
+              assertTrue(failed.message().startsWith("statements[1]: "), failed::message);
+            });
+    assertEquals(List.of(1), stored("sold"));
+    assertEquals(List.of(2), stored("stock"));
+  }
+
+  private static TaskOutcome transaction(Map<?, ?>... statements) {
+    Map<String, Object> input = Map.of("database", "shop", "statements", List.of(statements));
+    return new SqlTransactionTask(task)
+        .execute(new Attempt(input, Instant.now().plus(Duration.ofMinutes(1))));
   }
 
   @Test

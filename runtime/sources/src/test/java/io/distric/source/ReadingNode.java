@@ -111,4 +111,19 @@ public final class ReadingNode implements AutoCloseable {
   public void close() {
     node.stop();
   }
+
+  /** Sends a message that starts one workflow, and returns its output or else its error code. */
+  public String run(String json) throws IOException, InterruptedException {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(node.url() + "/api/v1/messages"))
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(json))
+            .build();
+    JsonObject receipt = new JsonObject(client.send(request, BodyHandlers.ofString()).body());
+    String path = "/api/v1/instances/" + receipt.getJsonArray("instances").getString(0);
+    await(() -> List.of("completed", "failed").contains(get(path).getString("status")));
+    JsonObject ended = get(path);
+    JsonObject error = ended.getJsonObject("error");
+    return error == null ? String.valueOf(ended.getValue("output")) : error.getString("code");
+  }
 }

@@ -9,6 +9,7 @@ import io.distric.protocol.Evaluator;
 import io.distric.protocol.WorkerHello;
 import io.distric.replica.LocalMember;
 import io.distric.replica.Replicas;
+import io.distric.source.SourcePackage;
 import io.distric.task.PlacementPlugins;
 import io.distric.task.TaskRegistry;
 import io.distric.telemetry.Health;
@@ -195,8 +196,7 @@ public final class Node implements RunningNode {
     long startedAt = System.currentTimeMillis();
     DiskWatch disk = openFolder();
     identify();
-    TaskRegistry tasks = TaskRegistry.load(config);
-    tasks.problems().forEach(LOG::warn);
+    TaskRegistry tasks = loadTasks();
     // The journals close last, but open after the decision whether the data is used.
     OpenResources journals = new OpenResources();
     resources.add("journals", journals::close);
@@ -250,6 +250,14 @@ public final class Node implements RunningNode {
     servers.startSources(this::giveUp);
     writeNodeFile(startedAt, replicas, cluster.port(), gossip);
     awaitReady(readiness, onWaiting);
+  }
+
+  private TaskRegistry loadTasks() throws IOException {
+    TaskRegistry tasks = TaskRegistry.load(config);
+    tasks.problems().forEach(LOG::warn);
+    tasks.addSenders(SourcePackage.senders(config));
+    resources.add("connections of tasks", tasks::closeSenders);
+    return tasks;
   }
 
   /** Webhooks and sources have to close before it, because only a leader stores their progress. */

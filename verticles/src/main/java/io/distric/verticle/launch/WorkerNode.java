@@ -9,6 +9,7 @@ import io.distric.config.TracingConfig;
 import io.distric.membership.MemberRole;
 import io.distric.protocol.WorkerHello;
 import io.distric.security.NodeTls;
+import io.distric.source.SourcePackage;
 import io.distric.task.TaskRegistry;
 import io.distric.task.api.TaskPlugin;
 import io.distric.telemetry.Health;
@@ -130,6 +131,8 @@ public final class WorkerNode implements RunningMember {
     DataFolder folder = openFolder(loaded);
     String id = id(config, folder);
     tasks.problems().forEach(LOG::warn);
+    tasks.addSenders(SourcePackage.senders(config));
+    resources.add("connections of tasks", tasks::closeSenders);
     EventLoops loops = EventLoops.start(config.node().eventLoops(), config.http().connectionsMax());
     resources.add("event loops", loops::close);
     Tracing tracing = Tracing.open(config.tracing(), id, VersionCommand.version(), registry);

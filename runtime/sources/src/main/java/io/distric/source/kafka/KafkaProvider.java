@@ -4,6 +4,7 @@ import io.distric.config.NodeConfig;
 import io.distric.source.Source;
 import io.distric.source.SourceNode;
 import io.distric.source.SourceProvider;
+import io.distric.task.SendingTask;
 import java.io.IOException;
 
 /** Opens the source {@code kafka}. */
@@ -19,5 +20,10 @@ public final class KafkaProvider implements SourceProvider {
     KafkaSource source = new KafkaSource(config.kafka(), KafkaSettings.of(config.kafka()), node);
     source.start();
     return source;
+  }
+
+  @Override
+  public SendingTask sender(NodeConfig config) throws IOException {
+    return new KafkaSendTask(config.kafka(), KafkaSettings.of(config.kafka()));
   }
 }

@@ -17,9 +17,12 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Creates Kafka clients with the settings of the operator. */
 final class KafkaSettings {
@@ -131,6 +134,22 @@ final class KafkaSettings {
 
   KafkaConsumer<byte[], byte[]> consumer() {
     return new KafkaConsumer<>(all());
+  }
+
+  /** Creates a producer whose records are stored by all replicas that are in sync. */
+  KafkaProducer<byte[], byte[]> producer() {
+    Map<String, Object> all = new HashMap<>();
+    all.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, TIMEOUT_MILLIS);
+    all.putAll(common);
+    all.put(ProducerConfig.ACKS_CONFIG, "all");
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    thread.setContextClassLoader(KafkaSettings.class.getClassLoader());
+    try {
+      return new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());
+    } finally {
+      thread.setContextClassLoader(before);
+    }
   }
 
   Admin admin() {

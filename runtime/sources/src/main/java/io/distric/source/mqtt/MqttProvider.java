@@ -4,6 +4,7 @@ import io.distric.config.NodeConfig;
 import io.distric.source.Source;
 import io.distric.source.SourceNode;
 import io.distric.source.SourceProvider;
+import io.distric.task.SendingTask;
 import java.io.IOException;
 import java.time.InstantSource;
 
@@ -21,5 +22,10 @@ public final class MqttProvider implements SourceProvider {
         new MqttSource(MqttSettings.of(config.mqtt()), node, InstantSource.system());
     source.start();
     return source;
+  }
+
+  @Override
+  public SendingTask sender(NodeConfig config) throws IOException {
+    return new MqttSendTask(MqttSettings.of(config.mqtt()));
   }
 }

@@ -373,6 +373,40 @@ final class KafkaSourceTest {
     return source;
   }
 
+  @Test
+  void shouldSendRecordsThatAReaderAcceptsOnceForEachKey() throws Exception {
+    // given
+    kafka.create("out.paid", 1);
+    String rules =
+        """
+        rule send { when to != "" run send { to: to, value: value } }
+        workflow send {
+          task write: kafka.send { topic: input.to, key: 7, value: input.value }
+            with { idempotency_key: "k1" }
+          output { offset: write.result.offset }
+        }
+        """;
+    Map<String, String> config = new HashMap<>(config("out.paid"));
+    config.put("kafka.sendTopics", "out.*");
+
+    try (ReadingNode node = new ReadingNode(dir, RULES + rules, config)) {
+      // when
+      String paid = "{\"to\": \"out.paid\", \"value\": {\"n\": 1}}";
+      assertEquals("{\"offset\":0}", node.run(paid));
+      assertEquals("{\"offset\":1}", node.run(paid));
+      kafka.send("out.paid", 0, "a", "{\"n\": 2}");
+
+      // then
+      assertTrue(ReadingNode.await(() -> node.instances().size() == 2));
+      assertTrue(
+          node.instances().contains("k1 {\"n\":1,\"key\":\"7\",\"topic\":\"out.paid\"}"),
+          node.instances()::toString);
+      assertEquals("forbidden", node.run("{\"to\": \"orders\", \"value\": 1}"));
+      assertEquals("bad_input", node.run("{\"to\": \"out.paid\"}"));
+      assertEquals("bad_input", node.run("{\"to\": \"out. x\", \"value\": 1}"));
+    }
+  }
+
   private static Map<String, String> config(String servers, String topics, Path file) {
     return Map.of(
         "kafka.servers", servers, "kafka.topics", topics, "kafka.propertiesFile", file.toString());

@@ -66,6 +66,55 @@ final class MqttSourceTest {
   }
 
   @Test
+  void shouldPublishMessagesAlsoAfterARestartOfTheBroker() throws Exception {
+    // given
+    String rules =
+        """
+        rule send { when to != "" run send { to: to, n: m } }
+        workflow send {
+          task write: mqtt.send { topic: input.to, payload: { n: input.n, message_id: "m${input.n}" } }
+          output { sent: true }
+        }
+        """;
+    Map<String, String> config =
+        Map.of(
+            "mqtt.url",
+            broker.url(),
+            "mqtt.topics",
+            "lamps/#",
+            "mqtt.sendTopics",
+            "lamps/+/set",
+            "mqtt.name",
+            "lamps");
+    try (ReadingNode node = new ReadingNode(dir, RULES + rules, config)) {
+      ReadingNode.await(() -> node.state().equals(READS));
+
+      // when
+      String first = node.run("{\"to\": \"lamps/a/set\", \"m\": 1}");
+      broker.stop();
+      String down;
+      try {
+        down = node.run("{\"to\": \"lamps/a/set\", \"m\": 2}");
+      } finally {
+        broker.start();
+      }
+      String again = node.run("{\"to\": \"lamps/b/set\", \"m\": 3}");
+
+      // then
+      assertEquals(List.of("{\"sent\":true}", "{\"sent\":true}"), List.of(first, again));
+      assertTrue(down.equals("connect_failed") || down.equals("connection_lost"), down);
+      ReadingNode.await(() -> node.instances().size() == 2);
+      assertEquals(
+          List.of(
+              "m1 {\"n\":1,\"topic\":\"lamps/a/set\",\"device\":\"a\"}",
+              "m3 {\"n\":3,\"topic\":\"lamps/b/set\",\"device\":\"b\"}"),
+          node.instances());
+      assertEquals("forbidden", node.run("{\"to\": \"lamps/a/b/set\", \"m\": 4}"));
+      assertEquals("bad_input", node.run("{\"to\": \"lamps/+/set\", \"m\": 4}"));
+    }
+  }
+
+  @Test
   void shouldAcceptMessagesAfterARestartOfTheBroker() throws Exception {
     // given
     broker.publishRetained("sensors/old/heat", "{\"n\": 9}");

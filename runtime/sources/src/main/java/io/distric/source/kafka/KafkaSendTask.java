@@ -1,0 +1,185 @@
+package io.distric.source.kafka;
+
+import io.distric.config.KafkaConfig;
+import io.distric.task.SendingTask;
+import io.distric.task.api.TaskContext;
+import io.distric.task.api.TaskOutcome;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.header.Headers;
+import org.jspecify.annotations.Nullable;
+
+/** {@code kafka.send { topic, value, key, headers }}: writes one record. Thread-safe. */
+final class KafkaSendTask implements SendingTask {
+
+  private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,249}");
+  private static final String ID_HEADER = "Idempotency-Key";
+
+  private final KafkaConfig config;
+  private final KafkaSettings settings;
+  private @Nullable KafkaProducer<byte[], byte[]> producer;
+
+  KafkaSendTask(KafkaConfig config, KafkaSettings settings) {
+    this.config = config;
+    this.settings = settings;
+  }
+
+  @Override
+  public String name() {
+    return "kafka.send";
+  }
+
+  @Override
+  public TaskOutcome execute(TaskContext context) throws InterruptedException {
+    if (!(context.input().get("topic") instanceof String topic)
+        || !TOPIC.matcher(topic).matches()) {
+      return TaskOutcome.rejected(
+          "bad_input", "topic must have 1 to 249 letters, digits, dots, hyphens or underscores");
+    }
+    if (config.sendTopicNames().stream().noneMatch(allowed -> allows(allowed, topic))) {
+      return TaskOutcome.rejected(
+          "forbidden", "kafka.sendTopics does not allow the topic '" + topic + "'");
+    }
+    ProducerRecord<byte[], byte[]> record;
+    try {
+      record = record(topic, context);
+    } catch (IllegalArgumentException e) {
+      return TaskOutcome.rejected("bad_input", String.valueOf(e.getMessage()));
+    }
+    try {
+      return send(record);
+    } catch (InterruptException e) {
+      throw new InterruptedException();
+    } catch (KafkaException e) {
+      return failure(e, topic, false);
+    }
+  }
+
+  private static boolean allows(String allowed, String topic) {
+    return allowed.endsWith("*")
+        ? topic.startsWith(allowed.substring(0, allowed.length() - 1))
+        : topic.equals(allowed);
+  }
+
+  private static ProducerRecord<byte[], byte[]> record(String topic, TaskContext context) {
+    Map<String, Object> input = context.input();
+    // A missing field must not delete the key in a compacted topic.
+    if (!input.containsKey("value")) {
+      throw new IllegalArgumentException(
+          "value is missing: it is not set, or its expression reads a missing field");
+    }
+    Object value = input.get("value");
+    Object key = input.get("key");
+    ProducerRecord<byte[], byte[]> record =
+        new ProducerRecord<>(
+            topic,
+            key == null ? null : scalar("key", key),
+            value == null ? null : SendingTask.content(value));
+    Headers headers = record.headers();
+    if (!(Objects.requireNonNullElse(input.get("headers"), Map.of()) instanceof Map<?, ?> given)) {
+      throw new IllegalArgumentException("headers must be a map of names and values");
+    }
+    given.forEach(
+        (name, text) -> {
+          if (text != null) {
+            headers.add(String.valueOf(name), scalar("the header '" + name + "'", text));
+          }
+        });
+    addIfAbsent(headers, given, ID_HEADER, context.idempotencyKey());
+    context.traceparent().ifPresent(parent -> addIfAbsent(headers, given, "traceparent", parent));
+    return record;
+  }
+
+  private static void addIfAbsent(Headers headers, Map<?, ?> given, String name, String value) {
+    if (given.keySet().stream().noneMatch(own -> name.equalsIgnoreCase(String.valueOf(own)))) {
+      headers.add(name, value.getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  private static byte[] scalar(String what, Object value) {
+    if (value instanceof Map || value instanceof List) {
+      throw new IllegalArgumentException(what + " must be a text or a number");
+    }
+    return SendingTask.content(value);
+  }
+
+  private TaskOutcome send(ProducerRecord<byte[], byte[]> record) throws InterruptedException {
+    KafkaProducer<byte[], byte[]> client = producer();
+    // This fails if no broker knows the topic. The record has then certainly not been sent.
+    var _ = client.partitionsFor(record.topic());
+    try {
+      Future<RecordMetadata> sent = client.send(record);
+      RecordMetadata stored = sent.get();
+      return TaskOutcome.completed(
+          Map.of("partition", stored.partition(), "offset", stored.offset()));
+    } catch (ExecutionException e) {
+      return failure(Objects.requireNonNullElse(e.getCause(), e), record.topic(), true);
+    } catch (InterruptException e) {
+      throw e;
+    } catch (KafkaException e) {
+      // A producer stays unusable after some errors, such as a refused login.
+      discard(client);
+      throw e;
+    }
+  }
+
+  private TaskOutcome failure(Throwable fault, String topic, boolean sent) {
+    if (!sent && fault.getCause() instanceof UnknownTopicOrPartitionException) {
+      return TaskOutcome.failed("connect_failed", "Kafka has no topic '" + topic + "'; create it");
+    }
+    return switch (fault) {
+      case AuthorizationException _ ->
+          TaskOutcome.rejected(
+              "forbidden",
+              "Kafka has refused access; give the user the permission WRITE for '" + topic + "'");
+      case RecordTooLargeException _, InvalidRecordException _, InvalidTopicException _ ->
+          TaskOutcome.rejected("bad_input", "Kafka refuses the record: " + fault.getMessage());
+      case RetriableException _ when sent ->
+          TaskOutcome.failed(
+              "connection_lost", "Kafka has not confirmed the record: " + fault.getMessage());
+      default ->
+          TaskOutcome.failed(
+              sent ? "connection_lost" : "connect_failed", KafkaFaults.explain(fault, config));
+    };
+  }
+
+  private synchronized KafkaProducer<byte[], byte[]> producer() {
+    KafkaProducer<byte[], byte[]> known = producer;
+    if (known == null) {
+      known = settings.producer();
+      producer = known;
+    }
+    return known;
+  }
+
+  private synchronized void discard(KafkaProducer<byte[], byte[]> broken) {
+    if (broken.equals(producer)) {
+      close();
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    if (producer != null) {
+      producer.close(Duration.ZERO);
+      producer = null;
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package io.distric.source.mqtt;
+
+import io.netty.handler.codec.mqtt.MqttQoS;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.mqtt.MqttClient;
+import io.vertx.mqtt.MqttClientOptions;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+
+/** One connection that publishes messages. Its state is confined to its event loop. */
+final class MqttPublisher {
+
+  /** Time for the broker to accept the connection, or to confirm a message. */
+  private static final int ANSWER_SECONDS = 20;
+
+  /** The number of packet ids. The slots of the worker limit the open messages. */
+  private static final int OPEN_MAX = 65_535;
+
+  private final MqttSettings settings;
+  private final Context context;
+  private final MqttClient client;
+  private final CompletableFuture<Void> connected = new CompletableFuture<>();
+  private final Set<CompletableFuture<Void>> open = new HashSet<>();
+  private final Map<Integer, CompletableFuture<Void>> byPacket = new HashMap<>();
+  private volatile boolean ended;
+
+  MqttPublisher(Vertx vertx, MqttSettings settings) {
+    this.settings = settings;
+    this.context = vertx.getOrCreateContext();
+    // A broker closes the other connection with the same id, so each one needs its own.
+    String id = settings.config().name() + "-" + UUID.randomUUID().toString().substring(0, 8);
+    MqttClientOptions options = settings.options(id);
+    options.setCleanSession(true);
+    options.setAutoKeepAlive(true);
+    options.setMaxInflightQueue(OPEN_MAX);
+    options.setAckTimeout(ANSWER_SECONDS);
+    this.client = MqttClient.create(vertx, options);
+  }
+
+  /** Begins to connect. Any thread. */
+  void connect() {
+    context.runOnContext(
+        event -> {
+          client.publishCompletionHandler(this::onConfirmed);
+          client.publishCompletionExpirationHandler(packet -> end(new TimeoutException()));
+          client.exceptionHandler(this::end);
+          client.closeHandler(
+              closed -> end(new IOException("the broker has closed the connection")));
+          long timer =
+              context.owner().setTimer(ANSWER_SECONDS * 1000L, late -> end(new TimeoutException()));
+          client
+              .connect(settings.port(), settings.host())
+              .onComplete(done -> context.owner().cancelTimer(timer))
+              .onSuccess(answer -> connected.complete(null))
+              .onFailure(this::end);
+        });
+  }
+
+  /** Completes when the broker has accepted the connection. Any thread. */
+  CompletableFuture<Void> connected() {
+    return connected;
+  }
+
+  /** Whether the connection has failed, so that messages need another one. Any thread. */
+  boolean hasEnded() {
+    return ended;
+  }
+
+  /** Publishes a message. Completes when the broker has confirmed it. Any thread. */
+  CompletableFuture<Void> publish(String topic, byte[] payload, boolean retain) {
+    CompletableFuture<Void> confirmed = new CompletableFuture<>();
+    context.runOnContext(
+        event -> {
+          open.add(confirmed);
+          if (ended || !client.isConnected()) {
+            end(new IOException("the connection has ended"));
+            return;
+          }
+          client
+              .publish(topic, Buffer.buffer(payload), MqttQoS.AT_LEAST_ONCE, false, retain)
+              .onSuccess(packet -> byPacket.put(packet, confirmed))
+              .onFailure(this::end);
+        });
+    return confirmed;
+  }
+
+  private void onConfirmed(int packet) {
+    CompletableFuture<Void> confirmed = byPacket.remove(packet);
+    if (confirmed != null) {
+      open.remove(confirmed);
+      confirmed.complete(null);
+    }
+  }
+
+  private void end(Throwable cause) {
+    boolean first = !ended;
+    ended = true;
+    connected.completeExceptionally(cause);
+    open.forEach(message -> message.completeExceptionally(cause));
+    open.clear();
+    byPacket.clear();
+    if (first && client.isConnected()) {
+      var _ = client.disconnect();
+    }
+  }
+}
