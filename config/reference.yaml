@@ -292,6 +292,9 @@ kafka:
   servers: ""
   # Topics to read, separated by commas.
   topics: ""
+  # Topics to which the task `kafka.send` may write on this node or worker, separated by commas;
+  # `orders.*` allows all names that begin with `orders.`.
+  sendTopics: ""
   # Folder with the jars of the Kafka package; empty: the package is on the class path.
   packageDir: ""
   # File with further settings of the Kafka client, for example for TLS and SASL.
@@ -315,6 +318,9 @@ mqtt:
   url: ""
   # Topic filters to subscribe to, separated by commas, such as `orders/+/created,sensors/#`.
   topics: ""
+  # Topic filters to which the task `mqtt.send` may publish on this node or worker, separated by
+  # commas.
+  sendTopics: ""
   # Folder with the jars of the MQTT package; empty: the package is on the class path.
   packageDir: ""
   # User name for the broker; empty: connect without a login.

@@ -74,7 +74,7 @@ record BlockOpener(DocumentScanner scan) {
       case "params" ->
           block.step.equals("workflow")
               ? new OpenBlock(OpenBlock.Kind.PARAMS, workflowId(block), node, null)
-              : new OpenBlock(OpenBlock.Kind.MAP, "", node, null);
+              : new OpenBlock(OpenBlock.Kind.MAP, TaskProposals.PARAMS + taskType(), node, null);
       case "configuration" -> new OpenBlock(OpenBlock.Kind.MAP, "configuration", node, null);
       case "output" -> new OpenBlock(OpenBlock.Kind.MAP, "", node, null);
       default ->
@@ -82,6 +82,10 @@ record BlockOpener(DocumentScanner scan) {
               ? new OpenBlock(OpenBlock.Kind.SWITCH, "", node, null)
               : new OpenBlock(OpenBlock.Kind.STEPS, "", node, null);
     };
+  }
+
+  private String taskType() {
+    return scan.lastOf(Reference.Kind.TASK, "");
   }
 
   /** The id of the workflow before the brace. It may contain dots. */

@@ -284,6 +284,7 @@ public final class Completer {
       expression();
       return;
     }
+    new TaskProposals(document, context, proposals).parameters();
     if (context.subject().startsWith("given ")) {
       List<String> names = List.of(context.subject().substring(6).split("\\."));
       Optional<Symbol> at =
@@ -367,6 +368,9 @@ public final class Completer {
       proposals.add("result", Kind.FIELD, "", "The result of the step.", "result", 0);
       proposals.add(
           "error", Kind.FIELD, "", "The error of the step, if it has failed.", "error", 1);
+    } else if (path.size() == 2 && owner.flatMap(o -> o.part(Symbol.Kind.STEP, head)).isPresent()) {
+      Symbol step = owner.flatMap(o -> o.part(Symbol.Kind.STEP, head)).orElseThrow();
+      new TaskProposals(document, context, proposals).fields(step, path.getLast());
     } else {
       Optional<String> schema = owner.flatMap(this::schema).map(Symbol::name);
       workspace

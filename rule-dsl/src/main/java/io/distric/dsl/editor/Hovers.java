@@ -1,6 +1,8 @@
 package io.distric.dsl.editor;
 
 import io.distric.dsl.read.Lexeme;
+import io.distric.dsl.task.TaskDescription;
+import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.value.Builtin;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +60,9 @@ public final class Hovers {
             .findFirst();
     if (task.isPresent()) {
       String type = task.get().dotted();
-      return Optional.of(new Hover(place, "task type `" + type + "`, provided by a task plugin"));
+      String about =
+          TaskDescriptions.of(type).map(Hovers::about).orElse(", provided by a task plugin");
+      return Optional.of(new Hover(place, "task type `" + type + "`" + about));
     }
     boolean named =
         document.references().stream().anyMatch(reference -> reference.part(word.start()) >= 0);
@@ -176,5 +180,13 @@ public final class Hovers {
 
   private static String code(String text) {
     return text.isEmpty() ? "" : "\n```distric\n" + text + "\n```\n";
+  }
+
+  private static String about(TaskDescription task) {
+    StringBuilder text = new StringBuilder("\n\n" + task.summary() + "\n");
+    for (TaskDescription.Parameter each : task.parameters()) {
+      text.append("\n- `%s` (%s): %s".formatted(each.name(), each.fallback(), each.meaning()));
+    }
+    return text.toString();
   }
 }

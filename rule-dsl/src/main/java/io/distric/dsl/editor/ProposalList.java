@@ -2,6 +2,8 @@ package io.distric.dsl.editor;
 
 import io.distric.dsl.editor.Proposal.Kind;
 import io.distric.dsl.editor.Vocabulary.Word;
+import io.distric.dsl.task.TaskDescription;
+import io.distric.dsl.task.TaskDescriptions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,7 +80,8 @@ final class ProposalList {
     for (String type : types) {
       if (type.startsWith(before)) {
         String rest = type.substring(before.length());
-        add(rest, Kind.TASK, type, "", rest, 0);
+        String summary = TaskDescriptions.of(type).map(TaskDescription::summary).orElse("");
+        add(rest, Kind.TASK, type, summary, rest, 0);
       }
     }
   }

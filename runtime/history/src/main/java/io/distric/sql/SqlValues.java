@@ -8,6 +8,7 @@ import java.sql.Types;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,27 +91,17 @@ final class SqlValues {
 
   /** The plugin can run in a process of its own, which has no library for JSON. */
   private static String json(@Nullable Object value) {
-    switch (value) {
-      case Map<?, ?> map -> {
-        StringJoiner fields = new StringJoiner(",", "{", "}");
-        map.forEach((name, inner) -> fields.add(quoted(String.valueOf(name)) + ":" + json(inner)));
-        return fields.toString();
-      }
-      case List<?> list -> {
-        StringJoiner elements = new StringJoiner(",", "[", "]");
-        list.forEach(inner -> elements.add(json(inner)));
-        return elements.toString();
-      }
-      case String text -> {
-        return quoted(text);
-      }
-      case BigDecimal number when isLong(number) -> {
-        return number.toPlainString();
-      }
-      case null, default -> {
-        return String.valueOf(value);
-      }
-    }
+    return switch (value) {
+      case Map<?, ?> map ->
+          map.entrySet().stream()
+              .map(field -> quoted(String.valueOf(field.getKey())) + ":" + json(field.getValue()))
+              .collect(Collectors.joining(",", "{", "}"));
+      case List<?> list ->
+          list.stream().map(SqlValues::json).collect(Collectors.joining(",", "[", "]"));
+      case String text -> quoted(text);
+      case BigDecimal number when isLong(number) -> number.toPlainString();
+      case null, default -> String.valueOf(value);
+    };
   }
 
   private static String quoted(String text) {

@@ -8,9 +8,7 @@ import io.vertx.mqtt.MqttClient;
 import io.vertx.mqtt.MqttClientOptions;
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -28,7 +26,6 @@ final class MqttPublisher {
   private final Context context;
   private final MqttClient client;
   private final CompletableFuture<Void> connected = new CompletableFuture<>();
-  private final Set<CompletableFuture<Void>> open = new HashSet<>();
   private final Map<Integer, CompletableFuture<Void>> byPacket = new HashMap<>();
   private volatile boolean ended;
 
@@ -79,23 +76,29 @@ final class MqttPublisher {
     CompletableFuture<Void> confirmed = new CompletableFuture<>();
     context.runOnContext(
         event -> {
-          open.add(confirmed);
           if (ended || !client.isConnected()) {
-            end(new IOException("the connection has ended"));
+            confirmed.completeExceptionally(new IOException("the connection has ended"));
             return;
           }
           client
               .publish(topic, Buffer.buffer(payload), MqttQoS.AT_LEAST_ONCE, false, retain)
-              .onSuccess(packet -> byPacket.put(packet, confirmed))
-              .onFailure(this::end);
+              .onSuccess(packet -> onSent(packet, confirmed))
+              .onFailure(confirmed::completeExceptionally);
         });
     return confirmed;
+  }
+
+  private void onSent(int packet, CompletableFuture<Void> confirmed) {
+    if (ended) {
+      confirmed.completeExceptionally(new IOException("the connection has ended"));
+    } else {
+      byPacket.put(packet, confirmed);
+    }
   }
 
   private void onConfirmed(int packet) {
     CompletableFuture<Void> confirmed = byPacket.remove(packet);
     if (confirmed != null) {
-      open.remove(confirmed);
       confirmed.complete(null);
     }
   }
@@ -104,8 +107,7 @@ final class MqttPublisher {
     boolean first = !ended;
     ended = true;
     connected.completeExceptionally(cause);
-    open.forEach(message -> message.completeExceptionally(cause));
-    open.clear();
+    byPacket.values().forEach(message -> message.completeExceptionally(cause));
     byPacket.clear();
     if (first && client.isConnected()) {
       var _ = client.disconnect();

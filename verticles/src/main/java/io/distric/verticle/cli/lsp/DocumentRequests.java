@@ -1,6 +1,5 @@
 package io.distric.verticle.cli.lsp;
 
-import io.distric.config.NodeConfig;
 import io.distric.dsl.editor.Completer;
 import io.distric.dsl.editor.Definition;
 import io.distric.dsl.editor.Folds;
@@ -12,7 +11,8 @@ import io.distric.dsl.editor.Symbol;
 import io.distric.dsl.editor.TextLines;
 import io.distric.dsl.editor.TextRange;
 import io.distric.dsl.editor.Workspace;
-import io.distric.task.TaskRegistry;
+import io.distric.dsl.task.TaskDescription;
+import io.distric.dsl.task.TaskDescriptions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.eclipse.lsp4j.CodeAction;
 import org.eclipse.lsp4j.CodeActionKind;
 import org.eclipse.lsp4j.CodeActionParams;
@@ -69,7 +70,7 @@ final class DocumentRequests implements TextDocumentService {
 
   /** Built-in task types. */
   private static final Set<String> TASK_TYPES =
-      Set.copyOf(TaskRegistry.load(NodeConfig.defaults().execute()).types());
+      TaskDescriptions.ALL.stream().map(TaskDescription::type).collect(Collectors.toSet());
 
   private final OpenDocuments documents;
 

@@ -1,0 +1,42 @@
+package io.distric.dsl.editor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class TaskProposalsTest {
+
+  @Test
+  void shouldProposeTheMissingParametersWithTheRequiredOnesFirst() {
+    // then
+    assertEquals(List.of("value", "headers", "key"), labels("task a: kafka.send { topic: 1, | }"));
+    assertEquals(List.of(), labels("task a: kafka.send { value: { | } }"));
+    assertEquals(List.of(), labels("task a: acme.send { | }"));
+  }
+
+  @Test
+  void shouldProposeTheFieldsOfAResultAndOfAnError() {
+    // given
+    String steps = "wait w: 1s\n task a: kafka.send {}\n task b: http.get {}\n";
+
+    // then
+    assertEquals(List.of("offset", "partition"), labels(steps + "output { x: a.result.| }"));
+    assertEquals(List.of(), labels(steps + "output { x: w.result.| }"));
+    assertEquals(
+        List.of("body", "code", "message", "status"), labels(steps + "output { x: b.error.| }"));
+  }
+
+  private static List<String> labels(String steps) {
+    String text = "workflow f {\n" + steps + "\n}";
+    Document document = new Document(text.replace("|", ""));
+    Workspace workspace = new Workspace(Map.of("file:///a", document), Map.of());
+    return Completer.complete(workspace, "file:///a", text.indexOf('|'), Set.of())
+        .proposals()
+        .stream()
+        .map(Proposal::label)
+        .toList();
+  }
+}
