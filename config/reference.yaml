@@ -545,7 +545,8 @@ tls:
   # use the worker service. Empty: only coordinators can connect.
   workers: ""
   # Roles of clients without an API key, by the names in their certificates:
-  # `client=*.apps.example.com, viewer=*.apps.example.com, operator=ops.example.com`.
+  # `client=*.apps.example.com, viewer=*.apps.example.com, operator=ops.example.com`. Other names,
+  # such as `finance`, allow to answer waits with this role.
   clients: ""
 
 # The clustered event bus of `distric run VERTICLE -cluster`. Nodes do not use it.

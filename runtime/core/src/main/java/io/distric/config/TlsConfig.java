@@ -18,7 +18,8 @@ import java.util.List;
  *     tls.coordinators}; workers may only use the worker service. Empty: only coordinators can
  *     connect
  * @param clients roles of clients without an API key, by the names in their certificates: {@code
- *     client=*.apps.example.com, viewer=*.apps.example.com, operator=ops.example.com}
+ *     client=*.apps.example.com, viewer=*.apps.example.com, operator=ops.example.com}. Other names,
+ *     such as {@code finance}, allow to answer waits with this role
  */
 public record TlsConfig(
     @Default("") String certificateFile,

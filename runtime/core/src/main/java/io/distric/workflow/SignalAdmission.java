@@ -4,6 +4,7 @@ import io.distric.command.ChildWorkflows;
 import io.distric.dsl.match.Violation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,11 @@ final class SignalAdmission {
       return null;
     }
     String subject =
-        "the signal '%s' to workflow '%s'".formatted(signal.name(), receiver.header.plan.workflow);
+        String.format(
+            Locale.ROOT,
+            "the signal '%s' to workflow '%s'",
+            signal.name(),
+            receiver.header.plan.workflow);
     for (AnswerRule rule : rules) {
       if (rule.admitsSender(signal)) {
         return new Outcome.Rejection(
@@ -60,14 +65,16 @@ final class SignalAdmission {
     }
     return new Outcome.Rejection(
         Outcome.Reason.ROLE_MISSING,
-        "%s needs one of the roles %s, which client '%s' does not have; send it with another key"
-            .formatted(
-                subject,
-                rules.stream()
-                    .flatMap(rule -> rule.roles().stream())
-                    .distinct()
-                    .collect(Collectors.joining(", ")),
-                signal.sender()));
+        String.format(
+            Locale.ROOT,
+            "%s needs one of the roles %s, which client '%s' does not have; send it with another"
+                + " key",
+            subject,
+            rules.stream()
+                .flatMap(rule -> rule.roles().stream())
+                .distinct()
+                .collect(Collectors.joining(", ")),
+            signal.sender()));
   }
 
   private static String text(List<Violation> violations) {

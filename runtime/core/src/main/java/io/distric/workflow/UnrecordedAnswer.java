@@ -65,14 +65,15 @@ public record UnrecordedAnswer(String key, String who, String what) {
     WireWriter out = new WireWriter(256);
     out.text(signal.sender());
     out.text(
-        "done: answer step '%s' of instance %s of workflow '%s' at %s with the signal '%s': %s"
-            .formatted(
-                header.stepPrefix() + instance.plan.node(ordinal).id(),
-                header.workflowInstance(),
-                instance.plan.workflow,
-                Instant.ofEpochMilli(instance.context.now()),
-                signal.name(),
-                Failures.shortened(payload, PAYLOAD_CHARS_MAX)));
+        String.format(
+            Locale.ROOT,
+            "done: answer step '%s' of instance %s of workflow '%s' at %s with the signal '%s': %s",
+            header.stepPrefix() + instance.plan.node(ordinal).id(),
+            header.workflowInstance(),
+            instance.plan.workflow,
+            Instant.ofEpochMilli(instance.context.now()),
+            signal.name(),
+            Failures.shortened(payload, PAYLOAD_CHARS_MAX)));
     String key =
         String.format(
             Locale.ROOT, "%s%019d/%s", PREFIX, instance.context.index(), header.taskId(ordinal));

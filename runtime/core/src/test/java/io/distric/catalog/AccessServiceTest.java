@@ -190,6 +190,35 @@ final class AccessServiceTest {
     assertEquals(1, snapshot[0]);
   }
 
+  @Test
+  void shouldStoreNamedRolesWhenTheUpgradeIsFinished() throws Exception {
+    // given
+    Token token =
+        new Token(
+            "id",
+            "maria",
+            Set.of(Role.CLIENT),
+            Sha256.hex("k"),
+            1,
+            "test",
+            0,
+            0,
+            Set.of("finance"));
+    Author author = new Author("test", "");
+    AccessService access = harness.service.access();
+    harness.level = 5;
+
+    // when
+    Optional<Problem> refused = access.change(author, "create", new TokenChange.Create(token));
+    harness.level = 6;
+    Optional<Problem> stored = access.change(author, "create", new TokenChange.Create(token));
+
+    // then
+    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), refused.orElseThrow().code());
+    assertEquals(Optional.empty(), stored);
+    assertEquals(Optional.of(token), access.state().token("id"));
+  }
+
   private Optional<Problem> create(String key, String client, long expiresAt)
       throws InterruptedException {
     Token token =

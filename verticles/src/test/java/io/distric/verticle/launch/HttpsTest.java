@@ -68,7 +68,10 @@ final class HttpsTest {
       settings.addAll(List.of(file.getKey(), file.getValue()));
     }
     settings.addAll(List.of("tls.coordinators", name, "http.tls", "true", "ports.admin", "0"));
-    settings.addAll(List.of("tls.clients", "client=*.apps.example.com, viewer=ops.example.com"));
+    settings.addAll(
+        List.of(
+            "tls.clients",
+            "client=*.apps.example.com, viewer=ops.example.com, finance=maria.apps.example.com"));
     return settings.toArray(String[]::new);
   }
 
@@ -101,6 +104,17 @@ final class HttpsTest {
     // when, then
     assertEquals(202, send("ordinary", "", HttpVersion.HTTP_1_1).status());
     assertEquals(401, send("endpoint", "", HttpVersion.HTTP_1_1).status());
+  }
+
+  @Test
+  void shouldGiveNamedRolesToTheNamesInCertificates() throws Exception {
+    // given
+    authority.sign("maria", "dns:maria.apps.example.com");
+    authority.sign("shop", "dns:shop.apps.example.com");
+
+    // when, then
+    assertEquals(List.of("client", "finance"), roles("maria"));
+    assertEquals(List.of("client"), roles("shop"));
   }
 
   @Test
@@ -293,6 +307,26 @@ final class HttpsTest {
     assertTrue(withoutKey.err().contains("no valid key"), withoutKey::err);
     assertNotEquals(0, sent);
     assertTrue(message.err().contains("the port of http.port"), message::err);
+  }
+
+  private static List<?> roles(String certificate) {
+    PemKeyCertOptions files =
+        new PemKeyCertOptions()
+            .addCertPath(file(certificate + ".pem"))
+            .addKeyPath(file(certificate + ".key"));
+    HttpClient client =
+        vertx.createHttpClient(options(HttpVersion.HTTP_1_1).setKeyCertOptions(files));
+    try {
+      return client
+          .request(new RequestOptions().setAbsoluteURI(node.node().url() + "/api/v1/identity"))
+          .compose(open -> open.send().compose(answer -> answer.body()))
+          .await()
+          .toJsonObject()
+          .getJsonArray("roles")
+          .getList();
+    } finally {
+      client.close().await();
+    }
   }
 
   private static Answer send(String certificate, String key, HttpVersion version) {
