@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public record Client(
     String name, Set<Role> roles, Map<String, String> events, Set<String> namedRoles) {
 
+  /** Client name of the messages that workflows send. */
+  public static final String WORKFLOWS = "/workflows";
+
   /**
    * A client whose key this node cannot check at the moment. It has no roles, and its requests are
    * refused with an error that asks to repeat them.
@@ -71,5 +74,10 @@ public record Client(
     return ProblemCode.ROLE_MISSING.problem(
         "the key of client '%s' has the roles %s, but this request needs one of %s"
             .formatted(name, Role.words(roles), Role.words(needed)));
+  }
+
+  /** Whether a name belongs to an endpoint or to workflows, so that no other client may have it. */
+  public static boolean isReserved(String name) {
+    return name.equals(WORKFLOWS) || EndpointClients.endpoint(name) != null;
   }
 }

@@ -1,7 +1,6 @@
 package io.distric.security;
 
 import io.distric.access.Client;
-import io.distric.access.EndpointClients;
 import io.distric.access.Role;
 import io.distric.config.NodeConfig;
 import io.distric.config.TlsConfig;
@@ -183,8 +182,8 @@ public final class NodeTls {
     SortedSet<String> matching = new TreeSet<>();
     for (ClientRole each : clients) {
       for (String name : names) {
-        // A common name can be any text, also the client name of an endpoint.
-        if (EndpointClients.endpoint(name) == null
+        // A common name can be any text, also a reserved name.
+        if (!Client.isReserved(name)
             && CertificateNames.match(List.of(each.pattern()), List.of(name))) {
           Optional<Role> role = Role.find(each.role());
           if (role.isPresent()) {

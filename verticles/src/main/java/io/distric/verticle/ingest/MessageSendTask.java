@@ -1,5 +1,6 @@
 package io.distric.verticle.ingest;
 
+import io.distric.access.Client;
 import io.distric.api.Problem;
 import io.distric.api.Receipt;
 import io.distric.api.Reply;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class MessageSendTask implements HideableTask {
 
   /** Client name of the messages. No key, certificate, source or endpoint can have it. */
-  public static final String CLIENT = "/workflows";
+  public static final String CLIENT = Client.WORKFLOWS;
 
   /** Maximum number of sent messages that lead to each other. */
   private static final int DEPTH_MAX = 16;
