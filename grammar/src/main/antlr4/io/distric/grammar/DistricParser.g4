@@ -104,6 +104,7 @@ testClause
   | EXPECT NO MATCH (plainId (COMMA plainId)*)?                             # expectNoMatch
   | EXPECT RUN plainName map?                                               # expectRun
   | EXPECT EMIT plainText map?                                              # expectEmit
+  | EXPECT SIGNAL plainName (DOT (name | plainText))? map? with?            # expectSignal
   | EXPECT WORKFLOW plainName NAME with?                                    # expectEnded
   | EXPECT expr                                                             # expectHolds
   ;

@@ -155,6 +155,20 @@ public record Test(
     }
 
     /**
+     * A rule sent a signal.
+     *
+     * @param payload expected payload; the signal may have other fields too
+     * @param key expected business key; empty: any, but the signal must have one
+     */
+    record Signal(
+        String workflow, String name, List<Expr.Entry> payload, Optional<Expr> key, Span span)
+        implements Expectation {
+      public Signal {
+        payload = List.copyOf(payload);
+      }
+    }
+
+    /**
      * A workflow that a rule started has ended. Its tasks had the results of the mocks.
      *
      * @param ending expected status

@@ -77,7 +77,10 @@ final class ReadOrder {
       }
       case Step.Foreach loop -> expressions.add(loop.in());
       case Step.Repeat loop -> expressions.add(loop.until());
-      case Step.Wait pause -> pause.length().ifPresent(expressions::add);
+      case Step.Wait pause -> {
+        pause.length().ifPresent(expressions::add);
+        pause.answer().where().ifPresent(expressions::add);
+      }
       case Step.Fail failure -> {
         expressions.add(failure.code());
         failure.message().ifPresent(expressions::add);

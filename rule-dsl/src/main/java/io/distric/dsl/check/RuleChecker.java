@@ -82,7 +82,10 @@ record RuleChecker(DeclaredNames declared) {
           ScoreChecker.check(add, expressions.kind(add.points()), declared, diagnostics);
       case Effect.Run run -> {
         checkRun(run, expressions, diagnostics);
-        new StartOptionsChecker(options, diagnostics).check(run.options());
+        new StartOptionsChecker(options, diagnostics)
+            .check(
+                run.options(),
+                declared.workflow(run.workflow()).flatMap(Workflow::key).isPresent());
         new OptionsChecker(options, diagnostics)
             .check(StartOptions.without(run.options()), "", run.span());
       }

@@ -88,7 +88,7 @@ record SignalChecker(
         .forEach(
             step -> {
               if (step instanceof Step.Wait pause) {
-                pause.signal().ifPresent(names::add);
+                names.addAll(pause.signals());
               }
             });
     return names;

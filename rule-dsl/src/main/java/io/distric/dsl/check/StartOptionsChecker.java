@@ -19,7 +19,12 @@ record StartOptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagno
   private static final List<String> ON_RUNNING = List.of("wait", "skip", "replace");
   private static final BigDecimal PARALLEL_MAX = BigDecimal.valueOf(1000);
 
-  void check(Options options) {
+  /**
+   * Checks the options.
+   *
+   * @param declaresKey whether the workflow declares a business key
+   */
+  void check(Options options, boolean declaresKey) {
     Optional<Expr> key = options.find(StartOptions.KEY);
     Optional<Expr> onRunning = options.find(StartOptions.ON_RUNNING);
     Optional<Expr> parallel = options.find(StartOptions.PARALLEL);
@@ -31,7 +36,7 @@ record StartOptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagno
     parallel.ifPresent(this::checkParallel);
     delay.ifPresent(this::checkDelay);
     startAt.ifPresent(this::checkStartAt);
-    if (key.isEmpty()) {
+    if (key.isEmpty() && !declaresKey) {
       onRunning.or(() -> parallel).ifPresent(this::missingKey);
     }
     if (delay.isPresent() && startAt.isPresent()) {

@@ -51,6 +51,9 @@ final class StepNames {
             case Step.Switch _, Step.Foreach _, Step.Repeat _, Step.Child _, Step.Fail _ ->
                 Optional.empty();
           };
+      if (step instanceof Step.Wait pause) {
+        names.addAll(pause.signals());
+      }
       general.ifPresent(name -> names.addAll(List.of(workflow.id() + "." + step.id(), name)));
       undo(step)
           .ifPresent(undo -> names.addAll(List.of(workflow.id() + "." + undo.id(), undo.type())));

@@ -44,6 +44,12 @@ record TestChecker(DeclaredNames declared, Set<String> rules, ItemDiagnostics di
           expressions.entries(run.params());
         }
         case Test.Expectation.Emit emit -> expressions.entries(emit.data());
+        case Test.Expectation.Signal signal -> {
+          new SignalChecker(declared, expressions, diagnostics)
+              .checkReceiver(signal.workflow(), signal.name(), signal.span());
+          expressions.entries(signal.payload());
+          signal.key().ifPresent(expressions::kind);
+        }
         case Test.Expectation.Ended ended -> {
           checkWorkflow(ended.workflow(), ended.span());
           expressions.entries(ended.output());

@@ -43,12 +43,28 @@ final class WorkflowChecker {
   void check() {
     WorkflowConstantChecker.check(workflow, declared, diagnostics);
     workflow.configuration().forEach(this::configured);
+    workflow.key().ifPresent(this::key);
     options.check(workflow.defaults(), "", workflow.span());
     workflow.steps().forEach(this::step);
     scope.leave();
     workflow.onFailure().ifPresent(f -> f.steps().forEach(this::step));
     scope.leave();
     expressions.entries(workflow.output());
+  }
+
+  private void key(Expr key) {
+    Optional<Expr.Path> late =
+        ReadPaths.of(key).stream().filter(path -> scope.needsInstance(path.head())).findFirst();
+    if (late.isEmpty()) {
+      new SignalChecker(declared, expressions, diagnostics).checkKey(key);
+      return;
+    }
+    diagnostics.error(
+        DiagnosticCode.KEY_TOO_LATE,
+        late.get().span(),
+        "the key of workflow '%s' reads '%s', which has no value before the instance starts"
+            .formatted(workflow.id(), late.get().head()),
+        "compute the key from input or message, as in key input.id");
   }
 
   private void configured(Expr.Entry entry) {
@@ -97,6 +113,8 @@ final class WorkflowChecker {
                   length.words()),
           "write a duration such as 10m, or 1s * input.seconds");
     }
+    scope.enterWhere();
+    pause.answer().where().ifPresent(expressions::checkCondition);
     if (pause.length().isPresent() && (pause.timeout().isPresent() || pause.optional())) {
       diagnostics.warning(
           DiagnosticCode.WITHOUT_EFFECT,

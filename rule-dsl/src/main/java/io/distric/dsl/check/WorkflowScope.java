@@ -32,6 +32,9 @@ final class WorkflowScope implements Scope {
   /** The step whose expressions are checked; null in parts that may read all results. */
   private @Nullable String reader;
 
+  /** Whether the expression may read the step that contains it. */
+  private boolean readsItself;
+
   /** The loops around the current step, the outermost first. */
   private final List<Step> loops = new ArrayList<>();
 
@@ -65,6 +68,19 @@ final class WorkflowScope implements Scope {
   /** Begins a step. Its expressions may read the steps that it waits for. */
   void enter(String step) {
     reader = step;
+    readsItself = false;
+  }
+
+  /** Begins the condition for the signals of a wait, which reads the step itself. */
+  void enterWhere() {
+    readsItself = true;
+  }
+
+  /** Returns whether a name has no value before an instance has started. */
+  boolean needsInstance(String name) {
+    return name.equals("instance")
+        || name.equals("error")
+        || (!isFixed(name) && graph.contains(name));
   }
 
   /** Begins a part that may read the results of all steps, such as the output. */
@@ -190,7 +206,7 @@ final class WorkflowScope implements Scope {
   }
 
   private void checkWaits(String step, Expr.Path path) {
-    if (reader == null || cycle.contains(reader)) {
+    if (reader == null || cycle.contains(reader) || (readsItself && step.equals(reader))) {
       return;
     }
     if (graph.runsOnFailure(step) && !graph.runsOnFailure(reader)) {

@@ -250,7 +250,7 @@ public final class Completer {
     switch (context.clause()) {
       case "match" -> proposals.definitions(Set.of(Symbol.Kind.RULE), Kind.RULE, 0);
       case "expect" -> {
-        proposals.keywords(0, "match", "no", "run", "emit", "workflow");
+        proposals.keywords(0, "match", "no", "run", "emit", "signal", "workflow");
         expression();
       }
       case "ending" -> proposals.keywords(0, "completed", "failed", "compensated", "with");

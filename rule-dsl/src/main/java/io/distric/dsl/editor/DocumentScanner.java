@@ -174,7 +174,7 @@ final class DocumentScanner {
     if (!declaration && before != null && before.is(".") && open != null) {
       // In "signal order.shipped", the last name is not a part of the workflow's id.
       if (!block().clause.equals("signal")
-          || block().kind != OpenBlock.Kind.RULE
+          || (block().kind != OpenBlock.Kind.RULE && block().kind != OpenBlock.Kind.TEST)
           || ahead(1).is(".")) {
         open.add(lexeme);
       }

@@ -104,6 +104,9 @@ public final class Vocabulary {
           new Word("delay", "Time before the start: `10m`."),
           new Word("start_at", "Time of the start, such as `order.pickup_at`."),
           new Word(
+              "where",
+              "A `wait` takes only signals for which this is true: `answer.result.id == item.id`."),
+          new Word(
               "roles",
               "The sender of the signal of a `wait` needs one of these roles: `[\"finance\"]`."),
           new Word(

@@ -309,11 +309,16 @@ record WordInterpreter(DocumentScanner scan) {
       scan.reference(Reference.Kind.TASK, lexeme);
     } else if (block.clause.equals("expect") && isExpected(lexeme)) {
       block.clause = word;
+    } else if (block.clause.equals("expect") && lexeme.is("signal") && scan.ahead(2).is(".")) {
+      block.clause = word;
+      block.step = word;
     } else if (block.clause.equals("expect") && lexeme.is("no")) {
       scan.endPath();
     } else if (block.clause.equals("match")) {
       scan.reference(Reference.Kind.RULE, lexeme);
-    } else if (block.clause.equals("run")) {
+    } else if (block.clause.equals("signal") && lexeme.is("with")) {
+      block.clause = word;
+    } else if (block.clause.equals("run") || block.clause.equals("signal")) {
       block.target = lexeme.name();
       scan.reference(Reference.Kind.WORKFLOW, lexeme);
     } else if (block.clause.equals("workflow")) {

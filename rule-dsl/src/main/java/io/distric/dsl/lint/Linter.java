@@ -30,6 +30,7 @@ public final class Linter {
     new UseLint(model, findings).check();
     EndpointLint.check(model, findings);
     new ValidityLint(expanded, findings).check();
+    new SignalLint(model, findings).check();
     return findings.list();
   }
 }

@@ -52,6 +52,13 @@ final class TestPrinter {
               .put("emit", emit.topic())
               .putUnlessEmpty("data", Parameters.entries(emit.data()))
               .done();
+      case Test.Expectation.Signal signal ->
+          new MapBuilder()
+              .put("signal", signal.name())
+              .put("to", signal.workflow())
+              .putUnlessEmpty("payload", Parameters.entries(signal.payload()))
+              .putIfPresent("key", signal.key().map(Parameters::value))
+              .done();
       case Test.Expectation.Ended ended ->
           new MapBuilder()
               .put("workflow", ended.workflow())

@@ -51,6 +51,16 @@ final class TestText {
       case Test.Expectation.Emit emit ->
           lines.clause(
               "expect emit " + TextLiterals.literal(emit.topic()), MapText.entries(emit.data()));
+      case Test.Expectation.Signal signal ->
+          lines.clause(
+              "expect signal "
+                  + PrintedNames.qualified(signal.workflow())
+                  + "."
+                  + PrintedNames.key(signal.name()),
+              MapText.entries(signal.payload()),
+              MapText.with(
+                  signal.key().map(key -> "key: " + ExpressionPrinter.print(key)).stream()
+                      .toList()));
       case Test.Expectation.Ended ended ->
           lines.clause(
               "expect workflow "

@@ -115,6 +115,7 @@ public enum DiagnosticCode {
   PAYLOAD_DEFAULT("R437", "a field of a payload has a default"),
   BAD_ERROR_CODE("R438", "invalid error code"),
   WORKFLOW_CONSTANTS_TOO_LARGE("R439", "the constants of a workflow are too large"),
+  KEY_TOO_LATE("R430", "the key of a workflow reads a value that is not known at its start"),
   DECLARED_TWICE("R501", "an id is declared twice"),
   OWNED("R502", "the item belongs to another owner"),
   BAD_PARAMETERS("R503", "the task does not accept a parameter"),

@@ -3,6 +3,7 @@ package io.distric.dsl.testing;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.match.MalformedMessage;
+import io.distric.dsl.match.Matches;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.testing.Observation.Sent;
@@ -12,8 +13,10 @@ import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Compares the results of a test with its expectations, and describes the differences. */
 final class ExpectationChecker {
@@ -59,6 +62,7 @@ final class ExpectationChecker {
       case Test.Expectation.Emit emit ->
           checkSent(
               emit, "event '%s' to be published", emit.topic(), emit.data(), Observation::emits);
+      case Test.Expectation.Signal signal -> checkSignal(signal);
       case Test.Expectation.Ended ended -> endings.check(ended).ifPresent(failures::add);
       case Test.Expectation.Holds holds -> checkCondition(holds);
     }
@@ -116,9 +120,64 @@ final class ExpectationChecker {
         nearest = nearest == null || differences.size() < nearest.size() ? differences : nearest;
       }
     }
-    String sentence = "expected " + expected.formatted(name);
+    failSent(expectation.span(), "expected " + expected.formatted(name), nearest, others);
+  }
+
+  private void checkSignal(Test.Expectation.Signal expected) throws MalformedMessage {
+    List<String> nearest = null;
+    List<String> others = new ArrayList<>();
+    for (Observation one : seen) {
+      for (Matches.Signal sent : one.signals()) {
+        if (!sent.workflow().equals(expected.workflow()) || !sent.name().equals(expected.name())) {
+          others.add(sent.workflow() + "." + sent.name());
+          continue;
+        }
+        List<String> differences = signalDifferences(expected, sent, one);
+        if (differences.isEmpty()) {
+          return;
+        }
+        nearest = nearest == null || differences.size() < nearest.size() ? differences : nearest;
+      }
+    }
+    String name = expected.workflow() + "." + expected.name();
+    failSent(expected.span(), "expected signal '" + name + "' to be sent", nearest, others);
+  }
+
+  private List<String> signalDifferences(
+      Test.Expectation.Signal expected, Matches.Signal sent, Observation one)
+      throws MalformedMessage {
+    Value.Fields payload = (Value.Fields) Json.trusted(sent.payload());
+    List<String> differences =
+        differences(expected.payload(), expressions.expected(expected, one), payload);
+    Value key = expected.key().isEmpty() ? sent.key() : expressions.key(expected.key().get(), one);
+    if (keyText(sent.key()) == null) {
+      differences.add("business key: expected a text or a number, found " + shown(sent.key()));
+    } else if (!Objects.equals(keyText(key), keyText(sent.key()))) {
+      differences.add("business key: expected " + shown(key) + ", found " + shown(sent.key()));
+    }
+    return differences;
+  }
+
+  /** Business keys are compared as texts, so 17 and "17" are equal. */
+  private static @Nullable String keyText(Value key) {
+    return switch (key) {
+      case Value.Missing _, Value.Null _, Value.Items _, Value.Fields _ -> null;
+      case Value.Text(String text) -> text;
+      case Value.Num(var number) -> number.toPlainString();
+      case Value.Bool _, Value.Time _, Value.Length _ -> Json.text(key).replace("\"", "");
+    };
+  }
+
+  /**
+   * Reports that a workflow, an event or a signal is missing.
+   *
+   * @param nearest the differences of the most similar one with the expected name, or null
+   * @param others the other names
+   */
+  private void failSent(
+      Span span, String sentence, @Nullable List<String> nearest, List<String> others) {
     if (nearest != null) {
-      fail(expectation.span(), sentence + ", but some of its values differ", nearest);
+      fail(span, sentence + ", but some of its values differ", nearest);
       return;
     }
     String found =
@@ -126,7 +185,7 @@ final class ExpectationChecker {
             ? matched()
             : "found only: "
                 + others.stream().distinct().limit(SHOWN_MAX).collect(Collectors.joining(", "));
-    fail(expectation.span(), sentence + "; " + found, List.of());
+    fail(span, sentence + "; " + found, List.of());
   }
 
   /** Describes each key whose values differ. */

@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
  * @param shadows ids of the shadow rules that matched
  * @param runs the workflows that were started
  * @param emits the events that were published
+ * @param signals the signals that were sent
  * @param after the message with all changes that rules made
  */
 record Observation(
@@ -34,6 +35,7 @@ record Observation(
     List<String> shadows,
     List<Sent> runs,
     List<Sent> emits,
+    List<Matches.Signal> signals,
     byte[] after) {
 
   /**
@@ -74,6 +76,7 @@ record Observation(
         IntStream.range(0, matches.shadows()).mapToObj(matches::shadowId).toList(),
         runs,
         emits,
+        matches.signals(),
         matches.payload().clone());
   }
 

@@ -78,6 +78,11 @@ final class TestExpressions {
     return data(mock, result(one)).fields().getOrDefault(ANSWER, Value.Missing.MISSING);
   }
 
+  /** Evaluates the expected business key of a signal. */
+  Value key(Expr key, Observation one) throws MalformedMessage {
+    return data(key, result(one)).fields().getOrDefault(ANSWER, Value.Missing.MISSING);
+  }
+
   /** Whether a condition is true. */
   boolean holds(Test.Expectation.Holds holds, Observation one) throws MalformedMessage {
     return result(one).matched().contains(id(holds));
@@ -107,6 +112,10 @@ final class TestExpressions {
       case Test.Expectation.Match _, Test.Expectation.NoMatch _ -> {}
       case Test.Expectation.Run run -> add(run, run.params());
       case Test.Expectation.Emit emit -> add(emit, emit.data());
+      case Test.Expectation.Signal signal -> {
+        add(signal, signal.payload());
+        signal.key().ifPresent(key -> add(key, List.of(new Expr.Entry(ANSWER, key))));
+      }
       case Test.Expectation.Ended ended -> add(ended, ended.output());
       case Test.Expectation.Holds holds ->
           add(holds, type, Optional.of(holds.condition()), List.of());

@@ -67,7 +67,8 @@ final class WorkspaceTest {
     Workspace workspace =
         workspace(
             "workflow review { input { id: string } }",
-            "rule r { run review { id: 1 } }\ntest \"t\" { expect run review }");
+            "rule r { run review { id: 1 } }\n"
+                + "test \"t\" { expect run review  expect signal review.go with { key: 1 } }");
 
     // when
     Renames.Rename rename = Renames.rename(workspace, B, 14, "inspect");
@@ -76,7 +77,8 @@ final class WorkspaceTest {
     assertEquals("", rename.refusal());
     assertEquals("workflow inspect { input { id: string } }", applied(workspace, rename, A));
     assertEquals(
-        "rule r { run inspect { id: 1 } }\ntest \"t\" { expect run inspect }",
+        "rule r { run inspect { id: 1 } }\n"
+            + "test \"t\" { expect run inspect  expect signal inspect.go with { key: 1 } }",
         applied(workspace, rename, B));
   }
 

@@ -119,7 +119,14 @@ final class RandomModels {
   }
 
   private Test.Expectation expectation() {
-    return switch (random.nextInt(6)) {
+    return switch (random.nextInt(7)) {
+      case 6 ->
+          new Test.Expectation.Signal(
+              exprs.name(),
+              exprs.name(),
+              exprs.entries(2),
+              exprs.entries(2).stream().findFirst().map(Expr.Entry::value),
+              Span.NONE);
       case 0 ->
           new Test.Expectation.Match(
               Stream.concat(Stream.of("r"), exprs.list(exprs::name).stream()).toList(), Span.NONE);

@@ -100,7 +100,7 @@ public record ActiveCatalog(
     return model().workflows().stream()
         .filter(each -> each.id().equals(workflow) || called.contains(each.id()))
         .flatMap(each -> each.allSteps().stream())
-        .flatMap(step -> step instanceof Step.Wait wait ? wait.signal().stream() : Stream.empty())
+        .flatMap(step -> step instanceof Step.Wait wait ? wait.signals().stream() : Stream.empty())
         .collect(Collectors.toUnmodifiableSet());
   }
 

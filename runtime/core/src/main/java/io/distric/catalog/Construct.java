@@ -73,6 +73,13 @@ record Construct(
           step(EngineFeature.OPTIONAL_STEPS, "the option 'optional'", Step::optional),
           action(EngineFeature.REPLIES, "reply", Effect.Reply.class),
           action(EngineFeature.REPLIES, "add", Effect.Add.class),
+          item(EngineFeature.WORKFLOW_KEYS, "key", Workflow.class, it -> it.key().isPresent()),
+          step(
+              EngineFeature.SIGNAL_CHOICE,
+              "a wait with several signals or 'where'",
+              step ->
+                  step instanceof Step.Wait wait
+                      && (wait.signals().size() > 1 || wait.answer().where().isPresent())),
           item(EngineFeature.RULE_SIGNALS, "signal", Rule.class, Construct::sendsSignal),
           runOption(EngineFeature.BUSINESS_KEYS, StartOptions.KEY),
           runOption(EngineFeature.BUSINESS_KEYS, StartOptions.ON_RUNNING),

@@ -66,6 +66,8 @@ public final class TaggedFields {
     ROLES(85),
     /** The signals for which an open instance waits as a JSON list, in query results. */
     AWAITED_SIGNALS(86),
+    /** The partition key of the message that started an instance with a business key. */
+    MESSAGE_KEY(52),
     /** Why an open instance has not started, in query results. */
     WAITING_FOR(16),
     /** The business key of an instance. */

@@ -283,7 +283,8 @@ final class AcceptMessageProcessor {
       EntryContext context, AcceptMessage message, int ordinal, UUID id, WorkflowPlan plan) {
     Run run = message.runs().get(ordinal);
     long deadline = TaskPolicy.deadlineMillis(run.options(), plan.defaults);
-    TaggedFields fields = fields(context, message, run);
+    byte[] input = plan.inputDefaults.complete(run.input(), context.language());
+    TaggedFields fields = withKeys(fields(context, message, run), context, message, plan, input);
     long notBefore =
         context.has(EngineFeature.DELAYED_STARTS) ? StartRule.of(fields).notBefore() : 0;
     String key = idempotencyKey(context, message, run.options());
@@ -293,7 +294,7 @@ final class AcceptMessageProcessor {
         plan,
         message.messageId(),
         run.ruleId(),
-        plan.inputDefaults.complete(run.input(), context.language()),
+        input,
         message.payload(),
         run.options().withIdempotencyKey(Optional.empty()), // the next argument replaces it
         key == null ? scheduledKey(context, message, ordinal) : key,
@@ -317,6 +318,29 @@ final class AcceptMessageProcessor {
     return context.has(EngineFeature.CLIENT_SHARES)
         ? fields.with(TaggedFields.Field.CLIENT, message.client())
         : fields;
+  }
+
+  /**
+   * Adds the business key of the workflow, unless the start gives one. An instance with a business
+   * key also stores the key of its partition, because a retry must start it where its signals go.
+   */
+  private static TaggedFields withKeys(
+      TaggedFields fields,
+      EntryContext context,
+      AcceptMessage message,
+      WorkflowPlan plan,
+      byte[] input) {
+    String key = fields.text(TaggedFields.Field.BUSINESS_KEY);
+    if (key == null && plan.key != null) {
+      key =
+          DeclaredKey.of(
+              plan, context, new DeclaredKey.Start(input, message.payload(), message.receivedAt()));
+    }
+    return key == null || !context.has(EngineFeature.WORKFLOW_KEYS)
+        ? fields
+        : fields
+            .with(TaggedFields.Field.BUSINESS_KEY, key)
+            .with(TaggedFields.Field.MESSAGE_KEY, message.key());
   }
 
   /**

@@ -199,9 +199,14 @@ final class EntryProcessor {
     Outcome outcome = decide(d -> new Moves(state).decide(d, move));
     InstanceState moved = state.instances.get(move.instance());
     if (outcome == Outcome.Done.DONE && moved != null) {
-      decideOrFail(moved, d -> Flow.startRunnable(d.draft(moved)));
+      decideOrFail(moved, d -> continueMoved(d.draft(moved)));
     }
     return outcome;
+  }
+
+  private static void continueMoved(InstanceDraft instance) {
+    Waits.offerAgain(instance);
+    Flow.startRunnable(instance);
   }
 
   private Outcome loseWorkers(List<String> sessions, long leaseMillis) {

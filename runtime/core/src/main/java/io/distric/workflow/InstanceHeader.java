@@ -102,7 +102,7 @@ final class InstanceHeader {
     this.affinity = fields.text(Field.AFFINITY);
     this.nesting = nesting;
     this.history = history;
-    this.start = nesting == null ? StartRule.of(fields) : StartRule.NONE;
+    this.start = nesting == null ? StartRule.of(fields) : StartRule.ofNested(fields);
   }
 
   /** Returns the properties for a retry: the instance gets its whole time again. */

@@ -211,6 +211,9 @@ final class InstanceScope implements Scope {
     fields.put("status", new Value.Text(task.stage().status.word()));
     if (node.work() instanceof PlanNode.Wait && task.worker() != null) {
       fields.put("sender", new Value.Text(task.worker().worker()));
+      if (!task.worker().session().isEmpty()) {
+        fields.put("signal", new Value.Text(task.worker().session()));
+      }
     }
     byte[] result = task.result();
     NestedRuns runs = task.runs();

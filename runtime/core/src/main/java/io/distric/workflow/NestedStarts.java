@@ -138,15 +138,29 @@ final class NestedStarts {
         // An instance that a retry continues has its first id, and lists rely on the time in ids.
         InstanceIds.createdAt(id),
         limit == Long.MAX_VALUE ? limit : now + limit,
-        body ? from.fields.without(Field.VIOLATIONS) : withViolations(outer, plan, input),
+        body ? inherited(from) : withKey(withViolations(outer, plan, input), outer, plan, input),
         nesting,
         from.history);
+  }
+
+  private static TaggedFields inherited(InstanceHeader outer) {
+    return outer.fields.without(Field.VIOLATIONS).without(Field.CHILD_KEY);
+  }
+
+  /** Adds the business key that a child workflow declares. */
+  private static TaggedFields withKey(
+      TaggedFields fields, InstanceDraft outer, WorkflowPlan child, byte[] input) {
+    DeclaredKey.Start start =
+        new DeclaredKey.Start(
+            input, message(outer.decision, outer.header), outer.header.receivedAt);
+    String key = DeclaredKey.of(child, outer.context, start);
+    return fields.with(Field.BUSINESS_KEY, key).with(Field.CHILD_KEY, key);
   }
 
   /** A child workflow starts with any input. Its fields say how the input violates its types. */
   private static TaggedFields withViolations(
       InstanceDraft outer, WorkflowPlan child, byte[] input) {
-    TaggedFields fields = outer.header.fields.without(Field.VIOLATIONS);
+    TaggedFields fields = inherited(outer.header);
     if (child.inputs.isEmpty() || !outer.context.has(EngineFeature.CHILD_INPUT_VIOLATIONS)) {
       return fields;
     }

@@ -96,7 +96,7 @@ final class NestedUndos {
           completed
               || task.mayHaveTakenEffect()
               || (task.stage() == TaskState.Stage.CANCELLED && task.attempt() > 0);
-      case PlanNode.Wait wait -> completed && wait.signal() != null;
+      case PlanNode.Wait wait -> completed && !wait.signals().isEmpty();
       case PlanNode.RunNested _ ->
           runs != null && (runs.results().size() > 0 || runs.stopped().haveEffects());
       case PlanNode.Choose _, PlanNode.Fail _ -> false;

@@ -100,6 +100,7 @@ final class PlanBuilder {
     ownNames.addEntries(workflow.output());
     Supplier<Binding> output = expressions.addParams(workflow.output());
     Supplier<InputDefaults> inputDefaults = inputDefaults(workflow.inputs());
+    Optional<Supplier<CompiledExpression>> key = expressions.add(workflow.key());
     expressions.compile();
     loops.add(ownNames);
     return new WorkflowPlan(
@@ -109,6 +110,7 @@ final class PlanBuilder {
         ownNames.names().contains(InstanceScope.MESSAGE),
         workflow.output().isEmpty() ? null : output.get(),
         inputDefaults.get(),
+        key.map(Supplier::get).orElse(null),
         fixed,
         null,
         "");
@@ -129,6 +131,7 @@ final class PlanBuilder {
         false,
         null,
         new InputDefaults(List.of(), List.of()),
+        null,
         fixed,
         new WorkflowPlan.Body(item, condition.map(Supplier::get).orElse(null)),
         "");
@@ -207,12 +210,17 @@ final class PlanBuilder {
     requireAllSteps(pause, "wait");
     PlanDraft draft = draft(pause, part, guard);
     @Nullable Supplier<CompiledExpression> length = compile(draft, pause.length());
+    @Nullable Supplier<CompiledExpression> where = compile(draft, pause.answer().where());
     long timeout = pause.timeout().map(Duration::toMillis).orElse(Long.MAX_VALUE);
     AnswerRule rule = new AnswerRule(pause.answer().roles(), pause.answer().payload());
     draft.work =
         () ->
             new PlanNode.Wait(
-                pause.signal().orElse(null), length == null ? null : length.get(), timeout, rule);
+                pause.signals(),
+                where == null ? null : where.get(),
+                length == null ? null : length.get(),
+                timeout,
+                rule);
   }
 
   private void addFail(Step.Fail failure, Part part, @Nullable Guard guard) {

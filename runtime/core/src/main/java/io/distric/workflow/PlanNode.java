@@ -97,21 +97,26 @@ record PlanNode(
   /**
    * Waits for a signal or for a time. The engine does this without a worker.
    *
-   * @param signal name of the signal, or null
+   * @param signals names of the signals that can complete the step; empty if it waits for a time
+   * @param where condition that a signal must meet, or null
    * @param length how long to wait, or the end of the wait; null if it waits for a signal
    * @param timeoutMillis maximum time to wait for the signal, or {@link Long#MAX_VALUE}
    * @param rule who may answer, and with which payload
    */
   record Wait(
-      @Nullable String signal,
+      List<String> signals,
+      @Nullable CompiledExpression where,
       @Nullable CompiledExpression length,
       long timeoutMillis,
       AnswerRule rule)
       implements Work {
 
-    /** Returns the names of the signals that can complete the step. */
-    List<String> signals() {
-      return signal == null ? List.of() : List.of(signal);
+    /** Describes the signals for users: {@code signal 'approved' or 'rejected'}. */
+    String awaited() {
+      return "signal '"
+          + String.join("' or '", signals)
+          + "'"
+          + (where == null ? "" : " that meets the condition");
     }
   }
 

@@ -27,4 +27,10 @@ record StartRule(@Nullable String key, @Nullable KeyLimit limit, long notBefore)
     return new StartRule(
         key, key == null ? null : KeyLimit.of(fields), time == null ? 0 : Long.parseLong(time));
   }
+
+  /** Reads the rule of a nested instance, which never waits for its start. */
+  static StartRule ofNested(TaggedFields fields) {
+    String key = fields.text(Field.CHILD_KEY);
+    return key == null ? NONE : new StartRule(key, null, 0);
+  }
 }

@@ -168,9 +168,13 @@ record TaskState(
     return copy(attempt, position, branch, runs);
   }
 
-  /** Returns a step that got a signal. */
-  TaskState signalled(String sender) {
-    return next(Stage.PAUSED, 0, 0, 0, mark, new WorkerRef(sender, ""), startedAt, null);
+  /**
+   * Returns a step that got a signal. The sender is stored as its worker.
+   *
+   * @param name name of the signal, which is stored as the session; empty at older engine levels
+   */
+  TaskState signalled(String sender, String name) {
+    return next(Stage.PAUSED, 0, 0, 0, mark, new WorkerRef(sender, name), startedAt, null);
   }
 
   static TaskState skipped(int order, long now, Event.@Nullable Failure cause) {

@@ -59,13 +59,10 @@ final class WaitingFor {
   }
 
   private static String pause(PlanNode.Wait wait, long until) {
-    if (wait.signal() == null) {
+    if (wait.signals().isEmpty()) {
       return time(until);
     }
-    return "the signal '"
-        + wait.signal()
-        + "'"
-        + (until == Long.MAX_VALUE ? "" : ", until " + time(until));
+    return "the " + wait.awaited() + (until == Long.MAX_VALUE ? "" : ", until " + time(until));
   }
 
   /** Rounds up to seconds, so that the time has not come before it is shown. */

@@ -3,6 +3,7 @@ package io.distric.workflow;
 import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.command.EngineFeature;
+import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
@@ -55,7 +56,7 @@ final class Waits {
     instance.emit(ordinal, Status.PENDING, null, null);
     if (failure != null) {
       instance.decision.followUps.add(new FollowUp.Fail(instance.id(), ordinal, failure));
-    } else if (work.signal() != null) {
+    } else if (!work.signals().isEmpty()) {
       instance.decision.followUps.add(new FollowUp.TakeSignal(instance.id(), ordinal));
     }
   }
@@ -77,7 +78,7 @@ final class Waits {
 
   /** Ends a wait whose time has passed. */
   static void timeOut(InstanceDraft instance, int ordinal, PlanNode.Wait work) {
-    if (work.signal() == null) {
+    if (work.signals().isEmpty()) {
       Flow.completed(instance, ordinal, InstanceDraft.NOTHING);
       return;
     }
@@ -86,7 +87,7 @@ final class Waits {
         instance.context.has(EngineFeature.DURATIONS_AS_IN_RULES)
             ? Times.spell(limit)
             : limit.toString();
-    String message = "signal '" + work.signal() + "' did not arrive within " + time;
+    String message = work.awaited() + " did not arrive within " + time;
     Flow.failed(instance, ordinal, new Event.Failure(Attempts.TIMEOUT, message));
   }
 
@@ -96,7 +97,8 @@ final class Waits {
         && !wait.rule().roles().isEmpty()) {
       UnrecordedAnswer.add(state.values, instance, ordinal, signal);
     }
-    instance.tasks[ordinal] = instance.task(ordinal).signalled(signal.sender());
+    String name = instance.context.has(EngineFeature.SIGNAL_CHOICE) ? signal.name() : "";
+    instance.tasks[ordinal] = instance.task(ordinal).signalled(signal.sender(), name);
     Flow.completed(instance, ordinal, signal.payload());
   }
 
@@ -137,8 +139,33 @@ final class Waits {
   /** Returns whether a waiting step takes a signal. */
   static boolean takes(Decision decision, InstanceState instance, int ordinal, Signal signal) {
     return instance.header.plan.node(ordinal).work() instanceof PlanNode.Wait wait
-        && signal.name().equals(wait.signal())
-        && wait.rule().admits(signal, decision.context.language());
+        && wait.signals().contains(signal.name())
+        && wait.rule().admits(signal, decision.context.language())
+        && (wait.where() == null
+            || meets(new InstanceDraft(decision, instance), ordinal, signal, wait.where()));
+  }
+
+  /** Evaluates a condition in a copy of the instance, as if the signal had completed the step. */
+  private static boolean meets(
+      InstanceDraft copy, int ordinal, Signal signal, CompiledExpression where) {
+    copy.tasks[ordinal] =
+        copy.task(ordinal)
+            .signalled(signal.sender(), signal.name())
+            .completed(copy.ended + 1, copy.context.now(), signal.payload());
+    return copy.isTrue(where);
+  }
+
+  /** Offers the unused signals to the waiting steps again, whose conditions have changed. */
+  static void offerAgain(InstanceDraft instance) {
+    if (instance.signals.isEmpty() || !instance.context.has(EngineFeature.SIGNAL_CHOICE)) {
+      return;
+    }
+    for (int ordinal = 0; ordinal < instance.tasks.length; ordinal++) {
+      TaskState task = instance.tasks[ordinal];
+      if (task != null && task.stage() == TaskState.Stage.PAUSED) {
+        instance.decision.followUps.add(new FollowUp.TakeSignal(instance.id(), ordinal));
+      }
+    }
   }
 
   /** Removes and returns the first signal that a step takes, or returns null. */

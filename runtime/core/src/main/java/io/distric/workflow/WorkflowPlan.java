@@ -40,6 +40,9 @@ final class WorkflowPlan {
 
   final InputDefaults inputDefaults;
 
+  /** The business key that the workflow declares, or null. */
+  final @Nullable CompiledExpression key;
+
   final FixedValues fixed;
 
   /** Additional properties if this is the plan of a loop's body, else null. */
@@ -67,6 +70,7 @@ final class WorkflowPlan {
       boolean readsMessage,
       @Nullable Binding output,
       InputDefaults inputDefaults,
+      @Nullable CompiledExpression key,
       FixedValues fixed,
       @Nullable Body body,
       String fault) {
@@ -79,6 +83,7 @@ final class WorkflowPlan {
     this.output = output;
     this.inputs = source.inputs();
     this.inputDefaults = inputDefaults;
+    this.key = key;
     this.fixed = fixed;
     this.body = body;
     this.fault = fault;
@@ -115,6 +120,7 @@ final class WorkflowPlan {
         false,
         null,
         new InputDefaults(List.of(), List.of()),
+        null,
         FixedValues.NONE,
         null,
         fault);

@@ -42,7 +42,7 @@ final class SignalRig {
   Command.AcceptMessage message(List<Command.Run> runs, RuleSignal... signals) {
     return new Command.AcceptMessage(
         client,
-        "m" + messages++,
+        "signal-" + messages++,
         1,
         null,
         null,

@@ -7,6 +7,7 @@ import io.distric.command.Command;
 import io.distric.command.KeyText;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.explain.Explainer;
 import io.distric.dsl.explain.Explanation;
 import io.distric.dsl.explain.ExplanationJson;
@@ -16,6 +17,7 @@ import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.verticle.service.MessageTrial;
+import io.distric.workflow.DeclaredKey;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +26,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the result of a trial as JSON. Used once. */
 final class TrialJson {
@@ -127,12 +130,28 @@ final class TrialJson {
   private void run(Command.Run run, boolean exists) {
     out.object().name("rule_id").text(run.ruleId()).name("workflow_id").text(run.workflow());
     out.name("exists").bool(exists);
-    out.optional("business_key", run.fields().text(TaggedFields.Field.BUSINESS_KEY));
+    out.optional("business_key", businessKey(run));
     String startsAt = run.fields().text(TaggedFields.Field.STARTS_AT);
     if (startsAt != null) {
       out.name("starts_at").time(Long.parseLong(startsAt));
     }
     out.name("input").raw(run.input()).endObject();
+  }
+
+  private @Nullable String businessKey(Command.Run run) {
+    String given = run.fields().text(TaggedFields.Field.BUSINESS_KEY);
+    if (given != null) {
+      return given;
+    }
+    DeclaredKey.Start start = new DeclaredKey.Start(run.input(), matches.payload(), trial.now());
+    return trial.catalog().model().workflows().stream()
+        .filter(workflow -> workflow.id().equals(run.workflow()) && workflow.key().isPresent())
+        .findFirst()
+        .map(
+            workflow ->
+                DeclaredKey.of(
+                    new WorkflowConstants(trial.catalog().model()).bind(workflow), start))
+        .orElse(null);
   }
 
   private void event(Matches.Emit emit) {

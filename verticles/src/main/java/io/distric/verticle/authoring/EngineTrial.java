@@ -143,22 +143,15 @@ final class EngineTrial {
    */
   private void signal(TrialSteps.Waiting waiting) throws UntestableException {
     String step = waiting.step().id();
-    Answer answer =
-        mocks
-            .next(waiting.workflow() + "." + step)
-            .or(() -> mocks.next(waiting.signal()))
-            .orElseThrow(
-                () ->
-                    new UntestableException(
-                        "'%s' waits for the signal '%s', which has no mock; add mock %s => …"
-                            .formatted(step, waiting.signal(), waiting.signal())));
+    Map.Entry<String, Answer> mocked = mockedSignal(waiting);
+    Answer answer = mocked.getValue();
     if (answer.fault().isEmpty()) {
       reports.add(
           report(
               now,
               new Command.SendSignal(
                   waiting.instance(),
-                  waiting.signal(),
+                  mocked.getKey(),
                   answer.result(),
                   "test",
                   null,
@@ -170,8 +163,30 @@ final class EngineTrial {
               ? "'%s' cannot time out, because it has no timeout; add one, or change the mock"
                   .formatted(step)
               : "the mock of the signal '%s' can only have the error \"timeout\""
-                  .formatted(waiting.signal()));
+                  .formatted(mocked.getKey()));
     }
+  }
+
+  /** Returns the name and the mock of the signal for a step. Prefers a mock with a result. */
+  private Map.Entry<String, Answer> mockedSignal(TrialSteps.Waiting waiting)
+      throws UntestableException {
+    String step = waiting.step().id();
+    Optional<Answer> own = mocks.next(waiting.workflow() + "." + step);
+    if (own.isPresent()) {
+      return Map.entry(waiting.signal(), own.get());
+    }
+    Map.Entry<String, Answer> found = null;
+    for (String name : waiting.step().signals()) {
+      if (found == null || found.getValue().fault().isPresent()) {
+        found = mocks.next(name).map(answer -> Map.entry(name, answer)).orElse(found);
+      }
+    }
+    if (found == null) {
+      throw new UntestableException(
+          "'%s' waits for the signal '%s', which has no mock; add mock %s => …"
+              .formatted(step, waiting.signal(), waiting.signal()));
+    }
+    return found;
   }
 
   private Command message() {

@@ -201,7 +201,7 @@ public final class Instances {
             RETRIES,
             "retry-" + ended.id(),
             null,
-            null,
+            ended.fields().text(Field.MESSAGE_KEY),
             null,
             input,
             0,

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The effects that a message would have.
  *
  * @param catalog the rules that were used
+ * @param now time of the message in milliseconds since the epoch
  * @param warnings warnings about the rules of the request
  * @param matches the matching rules and their effects
  * @param violations fields that violate the schema of the message
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record MessageTrial(
     ActiveCatalog catalog,
+    long now,
     List<Diagnostic> warnings,
     Matches matches,
     List<Violation> violations,

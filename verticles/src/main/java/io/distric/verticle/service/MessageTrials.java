@@ -156,7 +156,7 @@ public final class MessageTrials {
     }
     List<Explanation> explanations = request.explain() ? explain(request, catalog, now) : List.of();
     return new MessageTrial(
-        catalog, rules.warnings(), matches, violations, runs, refusal, explanations);
+        catalog, now, rules.warnings(), matches, violations, runs, refusal, explanations);
   }
 
   private List<Explanation> explain(Request request, ActiveCatalog catalog, long now)

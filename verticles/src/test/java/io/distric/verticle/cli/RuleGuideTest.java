@@ -52,6 +52,7 @@ final class RuleGuideTest {
   @CsvSource({
     "rules.md, 18",
     "expressions.md, 1",
+    "signals.md, 3",
     "workflows.md, 5",
     "endpoints.md, 2",
     "approvals.md, 1"

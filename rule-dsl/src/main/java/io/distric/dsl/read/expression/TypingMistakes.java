@@ -19,7 +19,8 @@ final class TypingMistakes {
   private static final List<String> CLAUSES =
       List.of("when", "except", "emit", "remove", "stop", "priority", "tags", "with", "after");
 
-  private static final List<String> EXPECTED = List.of("match", "no", "run", "emit", "workflow");
+  private static final List<String> EXPECTED =
+      List.of("match", "no", "run", "emit", "signal", "workflow");
 
   private TypingMistakes() {}
 

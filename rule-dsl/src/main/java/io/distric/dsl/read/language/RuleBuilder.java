@@ -4,7 +4,6 @@ import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.read.expression.ExpressionBuilder;
-import io.distric.dsl.read.expression.PathBuilder;
 import io.distric.dsl.read.mapping.CheckedMap;
 import io.distric.dsl.read.mapping.EffectReader;
 import io.distric.dsl.read.mapping.Keys;
@@ -134,29 +133,13 @@ final class RuleBuilder {
     };
   }
 
-  /** The name of the signal is the part after the last dot. */
   private Effect signal(DistricParser.RuleSignalContext tree) {
-    String workflow = parts.name(tree.qualified());
-    List<DistricParser.NameContext> names = tree.qualified().name();
-    String name = "";
-    if (tree.plainText() != null) {
-      name = parts.name(tree.plainText());
-    } else if (tree.name() != null) {
-      name = PathBuilder.name(tree.name());
-    } else if (!names.isEmpty()) {
-      name = PathBuilder.name(names.getLast());
-      workflow = workflow.substring(0, workflow.length() - name.length() - 1);
-    } else {
-      parts.report(
-          DiagnosticCode.CLAUSE_SYNTAX,
-          tree.getStart(),
-          "'signal' needs a workflow and a name",
-          "write signal order.shipped with { key: order_id }");
-    }
+    SignalName signal =
+        SignalName.of(parts, tree, parts.name(tree.qualified()), tree.qualified().name());
     CheckedMap with = parts.with(tree.with(), "signal", EffectReader.SIGNAL_OPTIONS);
     return new Effect.Signal(
-        workflow,
-        name,
+        signal.workflow(),
+        signal.name(),
         parts.entries(tree.map()),
         new ParameterReader(parts.context()).find(with, "key"),
         with.duration("keep"),

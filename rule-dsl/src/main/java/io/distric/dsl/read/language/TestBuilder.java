@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Converts the syntax tree of a test to the model. */
 record TestBuilder(ClauseParts parts, ClauseComments comments) {
@@ -97,11 +98,24 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
           new Expectation.Run(parts.name(it.plainName()), parts.entries(it.map()), parts.span(it));
       case DistricParser.ExpectEmitContext it ->
           new Expectation.Emit(parts.name(it.plainText()), parts.entries(it.map()), parts.span(it));
+      case DistricParser.ExpectSignalContext it -> signal(it);
       case DistricParser.ExpectEndedContext it -> ended(it);
       case DistricParser.ExpectHoldsContext it ->
           new Expectation.Holds(parts.expr(it.expr()), parts.span(it));
       default -> throw ExpressionBuilder.unknown("clause", tree);
     };
+  }
+
+  private Expectation signal(DistricParser.ExpectSignalContext tree) {
+    SignalName signal =
+        SignalName.of(parts, tree, parts.name(tree.plainName()), tree.plainName().name());
+    CheckedMap with = parts.with(tree.with(), "expect signal", Set.of("key"));
+    return new Expectation.Signal(
+        signal.workflow(),
+        signal.name(),
+        parts.entries(tree.map()),
+        new ParameterReader(parts.context()).find(with, "key"),
+        parts.span(tree));
   }
 
   private Expectation ended(DistricParser.ExpectEndedContext tree) {

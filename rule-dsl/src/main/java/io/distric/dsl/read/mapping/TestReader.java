@@ -20,7 +20,8 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
   static final Set<String> KEYS = Keys.joined(Keys.of("name"), Clause.keys(Clause.Parent.TEST));
   private static final Set<String> GIVEN = Keys.of("schema", "from", "message");
   private static final Set<String> MOCK = Keys.of("task", "result", "error");
-  private static final List<String> KINDS = List.of("match", "no_match", "run", "emit", "workflow");
+  private static final List<String> KINDS =
+      List.of("match", "no_match", "run", "emit", "signal", "workflow");
 
   Test test(CheckedMap section) {
     return new Test(
@@ -98,10 +99,20 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
       case "emit" ->
           only(node, "emit", "data")
               .map(s -> new Expectation.Emit(s.name("emit"), parameters.entries(s, "data"), span));
+      case "signal" -> only(node, "signal", "to", "payload", "key").map(this::signal);
       case "workflow" ->
           only(node, "workflow", "status", "output", "error", "ran", "not_run").map(this::ended);
       default -> Optional.of(new Expectation.Holds(conditions.condition(node), span));
     };
+  }
+
+  private Expectation signal(CheckedMap section) {
+    return new Expectation.Signal(
+        section.requiredName("to", "the expectation"),
+        section.name("signal"),
+        parameters.entries(section, "payload"),
+        parameters.find(section, "key"),
+        section.node().span());
   }
 
   private Expectation ended(CheckedMap section) {

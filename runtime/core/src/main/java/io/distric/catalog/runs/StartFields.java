@@ -35,11 +35,9 @@ final class StartFields {
     if (options.more().isEmpty()) {
       return fields;
     }
-    TaggedFields start = fields;
+    // Without a key of the rule, the limit applies to the key that the workflow declares.
     String key = KeyText.of(value(options, StartOptions.KEY));
-    if (key != null) {
-      start = start.with(Field.BUSINESS_KEY, key).with(Field.KEY_LIMIT, limit(options));
-    }
+    TaggedFields start = fields.with(Field.BUSINESS_KEY, key).with(Field.KEY_LIMIT, limit(options));
     long startsAt = startsAt(options, now);
     return startsAt > now ? start.with(Field.STARTS_AT, Long.toString(startsAt)) : start;
   }

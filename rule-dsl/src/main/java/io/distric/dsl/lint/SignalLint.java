@@ -1,0 +1,55 @@
+package io.distric.dsl.lint;
+
+import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.StartOptions;
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.source.DiagnosticCode;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Finds signals to workflows that rules or other workflows start only without a business key. */
+record SignalLint(Model model, Findings findings) {
+
+  void check() {
+    Set<String> withoutKey = withoutKey();
+    for (Rule rule : model.rules()) {
+      for (Effect effect : rule.effects()) {
+        if (effect instanceof Effect.Signal signal && withoutKey.contains(signal.workflow())) {
+          findings.add(
+              rule,
+              DiagnosticCode.RECEIVER_WITHOUT_KEY,
+              signal.span(),
+              "the signal '%s' finds no instance, because workflow '%s' is started without a business key"
+                  .formatted(signal.name(), signal.workflow()),
+              "add a key to the workflow, as in key input.id");
+        }
+      }
+    }
+  }
+
+  /** A workflow that nothing in the model starts can get its key from a request. */
+  private Set<String> withoutKey() {
+    Set<String> started = new HashSet<>();
+    Set<String> keyed = new HashSet<>();
+    for (Rule rule : model.rules()) {
+      for (Effect effect : rule.effects()) {
+        if (effect instanceof Effect.Run run) {
+          (run.options().find(StartOptions.KEY).isPresent() ? keyed : started).add(run.workflow());
+        }
+      }
+    }
+    for (Workflow workflow : model.workflows()) {
+      workflow.key().ifPresent(_ -> keyed.add(workflow.id()));
+      for (Step step : workflow.allSteps()) {
+        if (step instanceof Step.Child child) {
+          started.add(child.workflow());
+        }
+      }
+    }
+    started.removeAll(keyed);
+    return started;
+  }
+}
