@@ -121,6 +121,22 @@ evaluate:
   # replaced longer ago than this.
   stalenessMax: 1s
 
+# Time windows, and messages that are kept for explanations. The memory limits of the leader of the log `facts` apply to all coordinators.
+facts:
+  # Memory for the keys of all windows. If it is full, the keys of the largest window that were
+  # counted least recently are dropped.
+  windowBytesMax: 30%
+  # Memory for the ids of counted messages, by which a repeated message counts once. If it is full,
+  # the client with the most ids loses its oldest ones. Ids are kept for at most
+  # `coordinate.dedupWindow`.
+  idBytesMax: 5%
+  # Memory for the latest messages that used a window or got a reply; 0 keeps none. They are kept
+  # for at most `journal.retention`.
+  keptBytesMax: 5%
+  # Windows count a record of Kafka at its own time if it is at most this old. An older record is
+  # not counted, and its windows contain only itself.
+  latenessMax: 24h
+
 # Partitions of the workflow engine and their limits.
 coordinate:
   # Number of partitions, each with its own replicated log; cannot be changed after the first start

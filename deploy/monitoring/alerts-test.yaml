@@ -129,3 +129,21 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, source: mqtt}
             exp_annotations: {summary: "messages from mqtt with QoS 0 were dropped"}
+  - interval: 1m
+    input_series:
+      - {series: 'distric_window_bytes{instance="a"}', values: '500 950x10'}
+      - {series: 'distric_window_limit_bytes{instance="a"}', values: '1000x11'}
+      - {series: 'distric_window_evicted_total{instance="a"}', values: '0x8 7 7 7'}
+    alert_rule_test:
+      - eval_time: 7m
+        alertname: DistricWindowMemoryLow
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "time windows use more than 90 % of facts.windowBytesMax"}
+      - eval_time: 7m
+        alertname: DistricWindowsDropKeys
+      - eval_time: 10m
+        alertname: DistricWindowsDropKeys
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: "time windows drop keys, so that some counts are too low"}

@@ -100,6 +100,18 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "messages from {{ $labels.source }} with QoS 0 were dropped"
+      - alert: DistricWindowMemoryLow
+        expr: max(distric_window_bytes) > 0.9 * max(distric_window_limit_bytes)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "time windows use more than 90 % of facts.windowBytesMax"
+      - alert: DistricWindowsDropKeys
+        expr: max(increase(distric_window_evicted_total[10m])) > 0
+        for: 0m
+        labels: {severity: critical}
+        annotations:
+          summary: "time windows drop keys, so that some counts are too low"
       - alert: DistricLogOutputLost
         expr: increase(distric_log_dropped_total[10m]) > 0
         for: 0m

@@ -31,6 +31,7 @@ record DependencyRules(String root) {
     "access",
     "catalog",
     "workflow",
+    "facts",
     "placement",
     "membership",
     "partition",

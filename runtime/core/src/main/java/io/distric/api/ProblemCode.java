@@ -340,6 +340,17 @@ public enum ProblemCode implements ProblemKind {
       "The key does not have a role that the request needs. Ask an administrator for a key with it;"
           + " see distric token create."),
   TOKEN_NOT_FOUND(5017, 404, "No such key", "No access key has this id; see distric token list."),
+  FACTS_UNAVAILABLE(
+      5020,
+      503,
+      "Windows cannot be reached",
+      "The replicated log facts, which holds windows and live tables, has no leader, or the clock"
+          + " of the coordinator is wrong. Nothing was counted or decided. See distric doctor."),
+  WINDOW_NOT_FOUND(
+      5021,
+      404,
+      "No such window",
+      "The active catalog has no window with this name. The detail lists its windows."),
   USAGE(
       7001,
       400,

@@ -11,6 +11,7 @@ import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.window.Facts;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -38,7 +39,8 @@ public final class MessageExplainer {
   private SoftReference<@Nullable VersionExplainer> last = new SoftReference<>(null);
 
   /** Explains with one version. {@code shadows} are the rules whose matches have no effects. */
-  private record VersionExplainer(long version, Explainer explainer, Set<String> shadows) {}
+  private record VersionExplainer(
+      long version, Explainer explainer, Set<String> shadows, boolean hasWindows) {}
 
   MessageExplainer(
       Supplier<CatalogView> views,
@@ -78,11 +80,15 @@ public final class MessageExplainer {
    *
    * @param accepted event of its acceptance
    * @param kept stored message
+   * @param facts the values that the rules saw; empty if none are stored
    * @param rule rule to explain; empty for all rules
    * @throws MalformedMessage if the message exceeds the current limits
    */
   public Explained explain(
-      Event.MessageAccepted accepted, Event.KeptMessage kept, Optional<String> rule)
+      Event.MessageAccepted accepted,
+      Event.KeptMessage kept,
+      Optional<Facts> facts,
+      Optional<String> rule)
       throws MalformedMessage {
     lock.lock();
     try {
@@ -91,25 +97,28 @@ public final class MessageExplainer {
       byte[] message = asSent(kept);
       List<Explanation> rules =
           rule.isEmpty()
-              ? used.explainer.all(message, kept.receivedAt(), kept.type())
-              : one(used.explainer, rule.get(), message, kept);
+              ? used.explainer.all(
+                  message, kept.receivedAt(), kept.type(), facts.orElse(Facts.NONE))
+              : one(used.explainer, rule.get(), message, kept, facts.orElse(Facts.NONE));
       boolean agrees = agrees(accepted.matched(), rules, used.shadows, rule);
+      List<String> notes = notes(accepted, kept, used.version, agrees);
+      if (used.hasWindows && facts.isEmpty()) {
+        notes.add(
+            "no values of windows are stored for this message: it used none, or they were deleted"
+                + " (see facts.keptBytesMax)");
+      }
       return new Explained(
-          used.version,
-          used.version == accepted.catalogVersion(),
-          rules,
-          agrees,
-          notes(accepted, kept, used.version, agrees));
+          used.version, used.version == accepted.catalogVersion(), rules, agrees, notes);
     } finally {
       lock.unlock();
     }
   }
 
   private static List<Explanation> one(
-      Explainer explainer, String rule, byte[] message, Event.KeptMessage kept)
+      Explainer explainer, String rule, byte[] message, Event.KeptMessage kept, Facts facts)
       throws MalformedMessage {
     return explainer.contains(rule)
-        ? List.of(explainer.one(rule, message, kept.receivedAt(), kept.type()))
+        ? List.of(explainer.one(rule, message, kept.receivedAt(), kept.type(), facts))
         : List.of();
   }
 
@@ -191,6 +200,7 @@ public final class MessageExplainer {
   private VersionExplainer create(long version, Model model, Matcher matcher) {
     Set<String> shadows = new HashSet<>();
     model.rules().stream().filter(Rule::shadow).map(Rule::id).forEach(shadows::add);
-    return new VersionExplainer(version, new Explainer(model, matcher, dialects), shadows);
+    return new VersionExplainer(
+        version, new Explainer(model, matcher, dialects), shadows, !matcher.windows().isEmpty());
   }
 }

@@ -127,6 +127,8 @@ public enum EngineFeature {
   /** Expressions read messages and results with more than 512 levels, instead of missing values. */
   DEEP_VALUES(6),
 
+  /** The cluster can have the replicated log {@code facts}. */
+  FACTS_LOG(6),
   /** The catalog stores large tables and lists in several parts. */
   LARGE_CATALOG_ITEMS(6),
 

@@ -10,6 +10,7 @@ import java.util.Map;
  * @param ports section {@code ports}
  * @param ingest section {@code ingest}
  * @param evaluate section {@code evaluate}
+ * @param facts section {@code facts}
  * @param coordinate section {@code coordinate}
  * @param execute section {@code execute}
  * @param secrets section {@code secrets}
@@ -34,6 +35,7 @@ public record NodeConfig(
     PortsConfig ports,
     IngestConfig ingest,
     EvaluateConfig evaluate,
+    FactsConfig facts,
     CoordinateConfig coordinate,
     ExecuteConfig execute,
     SecretsConfig secrets,
@@ -65,6 +67,7 @@ public record NodeConfig(
         other,
         ingest,
         evaluate,
+        facts,
         coordinate,
         execute,
         secrets,

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param context source, time and headers of the message; null if it has none
  * @param fixedId whether {@code idempotencyKey} is the id even if the payload has a {@code
  *     message_id}, which is then an ordinary field
+ * @param recordTime time of the record of a source as ISO 8601, at which windows count the message;
+ *     null: they use the time of receipt
  */
 public record InboundMessage(
     long correlation,
@@ -40,7 +42,42 @@ public record InboundMessage(
     TaggedFields start,
     Format format,
     @Nullable MessageContext context,
-    boolean fixedId) {
+    boolean fixedId,
+    @Nullable String recordTime) {
+
+  /** Creates a message that has no time of its own. */
+  public InboundMessage(
+      long correlation,
+      String client,
+      @Nullable String idempotencyKey,
+      @Nullable String type,
+      @Nullable String key,
+      @Nullable String sender,
+      byte[] bytes,
+      int offset,
+      int length,
+      @Nullable String workflow,
+      TaggedFields start,
+      Format format,
+      @Nullable MessageContext context,
+      boolean fixedId) {
+    this(
+        correlation,
+        client,
+        idempotencyKey,
+        type,
+        key,
+        sender,
+        bytes,
+        offset,
+        length,
+        workflow,
+        start,
+        format,
+        context,
+        fixedId,
+        null);
+  }
 
   /** Formats of payloads. */
   public enum Format {
@@ -67,7 +104,28 @@ public record InboundMessage(
         start,
         Format.JSON,
         context,
-        fixedId);
+        fixedId,
+        recordTime);
+  }
+
+  /** Returns a copy that has an id if its payload has none. */
+  public InboundMessage withId(String id) {
+    return new InboundMessage(
+        correlation,
+        client,
+        id,
+        type,
+        key,
+        sender,
+        bytes,
+        offset,
+        length,
+        workflow,
+        start,
+        format,
+        context,
+        fixedId,
+        recordTime);
   }
 
   /** Returns a reference to the span of the message, or null if the message is not traced. */

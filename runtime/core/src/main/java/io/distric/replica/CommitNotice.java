@@ -43,6 +43,11 @@ final class CommitNotice {
 
   private void send() {
     waiting.set(false);
+    sendNow();
+  }
+
+  /** Informs the followers, unless a later entry is on its way to them. */
+  void sendNow() {
     RaftServer.Division open = division.get();
     try {
       if (open != null

@@ -64,31 +64,42 @@ final class GroupFolders {
     Set<String> known = known(dir);
     requireSame(known, new TreeSet<>(groups.stream().map(this::line).toList()));
     for (String group : groups) {
-      Path folder = dir.resolve(id(group).toString());
-      boolean formatted = TermFile.exists(folder);
-      if (known.contains(line(group)) && !formatted) {
-        throw new IOException(
-            ("replicated log '%s' had data in '%s', but its folder '%s' or the metadata in it is"
-                 + " missing. On a single node, restore a backup of the data folder, or start with"
-                 + " an empty one, which loses all data. A member of a cluster needs a new, empty"
-                 + " data folder: it then copies the data from the other members")
-                .formatted(group, dir, folder.getFileName()));
-      }
-      // A crash has interrupted the creation of the group.
-      if (!formatted && Files.exists(folder)) {
-        delete(folder);
-      }
-      if (formatted) {
-        InstalledSnapshot.recover(folder);
-        TermFile.repair(folder, local);
-        MetadataCheck.repairMembers(folder);
-      }
-      for (LogSegment segment : LogSegment.of(folder)) {
-        longestEntry = Math.max(longestEntry, segment.longestEntry());
-        if (segment.open()) {
-          TornTail.repair(segment, local.alone())
-              .ifPresent(damage -> damages.putIfAbsent(group, damage));
-        }
+      repair(group, known);
+    }
+  }
+
+  /**
+   * Repairs the folder of a group that is added. A crash can have interrupted an earlier attempt.
+   */
+  void prepareAdded(String group) throws IOException {
+    repair(group, known(dir));
+  }
+
+  private void repair(String group, Set<String> known) throws IOException {
+    Path folder = dir.resolve(id(group).toString());
+    boolean formatted = TermFile.exists(folder);
+    if (known.contains(line(group)) && !formatted) {
+      throw new IOException(
+          ("replicated log '%s' had data in '%s', but its folder '%s' or the metadata in it is"
+                  + " missing. On a single node, restore a backup of the data folder, or start with"
+                  + " an empty one, which loses all data. A member of a cluster needs a new, empty"
+                  + " data folder: it then copies the data from the other members")
+              .formatted(group, dir, folder.getFileName()));
+    }
+    // A crash has interrupted the creation of the group.
+    if (!formatted && Files.exists(folder)) {
+      delete(folder);
+    }
+    if (formatted) {
+      InstalledSnapshot.recover(folder);
+      TermFile.repair(folder, local);
+      MetadataCheck.repairMembers(folder);
+    }
+    for (LogSegment segment : LogSegment.of(folder)) {
+      longestEntry = Math.max(longestEntry, segment.longestEntry());
+      if (segment.open()) {
+        TornTail.repair(segment, local.alone())
+            .ifPresent(damage -> damages.putIfAbsent(group, damage));
       }
     }
   }

@@ -49,6 +49,14 @@ public interface LogMachine {
     return "";
   }
 
+  /**
+   * Whether clients wait for the results of entries that followers have sent. The leader then tells
+   * the followers at once that such an entry is committed, at the cost of an empty entry.
+   */
+  default boolean followersWait() {
+    return false;
+  }
+
   /** An entry needs a newer release. Skipping it would not help. */
   final class NewerDataException extends RuntimeException {
     private static final long serialVersionUID = 1L;

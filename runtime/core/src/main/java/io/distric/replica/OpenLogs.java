@@ -13,8 +13,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -60,7 +62,7 @@ final class OpenLogs {
   private final MetadataCheck metadata = new MetadataCheck();
   private final GroupFolders folders;
   private final ClientId client = ClientId.randomId();
-  private final Map<String, RatisGroup> groups = new LinkedHashMap<>();
+  private final Map<String, RatisGroup> groups = new ConcurrentSkipListMap<>();
   private final Map<RaftGroupId, ReplicatedMachine> machines = new ConcurrentHashMap<>();
   private final List<ExecutorService> submitters = new ArrayList<>();
   private final RaftServer server;
@@ -145,15 +147,22 @@ final class OpenLogs {
               .formatted(local.dir(), causes(failed)),
           failed);
     }
-    Map<RaftGroupId, RatisGroup> open = new HashMap<>();
     for (GroupSpec spec : specs) {
-      RaftGroupId id = RaftGroupId.valueOf(folders.id(spec.name()));
-      open.put(id, start(spec, id));
+      start(spec);
     }
+    serve();
+  }
+
+  /** Accepts the requests of other members for all logs that have started. */
+  void serve() {
+    Map<RaftGroupId, RatisGroup> open = new HashMap<>();
+    groups.forEach((name, group) -> open.put(RaftGroupId.valueOf(folders.id(name)), group));
     guard.serve(open);
   }
 
-  private RatisGroup start(GroupSpec spec, RaftGroupId id) throws IOException {
+  /** Opens a log in the running server. {@link #serve} must follow. */
+  void start(GroupSpec spec) throws IOException {
+    RaftGroupId id = RaftGroupId.valueOf(folders.id(spec.name()));
     ExecutorService submitter =
         Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("replica-submit-" + spec.name()).daemon().factory());
@@ -162,9 +171,8 @@ final class OpenLogs {
         new RatisGroup(
             spec, id, server, client, config, proposalTimeout, submitter, snapshots, relay);
     machines.put(id, group.machine());
-    add(RaftGroup.valueOf(id, peers()), spec.name());
+    add(RaftGroup.valueOf(id, peers(spec.name())), spec.name());
     groups.put(spec.name(), group);
-    return group;
   }
 
   private void add(RaftGroup group, String name) throws IOException {
@@ -185,7 +193,11 @@ final class OpenLogs {
   }
 
   /** The members of a new log. An existing log contains its members. */
-  private List<RaftPeer> peers() {
+  private List<RaftPeer> peers(String log) throws IOException {
+    Optional<List<Member>> first = FirstMembers.read(local.dir(), log);
+    if (first.isPresent()) {
+      return first.get().stream().map(Member::peer).toList();
+    }
     return local.start() == LocalMember.Start.JOIN
         ? List.of()
         : List.of(new Member(local.nodeId(), address()).peer());

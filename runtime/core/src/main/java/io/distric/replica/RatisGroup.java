@@ -57,6 +57,8 @@ final class RatisGroup {
   private final RatisMembers members;
   private final LeaderTransfer transfer;
   private final LaggingMembers lagging;
+  private final CommitNotice notice;
+  private final boolean followersWait;
   private volatile boolean purgeWanted;
   private volatile CompletableFuture<Void> membersChange = CompletableFuture.completedFuture(null);
 
@@ -97,8 +99,8 @@ final class RatisGroup {
         new LaggingMembers(
             name, this::division, () -> !membersChange.isDone(), 2 * config.freeSpaceMin());
     machine.delayDeletion(lagging::deletable);
-    // The notice registers itself with the machine.
-    var _ = new CommitNotice(this::division, machine, this::writeEmpty);
+    this.followersWait = spec.machine().followersWait();
+    this.notice = new CommitNotice(this::division, machine, this::writeEmpty);
     policy.onDue(
         () -> {
           var _ = takeSnapshot();
@@ -190,13 +192,16 @@ final class RatisGroup {
               "node '" + server.getId() + "' does not lead replicated log '" + name + "'"));
     }
     ClientId sender = ClientId.valueOf(ByteString.copyFrom(entry.client()));
-    return write(sender, entry.call(), entry.bytes())
-        .exceptionallyCompose(
-            error ->
-                CompletableFuture.failedFuture(
-                    cause(error) instanceof NotLeadingException refused
-                        ? refused
-                        : new OutcomeUnknownException(String.valueOf(cause(error)), error)));
+    CompletableFuture<Void> written = write(sender, entry.call(), entry.bytes());
+    if (followersWait && entry.bytes().length > 0) {
+      var _ = written.thenRun(notice::sendNow);
+    }
+    return written.exceptionallyCompose(
+        error ->
+            CompletableFuture.failedFuture(
+                cause(error) instanceof NotLeadingException refused
+                    ? refused
+                    : new OutcomeUnknownException(String.valueOf(cause(error)), error)));
   }
 
   private EntryTooLargeException tooLarge(byte[] entry) {

@@ -9,6 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +38,8 @@ public final class Replicas implements AutoCloseable {
   private static final int HANG_ELECTION_TIMEOUTS = 3;
 
   private final ReplicaConfig config;
-  private final Map<String, SupervisedGroup> groups = new LinkedHashMap<>();
+  private final LocalMember local;
+  private final Peers peers;
   private final ScheduledExecutorService snapshots = thread("replica-snapshots");
 
   /** A thread of its own, because it can take long to write a snapshot. */
@@ -46,6 +49,9 @@ public final class Replicas implements AutoCloseable {
   private final AtomicBoolean accepting;
   private volatile Supplier<String> refusal = () -> "";
 
+  /** Replaced by a copy when a log is added. */
+  private volatile Map<String, SupervisedGroup> groups = Map.of();
+
   private Replicas(
       ReplicaConfig config,
       LocalMember local,
@@ -54,21 +60,27 @@ public final class Replicas implements AutoCloseable {
       Supplier<String> folderFault,
       Peers peers) {
     this.config = config;
+    this.local = local;
+    this.peers = peers;
     accepting = new AtomicBoolean(local.start() != LocalMember.Start.CREATE);
     supervisor =
         new Supervisor(config, local, specs, proposalTimeout, folderFault, snapshots, peers);
+    specs.forEach(this::list);
+  }
+
+  private void list(GroupSpec spec) {
     Duration hang = config.electionTimeoutMax().multipliedBy(HANG_ELECTION_TIMEOUTS);
-    for (GroupSpec spec : specs) {
-      groups.put(
-          spec.name(),
-          new SupervisedGroup(
-              spec.name(),
-              List.of(local.nodeId()),
-              supervisor,
-              this::refusal,
-              peers,
-              new HangingWrites(spec.name(), hang)));
-    }
+    Map<String, SupervisedGroup> more = new LinkedHashMap<>(groups);
+    more.put(
+        spec.name(),
+        new SupervisedGroup(
+            spec.name(),
+            List.of(local.nodeId()),
+            supervisor,
+            this::refusal,
+            peers,
+            new HangingWrites(spec.name(), hang)));
+    groups = more;
   }
 
   private static ScheduledExecutorService thread(String name) {
@@ -127,6 +139,30 @@ public final class Replicas implements AutoCloseable {
             this::checkLogs, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
+  /**
+   * Creates a further log while the others run. Later starts must open it with the others.
+   *
+   * @param firstMembers the same list on all of them; empty if this node is not among them, so that
+   *     the leader has to add it
+   * @throws IOException if the log was not created; the call can be repeated
+   */
+  public void add(GroupSpec spec, List<Member> firstMembers)
+      throws IOException, InterruptedException {
+    Callable<Boolean> adding =
+        () -> {
+          if (!groups.containsKey(spec.name())) {
+            supervisor.add(spec, firstMembers);
+            list(spec);
+          }
+          return true;
+        };
+    try {
+      watch.submit(adding).get();
+    } catch (ExecutionException failed) {
+      throw new IOException(String.valueOf(failed.getCause()), failed);
+    }
+  }
+
   /** Writes the snapshots that are due, and does other regular work of the logs. */
   private void tick() {
     OpenLogs logs = supervisor.logs();
@@ -170,6 +206,11 @@ public final class Replicas implements AutoCloseable {
           "there is no replicated log '" + name + "', only " + groups.keySet());
     }
     return group;
+  }
+
+  /** Returns a group, or nothing if this node does not have it yet. */
+  public Optional<SupervisedGroup> find(String name) {
+    return Optional.ofNullable(groups.get(name));
   }
 
   /** The groups, in the order in which they were given. */

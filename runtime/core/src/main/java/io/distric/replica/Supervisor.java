@@ -4,6 +4,7 @@ import io.distric.config.ReplicaConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -84,7 +85,7 @@ final class Supervisor {
       Peers peers) {
     this.config = config;
     this.local = local;
-    this.specs = List.copyOf(specs);
+    this.specs = new ArrayList<>(specs);
     this.proposalTimeout = proposalTimeout;
     this.folderFault = folderFault;
     this.snapshots = snapshots;
@@ -134,6 +135,32 @@ final class Supervisor {
     port = opening.port();
     address = opening.address();
     logs = opening;
+  }
+
+  /**
+   * Creates a further log, see {@link Replicas#add}.
+   *
+   * @throws IOException if the log was not stored, so that the call can be repeated
+   */
+  void add(GroupSpec spec, List<Member> firstMembers) throws IOException {
+    OpenLogs open = logs;
+    if (open == null || !stopped.isEmpty()) {
+      throw new IOException("the replicated logs do not run: " + stopped);
+    }
+    folders.prepareAdded(spec.name());
+    FirstMembers.write(local.dir(), spec.name(), firstMembers);
+    try {
+      open.start(spec);
+      folders.remember(List.of(spec.name()));
+    } catch (IOException | RuntimeException failed) {
+      // The server may have a part of the log, and would refuse the next attempt.
+      stop(
+          Fault.ofEnvironment(
+              "replicated log '%s' was not created: %s".formatted(spec.name(), failed)));
+      throw failed;
+    }
+    specs.add(spec);
+    open.serve();
   }
 
   /** Opens the logs with the same port as before, unless another process uses it. */

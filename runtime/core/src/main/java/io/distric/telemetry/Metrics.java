@@ -54,6 +54,33 @@ public final class Metrics {
   /** Counter: matches of rules. */
   public static final String RULE_MATCHES = "distric.rule.matches";
 
+  /** Gauge: keys in all time windows. */
+  public static final String WINDOW_KEYS = "distric.window.keys";
+
+  /** Gauge: memory of the keys of all time windows. */
+  public static final String WINDOW_BYTES = "distric.window.bytes";
+
+  /** Gauge: limit for the memory of time windows; 0 until the cluster uses them. */
+  public static final String WINDOW_BYTES_LIMIT = "distric.window.limit.bytes";
+
+  /** Counter: keys that time windows have dropped because their memory was full. */
+  public static final String WINDOW_EVICTED = "distric.window.evicted";
+
+  /** Gauge: memory of the ids by which time windows recognize repeated messages. */
+  public static final String WINDOW_ID_BYTES = "distric.window.ids.bytes";
+
+  /** Counter: ids that time windows have forgotten early because their memory was full. */
+  public static final String WINDOW_IDS_DROPPED = "distric.window.ids.dropped";
+
+  /** Counter: records of Kafka that were too old to be counted in time windows. */
+  public static final String WINDOW_LATE = "distric.window.late";
+
+  /** Gauge: memory of the kept messages that used a window or got a reply. */
+  public static final String KEPT_BYTES = "distric.kept.bytes";
+
+  /** Counter: messages that were not kept, because they were too large or the log was too slow. */
+  public static final String KEPT_LOST = "distric.kept.lost";
+
   /** Gauge: messages and task results that wait to be stored, by tag {@link #PARTITION}. */
   public static final String COORDINATE_QUEUE = "distric.coordinate.queue";
 

@@ -14,6 +14,7 @@ import io.distric.verticle.http.BlockingReads;
 import io.distric.verticle.http.Call;
 import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.Routes;
+import io.distric.verticle.service.FactsReads;
 import io.distric.verticle.service.MessageTrials;
 import io.distric.verticle.service.VersionDifferences;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -45,7 +46,8 @@ public final class CatalogRoutes implements Routes {
    * @param config configuration of the node
    * @param registry metrics of the node
    */
-  public CatalogRoutes(CatalogService service, NodeConfig config, MeterRegistry registry) {
+  public CatalogRoutes(
+      CatalogService service, FactsReads facts, NodeConfig config, MeterRegistry registry) {
     this.service = service;
     this.writes = new CatalogWrites(service);
     this.reads = new BlockingReads(config.http().readsInflightMax());
@@ -54,7 +56,7 @@ public final class CatalogRoutes implements Routes {
     this.budget = new UploadBudget(config.catalog().uploadBytesMax().bytes(), registry);
     this.trials =
         new TrialRoute(
-            new MessageTrials(service.reference(), config, InstantSource.system()),
+            new MessageTrials(service.reference(), facts, config, InstantSource.system()),
             config.ingest().messageBytesMax(),
             reads);
   }

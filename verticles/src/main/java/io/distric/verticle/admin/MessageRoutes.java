@@ -10,6 +10,10 @@ import io.distric.codec.JsonText;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.explain.ExplanationJson;
 import io.distric.dsl.match.MalformedMessage;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.window.Facts;
+import io.distric.dsl.window.LiveRows;
+import io.distric.facts.KeptMessage;
 import io.distric.protocol.Refusals;
 import io.distric.storage.HistoryStore;
 import io.distric.verticle.RefusedException;
@@ -17,10 +21,13 @@ import io.distric.verticle.http.BlockingReads;
 import io.distric.verticle.http.Call;
 import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.Routes;
+import io.distric.verticle.service.FactsReads;
 import io.distric.verticle.service.PartitionGateway;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,9 +41,13 @@ public final class MessageRoutes implements Routes {
 
   private static final int NEAR_MISSES_MAX = 20;
 
+  /** After this time, the values of a message are stored if it has any. */
+  private static final long KEPT_WITHIN_MILLIS = 2000;
+
   private final PartitionGateway gateway;
   private final HistoryStore history;
   private final UnmatchedMessages unmatched;
+  private final FactsReads facts;
   private final MessageExplainer explainer;
   private final NodeConfig config;
   private final BlockingReads reads;
@@ -47,6 +58,7 @@ public final class MessageRoutes implements Routes {
    * @param gateway confirms that a message is missing
    * @param history stored messages
    * @param unmatched last messages without an effect
+   * @param facts has the messages that used a window or got a reply
    * @param explainer explains messages with the rules of the catalog
    * @param config configuration of the node
    */
@@ -54,11 +66,13 @@ public final class MessageRoutes implements Routes {
       PartitionGateway gateway,
       HistoryStore history,
       UnmatchedMessages unmatched,
+      FactsReads facts,
       MessageExplainer explainer,
       NodeConfig config) {
     this.gateway = gateway;
     this.history = history;
     this.unmatched = unmatched;
+    this.facts = facts;
     this.explainer = explainer;
     this.config = config;
     this.reads = new BlockingReads(config.http().readsInflightMax());
@@ -91,6 +105,9 @@ public final class MessageRoutes implements Routes {
     // Also if another client has used the id, because this node may lack the preferred message.
     Optional<Problem> unconfirmed = gateway.catchUp().join();
     found = newest(id, preferred);
+    if (found.isEmpty() && unconfirmed.isEmpty()) {
+      found = facts.await(id, preferred).map(MessageRoutes::asEvent);
+    }
     if (found.isEmpty() && client == null) {
       found = newest(id, null);
     }
@@ -101,21 +118,45 @@ public final class MessageRoutes implements Routes {
       throws IOException {
     return Stream.concat(history.message(id, client).stream(), unmatched.find(id).stream())
         .filter(message -> client == null || client.equals(message.client()))
-        .max(Comparator.comparingLong(Event.MessageAccepted::time));
+        .max(Comparator.comparingLong(Event.MessageAccepted::time))
+        .or(() -> facts.find(id, client).map(MessageRoutes::asEvent));
+  }
+
+  private static Event.MessageAccepted asEvent(KeptMessage message) {
+    return new Event.MessageAccepted(
+        message.receivedAt(),
+        message.id(),
+        message.client(),
+        message.catalogVersion(),
+        message.matched(),
+        List.of(),
+        new Event.KeptMessage(
+            message.type(), message.receivedAt(), message.payload(), message.changes()));
+  }
+
+  /** Returns the values of windows and the reply of a message. */
+  private Optional<KeptMessage> decision(Event.MessageAccepted accepted) {
+    return InstantSource.system().millis() - accepted.time() < KEPT_WITHIN_MILLIS
+        ? facts.await(accepted.messageId(), accepted.client())
+        : facts.find(accepted.messageId(), accepted.client());
   }
 
   private JsonText explain(Event.MessageAccepted accepted, Optional<String> rule, boolean all)
       throws IOException {
     Event.KeptMessage kept = Objects.requireNonNull(accepted.message(), "history keeps messages");
     try {
-      Explained explained = explainer.explain(accepted, kept, rule);
+      Optional<KeptMessage> decision = decision(accepted);
+      Optional<Facts> used = decision.map(it -> new Facts(it.windows(), LiveRows.NONE));
+      Explained explained = explainer.explain(accepted, kept, used, rule);
       if (explained.rules().isEmpty() && rule.isPresent()) {
         throw new RefusedException(
             ProblemCode.ITEM_NOT_FOUND.problem(
                 "catalog version %d has no rule '%s'"
                     .formatted(explained.catalogVersion(), rule.get())));
       }
-      return json(accepted, kept, explained, all || rule.isPresent());
+      JsonText out = json(accepted, kept, explained, all || rule.isPresent());
+      decision.ifPresent(it -> add(out, it));
+      return out.endObject();
     } catch (MalformedMessage e) {
       throw new RefusedException(Refusals.of(e));
     }
@@ -142,7 +183,15 @@ public final class MessageRoutes implements Routes {
             ? ExplanationJson.text(explained.rules())
             : ExplanationJson.brief(explained.rules(), NEAR_MISSES_MAX);
     out.name("explain").raw(explanation.getBytes(StandardCharsets.UTF_8));
-    return out.endObject();
+    return out;
+  }
+
+  private static void add(JsonText out, KeptMessage decision) {
+    out.name("windows").raw(Json.write(decision.windows()));
+    byte[] reply = decision.reply();
+    if (reply != null) {
+      out.name("reply").raw(reply);
+    }
   }
 
   private Problem notKept(String id) {
@@ -153,7 +202,8 @@ public final class MessageRoutes implements Routes {
     String unmatched =
         config.ingest().journal().equals("all")
             ? ""
-            : ", or it had no effect (see ingest.journal and ingest.unmatchedBytesMax)";
+            : ", or it had no effect (see ingest.journal, ingest.unmatchedBytesMax and"
+                  + " facts.keptBytesMax)";
     return ProblemCode.MESSAGE_NOT_KEPT.problem(
         ("message '%s' is not stored: it was not accepted, or it was deleted (see journal.retention"
                 + " and journal.retentionBytes)%s")

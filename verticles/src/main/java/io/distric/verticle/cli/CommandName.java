@@ -24,6 +24,7 @@ import io.distric.verticle.cli.client.MessageCommand;
 import io.distric.verticle.cli.client.SourceCommand;
 import io.distric.verticle.cli.client.TokenCommand;
 import io.distric.verticle.cli.client.WebhookCommand;
+import io.distric.verticle.cli.client.WindowCommand;
 import io.distric.verticle.cli.client.WorkCommand;
 import io.distric.verticle.cli.client.WorkflowCommand;
 import io.distric.verticle.cli.demo.DemoCommand;
@@ -81,6 +82,7 @@ enum CommandName {
   APPROVAL("Catalog", "let a second person approve each change", ApprovalCommand::new),
   EMERGENCY("Catalog", "disable rules or roll back without approval", EmergencyCommand::new),
   MESSAGE("Messages", "send messages and print events", MessageCommand::new),
+  WINDOW("Messages", "show the values of a time window", WindowCommand::new),
   SOURCE("Messages", "show sources such as Kafka, and refused records", SourceCommand::new),
   WORKFLOW("Work", "start, show and watch workflows", WorkflowCommand::new),
   INSTANCE("Work", "list, cancel, retry and signal workflow instances", WorkCommand::instances),

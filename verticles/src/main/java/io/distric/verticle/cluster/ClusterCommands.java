@@ -7,6 +7,7 @@ import io.distric.protocol.MemberChange;
 import io.distric.protocol.MemberChange.Action;
 import io.distric.replica.ReplicaGroup;
 import io.distric.verticle.FailureText;
+import io.distric.verticle.data.Partitions;
 import io.distric.verticle.link.PeerStatus;
 import java.util.Comparator;
 import java.util.List;
@@ -136,7 +137,7 @@ public final class ClusterCommands implements MemberCommands {
   private List<String> leftBehind(String node) {
     WorkerLists workers = cluster.link().workers();
     return groupsOf(node).stream()
-        .filter(group -> !group.equals("catalog"))
+        .filter(Partitions::isGroup)
         .flatMap(group -> workers.leftBehind(leader(group), node).stream())
         .distinct()
         .toList();

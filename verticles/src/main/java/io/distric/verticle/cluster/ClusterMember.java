@@ -2,6 +2,7 @@ package io.distric.verticle.cluster;
 
 import io.distric.api.NodeResources;
 import io.distric.config.NodeConfig;
+import io.distric.facts.FactsMachine;
 import io.distric.protocol.JournalPart;
 import io.distric.protocol.MemberChange;
 import io.distric.replica.Member;
@@ -57,6 +58,7 @@ public final class ClusterMember implements LocalCoordinator {
 
   private final List<Supplier<Map<String, String>>> pausing = new CopyOnWriteArrayList<>();
   private volatile boolean draining;
+  private volatile boolean joinsFacts;
   private volatile boolean stopping;
   private volatile Supplier<List<PeerStatus>> others = List::of;
   private volatile String address = "";
@@ -120,7 +122,7 @@ public final class ClusterMember implements LocalCoordinator {
         (open != null || hadLogs) && identity.membership().hasData() ? identity.clusterId() : "",
         identity.clusterId(),
         open == null ? "" : open.address(),
-        identity.membership().hasData() ? List.of() : joining(open),
+        identity.membership().hasData() ? joiningLater(open) : joining(open),
         open == null ? Map.of() : led(open),
         avoidsLeading(),
         address,
@@ -177,12 +179,41 @@ public final class ClusterMember implements LocalCoordinator {
    */
   private List<String> joining(@Nullable Replicas open) {
     if (open == null) {
-      return hadLogs ? List.of() : Partitions.groups(config);
+      return hadLogs ? List.of() : logsToJoin();
     }
     return open.groups().stream()
         .filter(group -> group.status().running())
         .map(ReplicaGroup::name)
         .toList();
+  }
+
+  /** The logs that a new member opens. */
+  List<String> logsToJoin() {
+    List<String> logs = new ArrayList<>(Partitions.groups(config));
+    if (joinsFacts) {
+      logs.add(FactsMachine.LOG);
+    }
+    return logs;
+  }
+
+  /** Lets this new member join the log of facts with the other logs. */
+  void joinFacts() {
+    joinsFacts = true;
+  }
+
+  /** Whether this node is new, and its cluster has the log of facts. */
+  public boolean joinsFacts() {
+    return joinsFacts;
+  }
+
+  /** The log of facts, if it was created without this node while the node joined the others. */
+  private static List<String> joiningLater(@Nullable Replicas open) {
+    boolean waits =
+        open != null
+            && open.find(FactsMachine.LOG)
+                .filter(log -> log.status().running() && log.members().isEmpty())
+                .isPresent();
+    return waits ? List.of(FactsMachine.LOG) : List.of();
   }
 
   /** The members of the logs that this node leads. */
@@ -285,7 +316,7 @@ public final class ClusterMember implements LocalCoordinator {
                   .formatted(change.node())));
     }
     Replicas open = replicas;
-    if (open == null) {
+    if (open == null || (!change.group().isEmpty() && open.find(change.group()).isEmpty())) {
       return CompletableFuture.failedFuture(notOpen());
     }
     return switch (change.action()) {
@@ -328,7 +359,7 @@ public final class ClusterMember implements LocalCoordinator {
   @Override
   public CompletableFuture<Void> submitFor(RelayedEntry entry) {
     Replicas open = replicas;
-    return open == null
+    return open == null || open.find(entry.group()).isEmpty()
         ? CompletableFuture.failedFuture(notOpen())
         : open.group(entry.group()).submitFor(entry);
   }

@@ -1,6 +1,7 @@
 package io.distric.verticle.cluster;
 
 import io.distric.config.NodeConfig;
+import io.distric.facts.FactsMachine;
 import io.distric.replica.LocalMember;
 import io.distric.replica.SoleMember;
 import io.distric.replica.StoredLogs;
@@ -166,18 +167,28 @@ public final class ClusterStart {
    */
   private void awaitRemoval(String node) throws InterruptedException {
     for (String group : Partitions.groups(config)) {
-      long reportedAt = System.nanoTime();
-      while (link.peers().stream().noneMatch(peer -> peer.excludes(node, group))) {
-        if (System.nanoTime() - reportedAt > REPORT_NANOS) {
-          reportedAt = System.nanoTime();
-          LOG.info(
-              "Waiting for the leader of replicated log '{}'. If this node was a member before it"
-                  + " lost its data, the leader removes the old member first. If the log has no"
-                  + " leader, start the other coordinators",
-              group);
-        }
-        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+      awaitRemoval(node, group);
+    }
+    // The leaders of the other logs are connected by now, so that they would report this log.
+    if (replicas.members().stream()
+        .anyMatch(peer -> peer.lastEntries().containsKey(FactsMachine.LOG))) {
+      member.joinFacts();
+      awaitRemoval(node, FactsMachine.LOG);
+    }
+  }
+
+  private void awaitRemoval(String node, String group) throws InterruptedException {
+    long reportedAt = System.nanoTime();
+    while (link.peers().stream().noneMatch(peer -> peer.excludes(node, group))) {
+      if (System.nanoTime() - reportedAt > REPORT_NANOS) {
+        reportedAt = System.nanoTime();
+        LOG.info(
+            "Waiting for the leader of replicated log '{}'. If this node was a member before it"
+                + " lost its data, the leader removes the old member first. If the log has no"
+                + " leader, start the other coordinators",
+            group);
       }
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
   }
 

@@ -2,6 +2,7 @@ package io.distric.verticle.cluster;
 
 import io.distric.placement.WorkerLists;
 import io.distric.replica.SupervisedGroup;
+import io.distric.verticle.data.Partitions;
 import io.distric.verticle.link.PeerStatus;
 import java.util.HashSet;
 import java.util.List;
@@ -128,7 +129,7 @@ final class Leaderships {
   }
 
   static boolean isPartition(SupervisedGroup group) {
-    return !group.name().equals("catalog");
+    return Partitions.isGroup(group.name());
   }
 
   private boolean transfer(SupervisedGroup group, List<String> candidates) {

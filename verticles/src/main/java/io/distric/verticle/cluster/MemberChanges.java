@@ -1,5 +1,6 @@
 package io.distric.verticle.cluster;
 
+import io.distric.facts.FactsMachine;
 import io.distric.replica.Member;
 import io.distric.replica.SupervisedGroup;
 import io.distric.verticle.link.PeerStatus;
@@ -61,7 +62,9 @@ final class MemberChanges {
             // A member that wants to join, but has no address, has lost its data.
             .filter(
                 peer ->
-                    members.contains(peer.node()) ? peer.raftAddress().isEmpty() : mayJoin(peer))
+                    members.contains(peer.node())
+                        ? peer.raftAddress().isEmpty()
+                        : mayJoin(peer, group))
             // They take turns, because one that cannot be added must not block the others.
             .min(Comparator.comparing(peer -> turns.getOrDefault(peer.node(), 0)))
             .ifPresent(peer -> change(group, peer));
@@ -69,8 +72,10 @@ final class MemberChanges {
     }
   }
 
-  private boolean mayJoin(PeerStatus peer) {
-    return !peer.raftAddress().isEmpty() && self.mayJoin(peer);
+  private boolean mayJoin(PeerStatus peer, SupervisedGroup group) {
+    boolean follows =
+        group.name().equals(FactsMachine.LOG) && cluster.members("catalog").contains(peer.node());
+    return !peer.raftAddress().isEmpty() && (follows || self.mayJoin(peer));
   }
 
   /** Adds a coordinator, or removes it if it has lost its data and so has no address. */

@@ -3,7 +3,10 @@ package io.distric.verticle.data;
 import io.distric.api.ClusterCursors;
 import io.distric.catalog.CatalogMachine;
 import io.distric.command.Hold;
+import io.distric.config.CoordinateConfig;
 import io.distric.config.NodeConfig;
+import io.distric.facts.FactsGauges;
+import io.distric.facts.FactsMachine;
 import io.distric.partition.DefinitionReader;
 import io.distric.partition.PartitionMachine;
 import io.distric.partition.PartitionQueries;
@@ -12,6 +15,8 @@ import io.distric.replica.LocalMember;
 import io.distric.replica.LogProgress;
 import io.distric.replica.Peers;
 import io.distric.replica.Replicas;
+import io.distric.replica.StoredLogs;
+import io.distric.replica.SupervisedGroup;
 import io.distric.security.NodeTls;
 import io.distric.storage.DatabaseHistory;
 import io.distric.storage.EventJournal;
@@ -55,6 +60,7 @@ public final class Partitions implements AutoCloseable {
   private final List<FileJournal> journals = new ArrayList<>();
   private final List<PartitionMachine> machines = new ArrayList<>();
 
+  private final FactsMachine facts = new FactsMachine();
   private final AtomicBoolean noting = new AtomicBoolean();
   private final DataFolder data;
   private final int listScanMax;
@@ -168,7 +174,14 @@ public final class Partitions implements AutoCloseable {
     return "tasks-" + partition;
   }
 
-  /** Names of all replicated logs: the catalog's and those of the partitions. */
+  /** Whether a log belongs to a partition. */
+  public static boolean isGroup(String log) {
+    return log.startsWith("tasks-");
+  }
+
+  /**
+   * Names of the replicated logs that each cluster has: the catalog's and those of the partitions.
+   */
   public static List<String> groups(NodeConfig config) {
     List<String> groups = new ArrayList<>(List.of("catalog"));
     for (int p = 0; p < config.coordinate().partitions(); p++) {
@@ -177,12 +190,17 @@ public final class Partitions implements AutoCloseable {
     return groups;
   }
 
-  /** Opens the logs of the catalog and of all partitions. */
+  /**
+   * Opens the logs of the catalog and of all partitions, and the log of facts if this node has it.
+   *
+   * @param joinsFacts whether this node is new, and its cluster has the log of facts
+   */
   public Replicas openLogs(
       DataFolder folder,
       NodeConfig config,
       CatalogMachine catalog,
       LocalMember.Start start,
+      boolean joinsFacts,
       @Nullable NodeTls tls,
       Peers peers)
       throws IOException {
@@ -190,6 +208,9 @@ public final class Partitions implements AutoCloseable {
     groups.add(new GroupSpec("catalog", catalog));
     for (int p = 0; p < machines.size(); p++) {
       groups.add(new GroupSpec(group(p), machines.get(p)));
+    }
+    if (joinsFacts || StoredLogs.names(folder.raft()).contains(FactsMachine.LOG)) {
+      groups.add(new GroupSpec(FactsMachine.LOG, facts));
     }
     DataFolder.Identity identity = folder.identity();
     LocalMember local =
@@ -202,7 +223,7 @@ public final class Partitions implements AutoCloseable {
     return replicas;
   }
 
-  /** The progress of each log that runs, with the hash of the state if it is a partition. */
+  /** The progress of each log that runs, with the hash of the state except for the catalog. */
   public Map<String, ReplicaReport.Replica> replicas(Replicas open) {
     Map<String, ReplicaReport.Replica> all = new HashMap<>();
     open.group("catalog")
@@ -218,7 +239,21 @@ public final class Partitions implements AutoCloseable {
             group(p), new ReplicaReport.Replica(progress, index, state.hash() + state.entries()));
       }
     }
+    open.find(FactsMachine.LOG)
+        .flatMap(SupervisedGroup::progress)
+        .ifPresent(it -> all.put(FactsMachine.LOG, factsReplica(it)));
     return all;
+  }
+
+  private ReplicaReport.Replica factsReplica(LogProgress progress) {
+    FactsGauges state = facts.gauges();
+    return new ReplicaReport.Replica(
+        progress, Math.max(progress.index(), state.index()), state.hash());
+  }
+
+  /** The state of windows and live tables. It is empty until the cluster has their log. */
+  public FactsMachine facts() {
+    return facts;
   }
 
   /** The highest engine level that this node supports. */
@@ -247,6 +282,13 @@ public final class Partitions implements AutoCloseable {
 
   public PartitionMachine machine(int partition) {
     return machines.get(partition);
+  }
+
+  /** Whether a partition refuses messages because of the number or size of its open instances. */
+  public boolean isFull(int partition, CoordinateConfig config) {
+    EngineGauges state = machine(partition).gauges();
+    return state.openInstances() >= config.openInstancesMax()
+        || state.openBytesWithIndex() >= config.openBytesMax().each(size());
   }
 
   /** Returns whether this node has the receipt of a message. */

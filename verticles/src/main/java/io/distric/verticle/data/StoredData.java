@@ -26,8 +26,7 @@ public final class StoredData {
         || folder.identity(config.node()).membership() == DataFolder.Membership.REMOVED) {
       return;
     }
-    // One of the logs is the catalog.
-    int stored = StoredLogs.names(folder.raft()).size() - 1;
+    long stored = StoredLogs.names(folder.raft()).stream().filter(Partitions::isGroup).count();
     int configured = config.coordinate().partitions();
     if (stored != configured) {
       throw new IOException(

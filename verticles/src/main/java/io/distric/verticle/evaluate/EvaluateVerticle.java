@@ -71,6 +71,8 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
           1);
 
   private final int instance;
+  private final NodeConfig config;
+  private final FactsAccess facts;
   private final long expandedBytesMax;
   private final Duration proposalTimeout;
   private final CatalogReference catalogs;
@@ -89,6 +91,8 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
   private final MeterRegistry registry;
   private volatile @Nullable Thread eventLoop;
   private Expansions expansions;
+  private FactsSender sender;
+  private WindowStage windows;
   private boolean running;
   private @Nullable Evaluation evaluation;
   private EvaluateSpan span = new EvaluateSpan();
@@ -100,10 +104,14 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
    * A batch in the queue.
    *
    * @param replies receives the replies; null: they go to the event-bus address in the batch
+   * @param facts the values of its windows; null until it has passed the {@link WindowStage}
    */
-  private record Waiting(MessageBatch batch, @Nullable Consumer<ReplyBatch> replies) {
+  private record Waiting(
+      MessageBatch batch, @Nullable Consumer<ReplyBatch> replies, @Nullable BatchFacts facts) {
+
     Waiting with(List<InboundMessage> messages) {
-      return new Waiting(new MessageBatch(batch.replyTo(), batch.receivedAt(), messages), replies);
+      return new Waiting(
+          new MessageBatch(batch.replyTo(), batch.receivedAt(), messages), replies, facts);
     }
   }
 
@@ -115,19 +123,23 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
    * @param catalogs returns the current rules
    * @param unmatched stores messages without an effect, so that users can ask why
    * @param accepted finds messages that were accepted before
+   * @param facts has the time windows
    * @param registry registry for metrics
    * @param tracing for the spans of messages
    */
-  @SuppressWarnings("NullAway.Init") // the expansions come with start()
+  @SuppressWarnings("NullAway.Init") // start() sets the other fields
   public EvaluateVerticle(
       NodeConfig config,
       int instance,
       CatalogReference catalogs,
       UnmatchedMessages unmatched,
       AcceptedIds accepted,
+      FactsAccess facts,
       MeterRegistry registry,
       Tracing tracing) {
     this.instance = instance;
+    this.config = config;
+    this.facts = facts;
     this.catalogs = catalogs;
     // The other half remains for the messages as they were sent.
     this.expandedBytesMax =
@@ -155,6 +167,17 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
   public Future<?> start() {
     eventLoop = Thread.currentThread();
     expansions = new Expansions(vertx, instance, expandedBytesMax, proposalTimeout, this::resume);
+    sender = new FactsSender(context, facts, config, registry);
+    WindowStage.Parts parts =
+        new WindowStage.Parts(
+            facts,
+            settings,
+            ids,
+            proposalTimeout,
+            config.evaluate().slice(),
+            config.facts().latenessMax().toMillis(),
+            registry.counter(Metrics.WINDOW_LATE));
+    windows = new WindowStage(context, parts, sender);
     registry.gauge(
         Metrics.INGEST_BYTES,
         Tags.of("instance", "evaluate-" + instance),
@@ -169,6 +192,11 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
   }
 
   @Override
+  public Future<?> stop() {
+    return sender.stop();
+  }
+
+  @Override
   public boolean isHere() {
     return Thread.currentThread().equals(eventLoop);
   }
@@ -180,7 +208,7 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
 
   @Override
   public long take(MessageBatch batch, Consumer<ReplyBatch> replies, long nanosMax) {
-    enqueue(new Waiting(batch, replies));
+    enqueue(new Waiting(batch, replies, null));
     if (running) {
       return 0;
     }
@@ -195,7 +223,7 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
   }
 
   private void take(MessageBatch batch) {
-    enqueue(new Waiting(batch, null));
+    enqueue(new Waiting(batch, null, null));
     wake();
   }
 
@@ -234,9 +262,14 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
         keepNamedStarts(dequeue());
         continue;
       }
-      MessageBatch batch = queue.element().batch();
-      Evaluation current = evaluation(batch);
-      if (current.advance(batch, deadline)) {
+      Waiting head = queue.element();
+      ActiveCatalog catalog = head.facts() == null ? catalogs.get() : head.facts().catalog;
+      if (!hasBegun() && head.facts() == null && windows.takes(catalog)) {
+        windows.add(queue.remove().batch(), catalog, values -> takeBack(head, values));
+        continue;
+      }
+      Evaluation current = evaluation(head, catalog);
+      if (current.advance(head.batch(), deadline)) {
         finish(current, dequeue());
       }
       if (!queue.isEmpty() && System.nanoTime() - deadline > 0) {
@@ -245,6 +278,22 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
       }
     }
     running = false;
+  }
+
+  /** Returns a batch with the values of its windows to the queue, before all that arrived later. */
+  private void takeBack(Waiting waiting, BatchFacts values) {
+    Waiting ready = new Waiting(waiting.batch(), waiting.replies(), values);
+    if (Expansions.isCounted(ready.batch())) {
+      counted.add(ready);
+    } else {
+      Deque<Waiting> later = new ArrayDeque<>();
+      while (queue.size() > (hasBegun() ? 1 : 0) && queue.getLast().facts() == null) {
+        later.push(queue.removeLast());
+      }
+      queue.add(ready);
+      queue.addAll(later);
+    }
+    wake();
   }
 
   /** Returns whether the head of the queue can be evaluated. */
@@ -285,17 +334,18 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
    * Returns the evaluation of a batch, and starts it if necessary. All messages of a batch use the
    * same version of the rules.
    */
-  private Evaluation evaluation(MessageBatch batch) {
+  private Evaluation evaluation(Waiting waiting, ActiveCatalog catalog) {
     Evaluation current = evaluation;
     if (current != null && current.hasBatch()) {
       return current;
     }
-    ActiveCatalog catalog = catalogs.get();
     if (current == null || !current.uses(catalog)) {
-      current = new Evaluation(catalog, settings, ids, current);
+      current = new Evaluation(catalog, settings, ids, sender, current);
       evaluation = current;
     }
-    current.begin(batch, Expansions.isCounted(batch) ? Long.MAX_VALUE : expansions.room());
+    MessageBatch batch = waiting.batch();
+    current.begin(
+        batch, Expansions.isCounted(batch) ? Long.MAX_VALUE : expansions.room(), waiting.facts());
     span = EvaluateSpan.open();
     return current;
   }

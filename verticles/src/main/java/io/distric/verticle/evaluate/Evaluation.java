@@ -16,6 +16,9 @@ import io.distric.config.IngestConfig;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
+import io.distric.dsl.window.Facts;
+import io.distric.dsl.window.LiveRows;
+import io.distric.facts.KeptMessage;
 import io.distric.message.JsonHash;
 import io.distric.message.MessageIds;
 import io.distric.message.PartitionSlots;
@@ -56,6 +59,14 @@ final class Evaluation {
   private final KeptMessages[] kept;
   private final JsonHash hash = new JsonHash();
   private final MessageReader reader;
+  private final FactsSender sender;
+
+  /** The values of windows for the current batch; null if the rules have no windows. */
+  private @Nullable BatchFacts facts;
+
+  /** The same for the current message. */
+  private @Nullable MessageFacts known;
+
   private boolean begun;
   private int position;
   private long[] correlations = new long[64];
@@ -77,7 +88,12 @@ final class Evaluation {
    * @param previous its buffers are reused, so it must not be used again
    */
   Evaluation(
-      ActiveCatalog catalog, Settings settings, MessageIds ids, @Nullable Evaluation previous) {
+      ActiveCatalog catalog,
+      Settings settings,
+      MessageIds ids,
+      FactsSender sender,
+      @Nullable Evaluation previous) {
+    this.sender = sender;
     this.catalog = catalog;
     this.settings = settings;
     this.ids = ids;
@@ -112,7 +128,13 @@ final class Evaluation {
       int partitions,
       long keptSignalBytesMax,
       AcceptedIds accepted,
-      Tracing tracing) {}
+      Tracing tracing) {
+
+    int partition(InboundMessage message, String id) {
+      String key = message.key();
+      return slots.partition(key == null ? id : key);
+    }
+  }
 
   @SuppressWarnings("ReferenceEquality") // comparing the content would take too long
   boolean uses(ActiveCatalog other) {
@@ -128,7 +150,8 @@ final class Evaluation {
    *
    * @param room the batch ends early when {@link #expanded} exceeds this number
    */
-  void begin(MessageBatch batch, long room) {
+  void begin(MessageBatch batch, long room, @Nullable BatchFacts values) {
+    facts = values;
     begun = true;
     expanded = 0;
     expandedMax = room;
@@ -208,6 +231,8 @@ final class Evaluation {
   }
 
   void end() {
+    facts = null;
+    known = null;
     begun = false;
   }
 
@@ -239,6 +264,12 @@ final class Evaluation {
   }
 
   private void evaluate(InboundMessage sent, long now) {
+    known = facts == null ? null : facts.of(sent);
+    Problem refusal = facts == null ? null : facts.refusal(sent);
+    if (refusal != null) {
+      reply(sent, refusal);
+      return;
+    }
     if (sent.length() > settings.config().messageBytesMax()) {
       reply(
           sent,
@@ -258,7 +289,15 @@ final class Evaluation {
     }
     if (message.workflow() != null) {
       start(reader.body(), message.workflow(), now);
-      return;
+    } else {
+      match(sent, message, now);
+    }
+  }
+
+  private void match(InboundMessage sent, InboundMessage message, long now) {
+    Facts used = known == null ? Facts.NONE : new Facts(known.windows(), LiveRows.NONE);
+    if (known != null) {
+      view.setFacts(used);
     }
     catalog.matcher().match(view, matches);
     if (settings.strict() && !view.violations().isEmpty()) {
@@ -274,10 +313,16 @@ final class Evaluation {
     if (span.isRecording()) {
       MessageSpan.matched(span, catalog.version(), results.ruleIds());
     }
-    String sentId = sentId(message);
-    String id = sentId == null ? ids.next().toString() : sentId;
-    boolean effect = matches.runs() > 0 || matches.emits() > 0 || !matches.signals().isEmpty();
-    if (effect || settings.keepAll() || (sentId != null && isRepeated(message, sentId))) {
+    String sentId = sentId(message, view);
+    String id = id(sentId);
+    byte[] reply = matches.reply();
+    if (sender.keeps()
+        && (reply != null || (known != null && !known.request.accesses().isEmpty()))) {
+      sender.keep(forReplay(message, id, now, used, reply));
+    }
+    if (hasEffect(matches)
+        || settings.keepAll()
+        || (sentId != null && isRepeated(message, sentId))) {
       keep(message, id, now);
     } else {
       if (settings.unmatched().accepts(now)) {
@@ -302,13 +347,44 @@ final class Evaluation {
         results.reply());
   }
 
+  private String id(@Nullable String sentId) {
+    if (known != null) {
+      return known.id;
+    }
+    return sentId == null ? ids.next().toString() : sentId;
+  }
+
+  /** Whether a message goes into the log of its partition because of the rules that matched. */
+  static boolean hasEffect(Matches matches) {
+    return matches.runs() > 0 || matches.emits() > 0 || !matches.signals().isEmpty();
+  }
+
+  private KeptMessage forReplay(
+      InboundMessage message, String id, long now, Facts used, byte @Nullable [] reply) {
+    return new KeptMessage(
+        known == null ? 0 : known.sequence(),
+        id,
+        message.client(),
+        message.type(),
+        now,
+        known == null ? now : known.windowed.time(),
+        catalog.version(),
+        results.ruleIds(),
+        results.payload(message),
+        results.changes(message),
+        used.windows(),
+        reply);
+  }
+
   private void start(InboundMessage message, String workflow, long now) {
     String id =
         Objects.requireNonNullElseGet(message.idempotencyKey(), () -> ids.next().toString());
     long bodyHash = bodyHash();
     Problem fault = NamedStart.fault(catalog, message, workflow);
     if (fault == null) {
-      keep(partition(message, id), NamedStart.of(catalog, message, workflow, id, bodyHash, now));
+      keep(
+          settings.partition(message, id),
+          NamedStart.of(catalog, message, workflow, id, bodyHash, now));
     } else {
       reply(message, fault);
     }
@@ -323,7 +399,7 @@ final class Evaluation {
   }
 
   private void keep(InboundMessage message, String id, long now) {
-    int partition = partition(message, id);
+    int partition = settings.partition(message, id);
     List<Command.Run> runs;
     try {
       runs = MatchedRuns.of(matches, catalog, now);
@@ -354,7 +430,8 @@ final class Evaluation {
   }
 
   private void keep(int partition, Command.AcceptMessage command) {
-    kept[partition].add(reader.sent(), command);
+    // If the message is evaluated again, windows recognize it by its id.
+    kept[partition].add(known == null ? reader.sent() : reader.sent().withId(known.id), command);
     expanded += Expansions.of(reader.sent(), command);
   }
 
@@ -372,16 +449,11 @@ final class Evaluation {
    * client still has to get the first receipt.
    */
   private boolean isRepeated(InboundMessage message, String id) {
-    return settings.accepted().contains(partition(message, id), message.client(), id);
-  }
-
-  private int partition(InboundMessage message, String id) {
-    String key = message.key();
-    return settings.slots().partition(key == null ? id : key);
+    return settings.accepted().contains(settings.partition(message, id), message.client(), id);
   }
 
   /** Returns the id that the client chose, or null. */
-  private @Nullable String sentId(InboundMessage message) {
+  static @Nullable String sentId(InboundMessage message, MessageView view) {
     String id = message.fixedId() ? null : view.messageId();
     return id == null ? message.idempotencyKey() : id;
   }

@@ -12,8 +12,11 @@ import io.distric.dsl.explain.Explainer;
 import io.distric.dsl.explain.Explanation;
 import io.distric.dsl.explain.ExplanationJson;
 import io.distric.dsl.match.MalformedMessage;
+import io.distric.dsl.match.MessageView;
+import io.distric.dsl.window.Facts;
 import io.distric.protocol.InboundMessage;
 import io.distric.verticle.http.HttpResponses;
+import io.distric.verticle.service.FactsReads;
 import io.vertx.core.Context;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +41,7 @@ final class Explanations {
   private static final int NEAR_MISSES_MAX = 20;
 
   private final CatalogReference catalogs;
+  private final FactsReads facts;
   private final IngestConfig config;
   private final Dialects dialects;
   private final Context context;
@@ -52,8 +56,13 @@ final class Explanations {
 
   private record CachedExplainer(ActiveCatalog catalog, Explainer explainer) {}
 
-  Explanations(CatalogReference catalogs, NodeConfig config, Context context) {
+  private interface Work {
+    byte[] run() throws MalformedMessage;
+  }
+
+  Explanations(CatalogReference catalogs, FactsReads facts, NodeConfig config, Context context) {
     this.catalogs = catalogs;
+    this.facts = facts;
     this.config = config.ingest();
     this.dialects = new Dialects(config.catalog().mvel());
     this.context = context;
@@ -62,6 +71,7 @@ final class Explanations {
   /** Returns an answer with the receipt of a message and its explanation. */
   PendingTable.Answer answer(
       HttpServerRequest request,
+      String client,
       MessageHeaders headers,
       byte[] message,
       ReceiptResponses responses) {
@@ -71,23 +81,18 @@ final class Explanations {
         case Problem problem -> HttpResponses.problem(request, problem);
         case Receipt receipt ->
             explain(
-                message,
-                headers,
-                now,
+                () -> explain(headers.message(message), client, receipt.messageId(), now),
                 explained -> responses.explained(request, receipt, explained));
       }
     };
   }
 
   /**
-   * Explains a message with the current catalog.
+   * Computes an explanation on another thread.
    *
-   * @param message the message, in any format
-   * @param headers describe the message
-   * @param now value of {@code now()} in milliseconds since the epoch
    * @param then gets a JSON object, on the context
    */
-  private void explain(byte[] message, MessageHeaders headers, long now, Consumer<byte[]> then) {
+  private void explain(Work work, Consumer<byte[]> then) {
     if (!room.tryAcquire()) {
       then.accept(fault("too many requests for explanations; try again"));
       return;
@@ -96,7 +101,7 @@ final class Explanations {
         () -> {
           byte[] explained;
           try {
-            explained = explain(headers.message(message), now);
+            explained = work.run();
           } catch (MalformedMessage e) {
             explained = fault("the message is invalid");
           } catch (RuntimeException bug) {
@@ -110,7 +115,9 @@ final class Explanations {
         });
   }
 
-  private byte[] explain(InboundMessage message, long now) throws MalformedMessage {
+  /** Explains a message with the current catalog, and the values that its windows returned. */
+  private byte[] explain(InboundMessage message, String client, String id, long now)
+      throws MalformedMessage {
     ActiveCatalog catalog = catalogs.get();
     InboundMessage read = catalog.decoder(config).read(message);
     MessageContext context = read.context();
@@ -118,9 +125,15 @@ final class Explanations {
         context == null
             ? Arrays.copyOf(read.bytes(), read.length())
             : context.addTo(read.bytes(), 0, read.length());
+    Facts seen = Facts.NONE;
+    if (!catalog.matcher().windows().isEmpty()) {
+      MessageView view = catalog.matcher().newView();
+      view.readData(json, 0, json.length, now, read.type());
+      seen = facts.received(catalog.matcher(), view, client, id, now);
+    }
     lock.lock();
     try {
-      List<Explanation> all = explainer(catalog).all(json, now, read.type());
+      List<Explanation> all = explainer(catalog).all(json, now, read.type(), seen);
       String text = ExplanationJson.brief(all, NEAR_MISSES_MAX);
       return text.getBytes(StandardCharsets.UTF_8);
     } finally {

@@ -11,6 +11,7 @@ import io.distric.verticle.Drain;
 import io.distric.verticle.http.ClientPorts;
 import io.distric.verticle.http.HttpPort;
 import io.distric.verticle.http.KeyGate;
+import io.distric.verticle.service.FactsReads;
 import io.distric.workflow.InstanceQueries;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
@@ -38,6 +39,7 @@ public final class IngestVerticle extends VerticleBase {
   private final InstanceQueries queries;
   private final CatalogReference catalogs;
   private final Secrets secrets;
+  private final FactsReads facts;
   private final Function<Vertx, ? extends Handler<HttpServerRequest>> otherRoutes;
   private final MeterRegistry registry;
   private final Tracing tracing;
@@ -74,6 +76,7 @@ public final class IngestVerticle extends VerticleBase {
       InstanceQueries queries,
       CatalogReference catalogs,
       Secrets secrets,
+      FactsReads facts,
       Function<Vertx, ? extends Handler<HttpServerRequest>> otherRoutes,
       MeterRegistry registry,
       Tracing tracing) {
@@ -85,6 +88,7 @@ public final class IngestVerticle extends VerticleBase {
     this.queries = queries;
     this.catalogs = catalogs;
     this.secrets = secrets;
+    this.facts = facts;
     this.otherRoutes = otherRoutes;
     this.registry = registry;
     this.tracing = tracing;
@@ -115,8 +119,9 @@ public final class IngestVerticle extends VerticleBase {
     IngestLimits limits = new IngestLimits(config.ingest(), gate.rates(), pending, meters);
     IngestParts parts = new IngestParts(config, gate, batcher, pending, limits, meters, waits);
     otherRoute = otherRoutes.apply(vertx);
-    messages = new MessageResource(vertx, parts, new Explanations(catalogs, config, context));
     endpoints = new EndpointResource(context, parts, catalogs, secrets, registry);
+    messages =
+        new MessageResource(vertx, parts, new Explanations(catalogs, facts, config, context));
     sockets = new MessageSockets(vertx, parts);
     vertx
         .eventBus()

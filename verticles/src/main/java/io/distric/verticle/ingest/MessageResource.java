@@ -201,7 +201,7 @@ final class MessageResource implements Upload.Receiver {
     if (wait.explain()) {
       byte[] message =
           Arrays.copyOfRange(body.bytes(), body.offset(), body.offset() + body.length());
-      return explanations.answer(request, body.headers(), message, responses);
+      return explanations.answer(request, client.name(), body.headers(), message, responses);
     }
     return wait.forResult()
         ? results(request, client, wait, 1, singleForm(request))

@@ -207,6 +207,7 @@ public final class SourceIngest extends VerticleBase {
         fields,
         headers.format(),
         headers.context(),
-        ignoreMessageId || headers.fixedId());
+        ignoreMessageId || headers.fixedId(),
+        record.id() == null && record.context() != null ? record.context().time() : null);
   }
 }

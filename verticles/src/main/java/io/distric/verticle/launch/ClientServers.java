@@ -8,6 +8,7 @@ import io.distric.catalog.MessageExplainer;
 import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
+import io.distric.facts.FactsLog;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Evaluator;
 import io.distric.protocol.WorkerHello;
@@ -35,6 +36,7 @@ import io.distric.verticle.admin.SecretRoute;
 import io.distric.verticle.admin.SignalRoutes;
 import io.distric.verticle.admin.TaskLimitRoutes;
 import io.distric.verticle.admin.WebhookRoutes;
+import io.distric.verticle.admin.WindowRoutes;
 import io.distric.verticle.admin.WorkerRoutes;
 import io.distric.verticle.cluster.ClusterUpgrade;
 import io.distric.verticle.data.AfterRelease;
@@ -57,6 +59,7 @@ import io.distric.verticle.service.AnswerRecorder;
 import io.distric.verticle.service.ClusterHold;
 import io.distric.verticle.service.ClusterTable;
 import io.distric.verticle.service.DeadLetters;
+import io.distric.verticle.service.FactsReads;
 import io.distric.verticle.service.Instances;
 import io.distric.verticle.service.Limits;
 import io.distric.verticle.service.PartitionGateway;
@@ -93,6 +96,7 @@ record ClientServers(
     Replicas replicas,
     Partitions partitions,
     PartitionGateway gateway,
+    FactsLog facts,
     CatalogService catalog,
     TaskRegistry tasks,
     UnmatchedMessages unmatched,
@@ -235,8 +239,10 @@ record ClientServers(
         new WorkerRoutes(workers),
         new SecretRoute(
             identity.nodeId(), tasks.secrets(), () -> catalog.reference().get().model(), workers),
-        new CatalogRoutes(catalog, config, registry),
-        new MessageRoutes(gateway, partitions.history(), unmatched, explainer, config),
+        new CatalogRoutes(catalog, new FactsReads(facts), config, registry),
+        new WindowRoutes(new FactsReads(facts), catalog.reference(), reads),
+        new MessageRoutes(
+            gateway, partitions.history(), unmatched, new FactsReads(facts), explainer, config),
         new BackupRoutes(new NodeBackup(identity, replicas, partitions)),
         new EndpointRoutes(catalog.reference(), tasks.secrets()),
         new AccessRoutes(catalog.access(), startAnswerRecorder()::awaitRecords),
@@ -272,6 +278,7 @@ record ClientServers(
               partitions.queries(),
               catalog.reference(),
               tasks.secrets(),
+              new FactsReads(facts),
               api::create,
               registry,
               tracing);

@@ -109,7 +109,8 @@ final class Cluster {
   /** Opens the replicated logs. */
   Replicas openLogs(LocalMember.Start start, Partitions partitions, CatalogMachine catalog)
       throws IOException {
-    Replicas replicas = partitions.openLogs(folder, config, catalog, start, tls, others);
+    Replicas replicas =
+        partitions.openLogs(folder, config, catalog, start, member.joinsFacts(), tls, others);
     member.use(replicas, partitions);
     if (config.cluster().enabled()) {
       missingEvents.start(partitions);

@@ -1,10 +1,15 @@
 package io.distric.verticle.launch;
 
 import io.distric.catalog.CatalogMachine;
+import io.distric.catalog.CatalogReference;
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.runs.UnmatchedMessages;
+import io.distric.command.EngineFeature;
 import io.distric.config.HostPort;
 import io.distric.config.NodeConfig;
+import io.distric.facts.FactsLimits;
+import io.distric.facts.FactsLog;
+import io.distric.facts.FactsMachine;
 import io.distric.protocol.Evaluator;
 import io.distric.protocol.WorkerHello;
 import io.distric.replica.LocalMember;
@@ -26,6 +31,7 @@ import io.distric.verticle.data.DiskWatch;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.data.StoredData;
 import io.distric.verticle.evaluate.EvaluateVerticle;
+import io.distric.verticle.evaluate.FactsAccess;
 import io.distric.verticle.execute.ExecuteVerticle;
 import io.distric.verticle.gossip.GossipMember;
 import io.distric.verticle.gossip.GossipParts;
@@ -41,6 +47,8 @@ import io.distric.verticle.process.Logging;
 import io.distric.verticle.process.NodeWatch;
 import io.distric.verticle.process.OpenResources;
 import io.distric.verticle.service.ClusterTable;
+import io.distric.verticle.service.FactsCreation;
+import io.distric.verticle.service.FactsUpkeep;
 import io.distric.verticle.service.PartitionGateway;
 import io.distric.verticle.service.PartitionLog;
 import io.distric.workflow.PartitionEngine;
@@ -55,6 +63,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -92,6 +101,7 @@ public final class Node implements RunningNode {
   private Optional<String> key = Optional.empty();
   private ClientPorts ports;
   private ClusterTable table;
+  private FactsLog facts;
   private volatile boolean handsOver = true;
 
   @SuppressWarnings("NullAway.Init") // run() sets the fields before start() returns
@@ -220,6 +230,7 @@ public final class Node implements RunningNode {
     CompletableFuture<Boolean> folderRead = rules.watch(catalog, identity.nodeId());
     disk.start(loops.vertx(), health, missing -> partitions.retain(folder, missing));
     watch(replicas);
+    startFacts(cluster, partitions, replicas, catalog);
     deployWorkflowEngine(cluster, partitions, replicas, catalog, disk, tasks);
     Sources sources = new Sources(partitions, gateway);
     NodeStatus status = new NodeStatus(config, identity, catalog, replicas, upgrade);
@@ -233,6 +244,7 @@ public final class Node implements RunningNode {
             replicas,
             partitions,
             gateway,
+            facts,
             catalog,
             tasks,
             unmatched,
@@ -240,8 +252,7 @@ public final class Node implements RunningNode {
             health,
             registry,
             tracing);
-    ports = servers.start(key.orElse(null), evaluators, upgrade, status);
-    status.setHttpPort(ports.http());
+    openPorts(servers, upgrade, status);
     String gossip = startGossip(catalog, replicas, status);
     addHandOver(cluster, replicas);
     servers.startLeaderWork(table, nodeNews, status);
@@ -258,6 +269,12 @@ public final class Node implements RunningNode {
     tasks.addSenders(SourcePackage.senders(config));
     resources.add("connections of tasks", tasks::closeSenders);
     return tasks;
+  }
+
+  private void openPorts(ClientServers servers, ClusterUpgrade upgrade, NodeStatus status)
+      throws IOException, InterruptedException {
+    ports = servers.start(key.orElse(null), evaluators, upgrade, status);
+    status.setHttpPort(ports.http());
   }
 
   /** Webhooks and sources have to close before it, because only a leader stores their progress. */
@@ -320,6 +337,30 @@ public final class Node implements RunningNode {
     resources.add("trace collector", tracing);
   }
 
+  private void startFacts(
+      Cluster cluster, Partitions partitions, Replicas replicas, CatalogService catalog) {
+    facts = new FactsLog(partitions.facts(), () -> replicas.find(FactsMachine.LOG));
+    CatalogReference catalogs = catalog.reference();
+    BooleanSupplier upgraded =
+        () ->
+            EngineFeature.FACTS_LOG.isIn(
+                partitions.machine(ClusterTable.PARTITION).gauges().level());
+    NodeFacts work =
+        new NodeFacts(
+            facts,
+            new FactsCreation(facts, replicas, table, catalogs, identity, upgraded),
+            new FactsUpkeep(
+                facts,
+                catalogs,
+                FactsLimits.of(config),
+                InstantSource.system(),
+                cluster::clockIsWrong),
+            health,
+            registry);
+    resources.add("upkeep of facts", work);
+    work.start();
+  }
+
   private void deployWorkflowEngine(
       Cluster cluster,
       Partitions partitions,
@@ -328,6 +369,13 @@ public final class Node implements RunningNode {
       DiskWatch disk,
       TaskRegistry tasks)
       throws IOException, InterruptedException {
+    FactsAccess access =
+        new FactsAccess(
+            facts,
+            disk,
+            cluster::clockIsWrong,
+            partitions::isHeld,
+            p -> partitions.isFull(p, config.coordinate()));
     for (int i = 0; i < config.evaluate().instances(); i++) {
       EvaluateVerticle evaluator =
           new EvaluateVerticle(
@@ -336,6 +384,7 @@ public final class Node implements RunningNode {
               catalog.reference(),
               unmatched,
               partitions::hasAccepted,
+              access,
               registry,
               tracing);
       resources.add("evaluate", loops.deploy(evaluator));

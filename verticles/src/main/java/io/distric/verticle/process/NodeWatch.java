@@ -48,13 +48,16 @@ public final class NodeWatch implements AutoCloseable {
     health.registerVital("logs", this::logHealth);
     health.registerVital("event-loops", eventLoops::health);
     Gauge.builder(Metrics.NODE_READY, health, it -> it.report().up() ? 1 : 0).register(registry);
-    for (ReplicaGroup group : replicas.groups()) {
-      Tags tags = Tags.of(Metrics.GROUP, group.name());
-      registry.gauge(Metrics.LOG_RUNNING, tags, group, it -> it.status().running() ? 1 : 0);
-      registry.gauge(Metrics.LOG_LEADER, tags, group, it -> it.status().leader().isEmpty() ? 0 : 1);
-      registry.gauge(Metrics.LOG_TERM, tags, group, it -> it.status().term());
-    }
+    replicas.groups().forEach(group -> measure(group, registry));
     var _ = checks.scheduleWithFixedDelay(this::check, 1, 1, TimeUnit.SECONDS);
+  }
+
+  /** Adds the gauges of a log. */
+  public static void measure(ReplicaGroup group, MeterRegistry registry) {
+    Tags tags = Tags.of(Metrics.GROUP, group.name());
+    registry.gauge(Metrics.LOG_RUNNING, tags, group, it -> it.status().running() ? 1 : 0);
+    registry.gauge(Metrics.LOG_LEADER, tags, group, it -> it.status().leader().isEmpty() ? 0 : 1);
+    registry.gauge(Metrics.LOG_TERM, tags, group, it -> it.status().term());
   }
 
   private void check() {

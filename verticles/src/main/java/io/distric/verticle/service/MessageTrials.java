@@ -19,6 +19,7 @@ import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.match.Violation;
 import io.distric.dsl.source.SourceText;
+import io.distric.dsl.window.Facts;
 import io.distric.protocol.Refusals;
 import io.distric.verticle.RefusedException;
 import java.lang.ref.SoftReference;
@@ -39,6 +40,7 @@ public final class MessageTrials {
   private static final int INFLIGHT_MAX = 8;
 
   private final CatalogReference catalogs;
+  private final FactsReads facts;
   private final IngestConfig config;
   private final Dialects dialects;
   private final CatalogDrafts drafts;
@@ -77,8 +79,10 @@ public final class MessageTrials {
    */
   public record Rules(SourceText source, boolean alone) {}
 
-  public MessageTrials(CatalogReference catalogs, NodeConfig config, InstantSource clock) {
+  public MessageTrials(
+      CatalogReference catalogs, FactsReads facts, NodeConfig config, InstantSource clock) {
     this.catalogs = catalogs;
+    this.facts = facts;
     this.config = config.ingest();
     this.dialects = new Dialects(config.catalog().mvel());
     this.drafts = new CatalogDrafts(config.ingest(), dialects);
@@ -137,6 +141,8 @@ public final class MessageTrials {
     MessageView view = catalog.matcher().newView();
     view.readJson(request.message(), 0, request.message().length, now, request.type());
     view.setEndpoint(request.endpoint());
+    Facts seen = facts.preview(catalog.matcher(), view, now);
+    view.setFacts(seen);
     Matches matches = catalog.matcher().newMatches();
     catalog.matcher().match(view, matches);
     List<Violation> violations = List.copyOf(view.violations());
@@ -154,16 +160,17 @@ public final class MessageTrials {
         refusal = ProblemCode.BAD_START.problem(String.valueOf(e.getMessage()));
       }
     }
-    List<Explanation> explanations = request.explain() ? explain(request, catalog, now) : List.of();
+    List<Explanation> explanations =
+        request.explain() ? explain(request, catalog, now, seen) : List.of();
     return new MessageTrial(
         catalog, now, rules.warnings(), matches, violations, runs, refusal, explanations);
   }
 
-  private List<Explanation> explain(Request request, ActiveCatalog catalog, long now)
+  private List<Explanation> explain(Request request, ActiveCatalog catalog, long now, Facts seen)
       throws MalformedMessage {
     Explainer explainer = explainer(request, catalog);
     explainer.setEndpoint(request.endpoint());
-    return explainer.all(request.message(), now, request.type());
+    return explainer.all(request.message(), now, request.type(), seen);
   }
 
   private Explainer explainer(Request request, ActiveCatalog catalog) {

@@ -239,6 +239,7 @@ final class AdminServer implements AutoCloseable {
         plain.ports(),
         plain.ingest(),
         plain.evaluate(),
+        plain.facts(),
         plain.coordinate(),
         plain.execute(),
         plain.secrets(),

@@ -7,10 +7,12 @@ import io.distric.catalog.CatalogMachine;
 import io.distric.catalog.CatalogService;
 import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
+import io.distric.facts.FactsLog;
 import io.distric.replica.ReplicaGroup;
 import io.distric.verticle.http.ApiRouter;
 import io.distric.verticle.http.RequestGate;
 import io.distric.verticle.http.Routes;
+import io.distric.verticle.service.FactsReads;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -64,7 +66,9 @@ final class CatalogServer implements AutoCloseable {
             AdminServer.gateway(vertx)::reach,
             NodeRoutes.operations());
     List<Routes> routes =
-        List.of(new CatalogRoutes(service, config, meters), AdminServer::bindTheRest);
+        List.of(
+            new CatalogRoutes(service, new FactsReads(FactsLog.absent()), config, meters),
+            AdminServer::bindTheRest);
     Router router = new ApiRouter(gate, routes).create(vertx);
     this.server = vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await();
   }

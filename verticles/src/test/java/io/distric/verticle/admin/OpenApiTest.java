@@ -16,13 +16,16 @@ import io.distric.api.ProblemCode;
 import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
+import io.distric.facts.FactsLog;
 import io.distric.secret.Secrets;
 import io.distric.storage.FileHistory;
 import io.distric.task.TaskRegistry;
 import io.distric.verticle.http.ApiRouter;
+import io.distric.verticle.http.BlockingReads;
 import io.distric.verticle.http.Operations;
 import io.distric.verticle.http.RequestGate;
 import io.distric.verticle.http.Routes;
+import io.distric.verticle.service.FactsReads;
 import io.distric.verticle.service.PartitionGateway;
 import io.distric.verticle.service.Webhooks;
 import io.distric.verticle.stream.TicketRoute;
@@ -235,15 +238,18 @@ final class OpenApiTest {
   private static List<Routes> otherRoutes(CatalogServer catalog) {
     NodeConfig config = NodeConfig.defaults();
     PartitionGateway gateway = AdminServer.gateway(catalog.vertx);
+    FactsReads facts = new FactsReads(FactsLog.absent());
     Client tester = new Client("tester", Role.all());
     Tickets tickets =
         new Tickets("", tester, () -> AccessState.EMPTY, () -> true, InstantSource.system());
     return List.of(
-        new CatalogRoutes(catalog.service, config, catalog.meters),
+        new CatalogRoutes(catalog.service, facts, config, catalog.meters),
+        new WindowRoutes(facts, catalog.service.reference(), new BlockingReads(1)),
         new MessageRoutes(
             gateway,
             new FileHistory(List.of(), 1),
             new UnmatchedMessages(0),
+            facts,
             catalog.service.explainer(new Dialects(false)),
             config),
         new EndpointRoutes(catalog.service.reference(), Secrets.NONE),

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import io.distric.api.Problem;
 import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.config.ConfigLoader;
+import io.distric.facts.FactsLog;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
 import io.distric.protocol.ReplyBatch;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.evaluate.EvaluateVerticle;
+import io.distric.verticle.evaluate.FactsAccess;
 import io.distric.verticle.process.LocalCodec;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
@@ -47,6 +49,8 @@ final class CatalogNotLoadedTest {
             EntriesTest.catalog(),
             new UnmatchedMessages(0),
             (partition, client, messageId) -> false,
+            new FactsAccess(
+                FactsLog.absent(), () -> false, () -> false, () -> false, partition -> false),
             new SimpleMeterRegistry(),
             Tracing.OFF);
     vertx.deployVerticle(evaluator).await();

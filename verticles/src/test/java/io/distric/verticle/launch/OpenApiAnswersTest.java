@@ -41,6 +41,8 @@ final class OpenApiAnswersTest {
       workflows:
         - {id: greet, tasks: [{id: look, task: core.echo, params: {a: 1}}]}
         - {id: fail, tasks: [{id: fail, task: core.fail, params: {code: no_luck}}]}
+      windows:
+        - {name: per_kind, key: kind, over: 1h}
       schedules:
         - {id: daily, cron: "0 2 29 2 *", workflow: greet}
       """;
@@ -57,6 +59,8 @@ final class OpenApiAnswersTest {
       200 GET /api/v1/tasks
       200 GET /api/v1/tasks/TASK
       200 GET /api/v1/messages/m1/explain
+      200 GET /api/v1/windows/per_kind?key=a
+      404 GET /api/v1/windows/none?key=a
       200 GET /api/v1/dead-letters
       200 GET /api/v1/dead-letters/instances
       200 POST /api/v1/dead-letters/retry {"instances": ["FAILED"]}

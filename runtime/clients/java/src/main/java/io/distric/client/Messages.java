@@ -4,6 +4,7 @@ import io.distric.client.json.Json;
 import io.distric.client.model.ExplainedMessage;
 import io.distric.client.model.Problem;
 import io.distric.client.model.Receipt;
+import io.distric.client.model.WindowValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -102,6 +103,16 @@ public final class Messages {
   /** Explains why one rule matched a message that the node has kept, or did not. */
   public ExplainedMessage explain(String messageId, String rule) {
     return transport.call(explanation(messageId).query("rule", rule), ExplainedMessage::new);
+  }
+
+  /**
+   * Returns the current values of one key of a time window. Counts nothing.
+   *
+   * @param key the value of each field of the key
+   */
+  public WindowValues window(String name, List<String> key) {
+    return transport.call(
+        Request.get("/windows/{}", name).queryEach("key", key), WindowValues::new);
   }
 
   private static Request explanation(String messageId) {

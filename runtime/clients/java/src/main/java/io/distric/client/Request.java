@@ -5,6 +5,7 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An HTTP request, which can be sent to any node. Built and sent by one thread. */
@@ -20,6 +21,10 @@ final class Request {
   private final String method;
   private final String path;
   private Parameters query = Parameters.NONE;
+
+  /** Encoded parameters of the query that can occur several times, each after an ampersand. */
+  private String repeated = "";
+
   private Parameters headers = Parameters.NONE;
   private byte[] body = new byte[0];
   private boolean repeatable;
@@ -73,6 +78,12 @@ final class Request {
   /** Adds a query parameter, unless it is null. */
   Request query(String name, @Nullable Object value) {
     query = query.with(name, value);
+    return this;
+  }
+
+  /** Adds a query parameter once for each value. */
+  Request queryEach(String name, List<String> values) {
+    values.forEach(value -> repeated += "&" + name + "=" + Parameters.encode(value));
     return this;
   }
 
@@ -159,8 +170,9 @@ final class Request {
 
   HttpRequest.Builder to(URI node, @Nullable String position) {
     Parameters all = takesPosition ? query.with("position", position) : query;
+    String search = (all.query() + repeated).replaceFirst("^&", "?");
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(node + path + all.query()))
+        HttpRequest.newBuilder(URI.create(node + path + search))
             .method(
                 method,
                 body.length == 0

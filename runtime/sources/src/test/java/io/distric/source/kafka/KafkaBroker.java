@@ -9,6 +9,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -207,6 +208,12 @@ final class KafkaBroker implements AutoCloseable {
   void send(String topic, int partition, String key, String value, Header... headers)
       throws ExecutionException, InterruptedException {
     producer.send(new ProducerRecord<>(topic, partition, key, value, List.of(headers))).get();
+  }
+
+  /** Sends a record that has its own time. */
+  void send(String topic, Instant time, String value)
+      throws ExecutionException, InterruptedException {
+    producer.send(new ProducerRecord<>(topic, 0, time.toEpochMilli(), "key", value)).get();
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,6 +106,31 @@ final class KafkaSourceTest {
     assertTrue(after.containsAll(before), after::toString);
     assertTrue(lost.containsAll(refused), lost::toString);
     assertEquals(1, lost.stream().filter(record -> record.endsWith(" DC-1040")).count());
+  }
+
+  @Test
+  void shouldCountABacklogAtTheTimesOfItsRecords() throws Exception {
+    // given
+    String rules =
+        RULES.replace("n: n,", "n: per_card.count,") + "window per_card { key card  over 1h }";
+    kafka.create("backlog", 1);
+    Instant now = Instant.now();
+    // The first two records are later than facts.latenessMax allows.
+    for (int minutes : List.of(1800, 1799, 600, 590, 400, 10, 5, 0)) {
+      kafka.send("backlog", now.minusSeconds(60L * minutes), "{\"n\": 1, \"card\": \"a\"}");
+    }
+
+    // when
+    List<String> instances;
+    try (ReadingNode node = new ReadingNode(dir, rules, config("backlog"))) {
+      ReadingNode.await(() -> node.instances().size() == 8);
+      instances = node.instances();
+    }
+
+    // then
+    assertEquals(
+        List.of("1", "1", "1", "2", "1", "1", "2", "3"),
+        instances.stream().map(text -> text.replaceAll(".*\"n\":(\\d+).*", "$1")).toList());
   }
 
   @Test

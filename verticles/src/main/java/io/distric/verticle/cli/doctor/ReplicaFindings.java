@@ -24,6 +24,10 @@ final class ReplicaFindings {
               false,
               "it copies the data while a majority of the coordinators runs without it; see 'An old"
                   + " copy of a data folder' in docs/operations.md"),
+          "windows",
+          new Advice(
+              true,
+              "raise facts.windowBytesMax or the heap on all coordinators; see docs/decisions.md"),
           "log-writes",
           new Advice(false, "check the disk and the log of this coordinator"));
 

@@ -184,6 +184,12 @@ public final class ExplainCommand implements CliCommand {
                 explained.getValue("catalog_version"),
                 matched.isEmpty() ? "none" : matched.stream().map(String::valueOf).toList()));
     explained
+        .getJsonObject("windows", new JsonObject())
+        .forEach(window -> terminal.print("window " + window.getKey() + ": " + window.getValue()));
+    if (explained.containsKey("reply")) {
+      terminal.print("reply: " + explained.getValue("reply"));
+    }
+    explained
         .getJsonArray("notes", new JsonArray())
         .forEach(note -> terminal.print("note: " + note));
     terminal.print("");

@@ -3,6 +3,7 @@ package io.distric.client.model;
 import io.distric.client.json.JsonMap;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Why rules matched a message that a node has kept, or did not.
@@ -37,6 +38,16 @@ public record ExplainedMessage(JsonMap json) implements View {
   /** The limits of this explanation. */
   public List<String> notes() {
     return json.texts("notes");
+  }
+
+  /** The values of time windows that the rules saw, if the node has kept them. */
+  public Optional<JsonMap> windows() {
+    return json.findObject("windows");
+  }
+
+  /** The reply that the message got, if the node has kept it. */
+  public Optional<JsonMap> reply() {
+    return json.findObject("reply");
   }
 
   /** The reason for each rule. */

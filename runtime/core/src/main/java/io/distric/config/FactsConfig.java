@@ -1,0 +1,33 @@
+package io.distric.config;
+
+import java.time.Duration;
+
+/**
+ * Time windows, and messages that are kept for explanations. The memory limits of the leader of the
+ * log {@code facts} apply to all coordinators. Section {@code facts}.
+ *
+ * @param windowBytesMax memory for the keys of all windows. If it is full, the keys of the largest
+ *     window that were counted least recently are dropped
+ * @param idBytesMax memory for the ids of counted messages, by which a repeated message counts
+ *     once. If it is full, the client with the most ids loses its oldest ones. Ids are kept for at
+ *     most {@code coordinate.dedupWindow}
+ * @param keptBytesMax memory for the latest messages that used a window or got a reply; 0 keeps
+ *     none. They are kept for at most {@code journal.retention}
+ * @param latenessMax windows count a record of Kafka at its own time if it is at most this old. An
+ *     older record is not counted, and its windows contain only itself
+ */
+public record FactsConfig(
+    @Default("30%") MemorySize windowBytesMax,
+    @Default("5%") MemorySize idBytesMax,
+    @Default("5%") MemorySize keptBytesMax,
+    @Default("24h") Duration latenessMax) {
+
+  public FactsConfig {
+    new Constraints()
+        .positive("windowBytesMax", windowBytesMax.bytes())
+        .require(idBytesMax.bytes() >= 1 << 20, "idBytesMax", "must be at least 1Mi")
+        .notNegative("keptBytesMax", keptBytesMax.bytes())
+        .positive("latenessMax", latenessMax)
+        .verify();
+  }
+}

@@ -1,0 +1,175 @@
+package io.distric.facts;
+
+import io.distric.replica.LogMachine;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ids of counted messages with the values that they got, for each client. Guarded by the lock
+ * of the {@link FactsMachine}.
+ */
+final class CountedIds {
+
+  /** The generated ids of all clients have this name, so that they displace no ids of clients. */
+  private static final String GENERATED = "";
+
+  /** A node repeats a message for seconds, after a change of the leader or of the rules. */
+  private static final long GENERATED_MILLIS = 120_000;
+
+  /** Estimated memory of an id without its characters and values. */
+  private static final int OVERHEAD = 144;
+
+  private final Map<String, Client> clients = new TreeMap<>();
+  private long bytes;
+  private long dropped;
+
+  /**
+   * A counted message.
+   *
+   * @param at time of its receipt
+   * @param values the values of its windows, see {@link Windows}
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Counted(String id, long bodyHash, long at, long sequence, byte[] values) {
+
+    long bytes() {
+      return (long) OVERHEAD + id.length() + values.length;
+    }
+  }
+
+  /** The ids of one client, the oldest first. */
+  private static final class Client {
+    private final SequencedMap<String, Counted> ids = new LinkedHashMap<>();
+    private long bytes;
+  }
+
+  long bytes() {
+    return bytes;
+  }
+
+  /** The number of ids of clients that were forgotten early because of the limit in bytes. */
+  long dropped() {
+    return dropped;
+  }
+
+  @Nullable Counted find(WindowedMessage message) {
+    Counted own =
+        message.origin() == WindowedMessage.Origin.GENERATED
+            ? null
+            : find(message.client(), message.id());
+    // A message that is evaluated again has its generated id as if the client had sent it.
+    return own == null ? find(GENERATED, message.id()) : own;
+  }
+
+  private @Nullable Counted find(String client, String id) {
+    Client known = clients.get(client);
+    return known == null ? null : known.ids.get(id);
+  }
+
+  /** Remembers a message that {@link #find} has not found. */
+  void add(WindowedMessage message, long sequence, byte[] values) {
+    boolean generated = message.origin() == WindowedMessage.Origin.GENERATED;
+    add(
+        generated ? GENERATED : message.client(),
+        new Counted(message.id(), message.bodyHash(), message.receivedAt(), sequence, values));
+  }
+
+  private void add(String name, Counted counted) {
+    Client client = clients.computeIfAbsent(name, _ -> new Client());
+    client.ids.put(counted.id(), counted);
+    client.bytes += counted.bytes();
+    bytes += counted.bytes();
+  }
+
+  /** Forgets the oldest ids of the clients that use the most memory, until the rest fits. */
+  void shrink(long bytesMax) {
+    while (bytes > bytesMax) {
+      Map.Entry<String, Client> largest =
+          clients.entrySet().stream()
+              .max(Comparator.comparingLong(it -> it.getValue().bytes))
+              .orElseThrow();
+      Client client = largest.getValue();
+      // Several ids at once, because the search takes time in proportion to the clients.
+      long bytesMin = client.bytes - client.bytes / 64;
+      do {
+        removeOldest(client);
+        dropped += largest.getKey().equals(GENERATED) ? 0 : 1;
+      } while (bytes > bytesMax && client.bytes > bytesMin);
+    }
+  }
+
+  /** Forgets old ids. Returns false if more than {@code idsMax} were due. */
+  boolean expire(long now, long millis, int idsMax) {
+    int left = idsMax;
+    for (Map.Entry<String, Client> entry : clients.entrySet()) {
+      Client client = entry.getValue();
+      long before = now - (entry.getKey().equals(GENERATED) ? GENERATED_MILLIS : millis);
+      while (left > 0
+          && !client.ids.isEmpty()
+          && client.ids.firstEntry().getValue().at() < before) {
+        removeOldest(client);
+        left--;
+      }
+    }
+    clients.values().removeIf(client -> client.ids.isEmpty());
+    return left > 0;
+  }
+
+  private void removeOldest(Client client) {
+    long freed = client.ids.pollFirstEntry().getValue().bytes();
+    client.bytes -= freed;
+    bytes -= freed;
+  }
+
+  LogMachine.Snapshot copy() {
+    Map<String, Counted[]> copy = new TreeMap<>();
+    clients.forEach((name, client) -> copy.put(name, client.ids.values().toArray(Counted[]::new)));
+    copy.values().removeIf(ids -> ids.length == 0);
+    long droppedThen = dropped;
+    return stream -> {
+      DataOutputStream out = new DataOutputStream(stream);
+      out.writeLong(droppedThen);
+      out.writeInt(copy.size());
+      for (Map.Entry<String, Counted[]> client : copy.entrySet()) {
+        out.writeUTF(client.getKey());
+        out.writeInt(client.getValue().length);
+        for (Counted counted : client.getValue()) {
+          write(out, counted);
+        }
+      }
+    };
+  }
+
+  private static void write(DataOutputStream out, Counted counted) throws IOException {
+    out.writeUTF(counted.id());
+    out.writeLong(counted.bodyHash());
+    out.writeLong(counted.at());
+    out.writeLong(counted.sequence());
+    out.writeInt(counted.values().length);
+    out.write(counted.values());
+  }
+
+  void restore(DataInputStream in) throws IOException {
+    dropped = in.readLong();
+    for (int names = in.readInt(); names > 0; names--) {
+      String client = in.readUTF();
+      for (int ids = in.readInt(); ids > 0; ids--) {
+        add(
+            client,
+            new Counted(
+                in.readUTF(),
+                in.readLong(),
+                in.readLong(),
+                in.readLong(),
+                in.readNBytes(in.readInt())));
+      }
+    }
+  }
+}

@@ -1,0 +1,148 @@
+package io.distric.facts;
+
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import io.distric.dsl.window.WindowAccess;
+import io.distric.dsl.window.WindowShape;
+import io.distric.facts.FactsCommand.Count;
+import io.distric.facts.FactsCommand.Keep;
+import io.distric.facts.FactsCommand.Maintain;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The stored format of the entries of the log {@code facts}: a list of commands with tags. */
+@SuppressWarnings("EnumOrdinal") // constants are only appended
+public final class FactsCodec {
+
+  private static final int MAINTAIN = 1;
+  private static final int COUNT = 2;
+  private static final int KEEP = 3;
+
+  /** Bytes of a message, and of an access, without their texts and inputs. */
+  private static final int FIXED_BYTES = 40;
+
+  private static final WindowedMessage.Origin[] ORIGINS = WindowedMessage.Origin.values();
+
+  private FactsCodec() {}
+
+  /** Returns an entry with commands. */
+  static byte[] encode(List<FactsCommand> commands) {
+    WireWriter out = new WireWriter(1024);
+    out.varint(commands.size());
+    for (FactsCommand command : commands) {
+      switch (command) {
+        case Maintain maintain -> write(out, maintain);
+        case Count count -> write(out, count);
+        case Keep keep -> write(out, keep);
+      }
+    }
+    return out.toByteArray();
+  }
+
+  /** Returns about how many bytes a message takes in an entry. */
+  public static int size(WindowedMessage message) {
+    int bytes = FIXED_BYTES + message.client().length() + message.id().length();
+    for (WindowAccess access : message.accesses()) {
+      byte[] inputs = access.inputs();
+      bytes += FIXED_BYTES + (inputs == null ? 0 : inputs.length);
+    }
+    return bytes;
+  }
+
+  private static void write(WireWriter out, Maintain maintain) {
+    out.u8(MAINTAIN);
+    out.signed(maintain.now());
+    out.bytes(maintain.secret());
+    maintain.limits().write(out);
+    out.varint(maintain.catalogVersion());
+    out.varint(maintain.windows().size());
+    maintain.windows().forEach(out::i64);
+  }
+
+  private static void write(WireWriter out, Keep keep) {
+    out.u8(KEEP);
+    out.i64(keep.id());
+    out.signed(keep.newest());
+    out.bytes(keep.messages());
+  }
+
+  private static void write(WireWriter out, Count count) {
+    out.u8(COUNT);
+    out.varint(count.catalogVersion());
+    out.varint(count.messages().size());
+    List<WindowShape> shapes = new ArrayList<>();
+    for (WindowedMessage message : count.messages()) {
+      out.text(message.client());
+      out.text(message.id());
+      out.u8(message.origin().ordinal());
+      out.i64(message.bodyHash());
+      out.signed(message.receivedAt());
+      out.signed(message.receivedAt() - message.time());
+      out.varint(message.accesses().size());
+      message.accesses().forEach(access -> write(out, access, shapes));
+    }
+  }
+
+  /** The first access to a window in a command carries the shape, and later ones its number. */
+  private static void write(WireWriter out, WindowAccess access, List<WindowShape> shapes) {
+    int number = 0;
+    while (number < shapes.size() && shapes.get(number).id() != access.window().id()) {
+      number++;
+    }
+    out.varint(number);
+    if (number == shapes.size()) {
+      shapes.add(access.window());
+      out.bytes(access.window().toBytes());
+    }
+    out.i64(access.keyHigh());
+    out.i64(access.keyLow());
+    out.signed(access.periodEnd());
+    out.bytesOrNull(access.inputs());
+  }
+
+  /** Reads the commands of an entry. */
+  static List<FactsCommand> decode(byte[] entry) {
+    WireReader in = new WireReader(entry);
+    List<FactsCommand> commands = in.list(1, () -> command(in));
+    in.expectEnd();
+    return commands;
+  }
+
+  private static FactsCommand command(WireReader in) {
+    int tag = in.u8();
+    return switch (tag) {
+      case MAINTAIN ->
+          new Maintain(
+              in.signed(),
+              in.bytes(),
+              FactsLimits.read(in),
+              in.varint(),
+              in.list(Long.BYTES, in::i64));
+      case COUNT -> {
+        List<WindowShape> shapes = new ArrayList<>();
+        yield new Count(in.varint(), in.list(1, () -> message(in, shapes)));
+      }
+      case KEEP -> new Keep(in.i64(), in.signed(), in.bytes());
+      default -> throw in.unknown("command " + tag);
+    };
+  }
+
+  private static WindowedMessage message(WireReader in, List<WindowShape> shapes) {
+    String client = in.text();
+    String id = in.text();
+    WindowedMessage.Origin origin = ORIGINS[in.varintIn(0, ORIGINS.length - 1)];
+    long bodyHash = in.i64();
+    long receivedAt = in.signed();
+    long time = receivedAt - in.signed();
+    return new WindowedMessage(
+        client, id, origin, bodyHash, receivedAt, time, in.list(1, () -> access(in, shapes)));
+  }
+
+  private static WindowAccess access(WireReader in, List<WindowShape> shapes) {
+    int number = in.varintIn(0, shapes.size());
+    if (number == shapes.size()) {
+      shapes.add(WindowShape.fromBytes(in.bytes()));
+    }
+    return new WindowAccess(shapes.get(number), in.i64(), in.i64(), in.signed(), in.bytesOrNull());
+  }
+}

@@ -1,0 +1,26 @@
+package io.distric.facts;
+
+/**
+ * Numbers about the state of the log {@code facts}, after one entry.
+ *
+ * @param index index of the entry
+ * @param hash equal on replicas that have applied the same entries
+ * @param keys keys in all windows
+ * @param windowBytes memory of the keys
+ * @param evictedKeys keys that were dropped because their memory was full
+ * @param evictedAt time at which the last of them was dropped, in milliseconds since the epoch
+ * @param idBytes memory of the ids of counted messages
+ * @param droppedIds ids of clients that were forgotten early because their memory was full
+ * @param keptBytes memory of kept messages
+ */
+public record FactsGauges(
+    long index,
+    long hash,
+    FactsLimits limits,
+    long keys,
+    long windowBytes,
+    long evictedKeys,
+    long evictedAt,
+    long idBytes,
+    long droppedIds,
+    long keptBytes) {}

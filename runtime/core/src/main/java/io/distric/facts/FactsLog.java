@@ -1,0 +1,74 @@
+package io.distric.facts;
+
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.replica.ReplicaGroup;
+import io.distric.replica.SupervisedGroup;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Gives access to the log {@code facts}, which the cluster creates when its catalog first needs it.
+ * Thread-safe; never blocks.
+ *
+ * @param machine the state on this node
+ * @param group returns the log, or nothing while this node does not have it
+ */
+public record FactsLog(FactsMachine machine, Supplier<Optional<SupervisedGroup>> group) {
+
+  private static final int RETRY_SECONDS = 1;
+
+  /** Returns the access of a node that never gets the log. */
+  public static FactsLog absent() {
+    return new FactsLog(new FactsMachine(), Optional::empty);
+  }
+
+  /** Whether this node has the log. */
+  public boolean exists() {
+    return group.get().isPresent();
+  }
+
+  /**
+   * Sends commands to the leader as one entry. Completes on a thread of the replica when this node
+   * has applied them, with an outcome for each. Fails as {@link ReplicaGroup#submit} does.
+   */
+  public CompletableFuture<List<FactsOutcome>> submit(List<FactsCommand> commands) {
+    return group
+        .get()
+        .map(log -> log.submitToLeader(FactsCodec.encode(commands)))
+        .orElseGet(FactsLog::notCreated)
+        .thenApply(FactsLog::outcomes);
+  }
+
+  private static List<FactsOutcome> outcomes(Object result) {
+    return ((FactsMachine.Applied) result).outcomes();
+  }
+
+  /** Completes when this node has applied all entries that were committed before the call. */
+  public CompletableFuture<Void> catchUp() {
+    return group.get().map(SupervisedGroup::catchUp).orElseGet(FactsLog::notCreated);
+  }
+
+  private static <T> CompletableFuture<T> notCreated() {
+    return CompletableFuture.failedFuture(
+        new ReplicaGroup.NotLeadingException("the cluster has not created the log 'facts' yet"));
+  }
+
+  /** Whether a refused entry can succeed soon: the log is being created, or can elect a leader. */
+  public boolean expectsLeader() {
+    return group
+        .get()
+        .map(log -> log.expectsLeader() || (log.status().running() && log.members().size() <= 1))
+        .orElse(true);
+  }
+
+  /** Returns the answer to a request that needs the state, and was certainly not carried out. */
+  public static Problem unreachable(String why) {
+    return ProblemCode.FACTS_UNAVAILABLE.retry(
+        "the replicated log 'facts' cannot be reached, so nothing was counted or decided: %s; try again"
+            .formatted(why),
+        RETRY_SECONDS);
+  }
+}

@@ -1,0 +1,96 @@
+package io.distric.facts;
+
+import io.distric.replica.LogMachine;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The state machine of the log {@code facts}. Thread-safe: a reader waits while an entry is
+ * applied, except for {@link #gauges} and {@link #secret}.
+ */
+public final class FactsMachine implements LogMachine {
+
+  /** The name of the log. */
+  public static final String LOG = "facts";
+
+  private FactsState state = new FactsState();
+  private volatile FactsGauges gauges = state.gauges(0);
+  private volatile byte[] secret = {};
+
+  /**
+   * The result of an entry.
+   *
+   * @param outcomes one for each command
+   */
+  record Applied(List<FactsOutcome> outcomes) {}
+
+  @Override
+  public void reset() {
+    use(new FactsState(), 0);
+  }
+
+  @Override
+  public Object apply(long index, ByteBuffer entry) {
+    byte[] bytes = new byte[entry.remaining()];
+    entry.get(bytes);
+    List<FactsCommand> commands = FactsCodec.decode(bytes);
+    List<FactsOutcome> outcomes = new ArrayList<>(commands.size());
+    synchronized (this) {
+      commands.forEach(command -> outcomes.add(state.apply(command)));
+      use(state, index);
+    }
+    return new Applied(outcomes);
+  }
+
+  @Override
+  public synchronized Snapshot snapshot() {
+    return state.copy();
+  }
+
+  @Override
+  public void restore(long index, InputStream in) throws IOException {
+    // The old state is freed first, because the memory may not hold both.
+    reset();
+    use(FactsState.read(in), index);
+  }
+
+  private synchronized void use(FactsState next, long index) {
+    state = next;
+    secret = next.secret();
+    gauges = next.gauges(index);
+  }
+
+  @Override
+  public void leading(boolean leads, long term) {
+    // The state is the same on leaders and followers.
+  }
+
+  @Override
+  public boolean followersWait() {
+    return true;
+  }
+
+  public FactsGauges gauges() {
+    return gauges;
+  }
+
+  /**
+   * The key for the hashes of window keys; empty until this replica has it. Must not be changed.
+   */
+  public byte[] secret() {
+    return secret;
+  }
+
+  /** Returns the values that a message would get on this replica. Counts nothing. */
+  public synchronized WindowValues preview(WindowedMessage message) {
+    return state.windows.preview(message);
+  }
+
+  /** Returns the messages that this replica keeps. */
+  public synchronized KeptMessages kept() {
+    return state.kept.view();
+  }
+}

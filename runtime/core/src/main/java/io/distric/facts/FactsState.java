@@ -1,0 +1,122 @@
+package io.distric.facts;
+
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import io.distric.replica.LogMachine;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The parts of the state of the log {@code facts}. A snapshot has a numbered section for each part.
+ * Guarded by the lock of the {@link FactsMachine}.
+ */
+final class FactsState {
+
+  private static final int END = 0;
+  private static final int SETTINGS = 1;
+  private static final int WINDOWS = 2;
+  private static final int KEPT = 3;
+  private static final int BUFFER_BYTES = 1 << 16;
+  private static final FactsOutcome DONE = new FactsOutcome.Done();
+
+  final Windows windows = new Windows();
+  final KeptStore kept = new KeptStore();
+  private byte[] secret = {};
+  private FactsLimits limits = FactsLimits.NONE;
+
+  /** The key for hashes; empty until the first leader has set it. */
+  byte[] secret() {
+    return secret;
+  }
+
+  FactsOutcome apply(FactsCommand command) {
+    return switch (command) {
+      case FactsCommand.Maintain maintain -> maintain(maintain);
+      case FactsCommand.Count count -> windows.apply(count, limits);
+      case FactsCommand.Keep keep -> {
+        kept.apply(keep, windows.sequence(), limits);
+        yield DONE;
+      }
+    };
+  }
+
+  private FactsOutcome maintain(FactsCommand.Maintain maintain) {
+    secret = secret.length == 0 ? maintain.secret() : secret;
+    limits = maintain.limits();
+    kept.drop(limits.keptBytes(), maintain.now() - limits.keptMillis());
+    return new FactsOutcome.Maintained(windows.apply(maintain));
+  }
+
+  FactsGauges gauges(long index) {
+    long windowBytes = windows.state().bytes();
+    long idBytes = windows.ids().bytes();
+    long hash =
+        ((windows.hash() * 31 + windows.state().checksum()) * 31 + idBytes) * 31 + kept.bytes();
+    return new FactsGauges(
+        index,
+        hash,
+        limits,
+        windows.state().keys(),
+        windowBytes,
+        windows.evicted(),
+        windows.evictedAt(),
+        idBytes,
+        windows.ids().dropped(),
+        kept.bytes());
+  }
+
+  LogMachine.Snapshot copy() {
+    Map<Integer, LogMachine.Snapshot> sections = new TreeMap<>();
+    sections.put(SETTINGS, copySettings());
+    sections.put(WINDOWS, windows.copy());
+    sections.put(KEPT, kept.copy());
+    return stream -> {
+      BufferedOutputStream out = new BufferedOutputStream(stream, BUFFER_BYTES);
+      for (Map.Entry<Integer, LogMachine.Snapshot> section : sections.entrySet()) {
+        out.write(section.getKey());
+        section.getValue().writeTo(out);
+      }
+      out.write(END);
+      out.flush();
+    };
+  }
+
+  private LogMachine.Snapshot copySettings() {
+    WireWriter settings = new WireWriter(128);
+    settings.bytes(secret);
+    limits.write(settings);
+    return out -> {
+      new DataOutputStream(out).writeInt(settings.size());
+      out.write(settings.toByteArray());
+    };
+  }
+
+  static FactsState read(InputStream stream) throws IOException {
+    DataInputStream in = new DataInputStream(new BufferedInputStream(stream, BUFFER_BYTES));
+    FactsState state = new FactsState();
+    for (int section = in.readUnsignedByte(); section != END; section = in.readUnsignedByte()) {
+      switch (section) {
+        case SETTINGS -> state.restoreSettings(new WireReader(in.readNBytes(in.readInt())));
+        case WINDOWS -> state.windows.restore(in);
+        case KEPT -> state.kept.restore(in);
+        default ->
+            throw new IOException(
+                "the snapshot of replicated log 'facts' has the unknown section "
+                    + section
+                    + "; use the newer release that wrote it");
+      }
+    }
+    return state;
+  }
+
+  private void restoreSettings(WireReader in) {
+    secret = in.bytes();
+    limits = FactsLimits.read(in);
+  }
+}

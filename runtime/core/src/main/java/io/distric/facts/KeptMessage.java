@@ -1,0 +1,81 @@
+package io.distric.facts;
+
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import io.distric.command.FieldChanges;
+import io.distric.dsl.value.Value;
+import io.distric.dsl.window.ValueBytes;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An evaluated message that used a window or got a reply.
+ *
+ * @param sequence see {@link WindowValues#sequence}
+ * @param type declared type of the message, or null
+ * @param receivedAt time of receipt in milliseconds since the epoch, which was {@code now()}
+ * @param time time at which windows counted the message; it is earlier for a record of Kafka
+ * @param catalogVersion version of the rules that evaluated the message
+ * @param matched ids of the matching rules, in the order of evaluation
+ * @param payload the message as JSON, with the changes of the rules, so without removed fields
+ * @param changes the fields that the rules have changed
+ * @param windows the values of the windows that the rules saw
+ * @param reply the reply as a JSON object; null if the message got none
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record KeptMessage(
+    long sequence,
+    String id,
+    String client,
+    @Nullable String type,
+    long receivedAt,
+    long time,
+    long catalogVersion,
+    List<String> matched,
+    byte[] payload,
+    FieldChanges changes,
+    Value.Fields windows,
+    byte @Nullable [] reply) {
+
+  /** Appends the message with its length. A search reads only the first fields. */
+  public void write(WireWriter out) {
+    int start = out.size();
+    out.i32(0);
+    out.varint(sequence);
+    out.text(id);
+    out.text(client);
+    out.textOrNull(type);
+    out.signed(receivedAt);
+    out.signed(time);
+    out.varint(catalogVersion);
+    write(out, matched);
+    out.bytes(payload);
+    write(out, changes.added());
+    write(out, changes.lost());
+    out.bytes(ValueBytes.write(windows));
+    out.bytesOrNull(reply);
+    out.patchI32(start, out.size() - start - Integer.BYTES);
+  }
+
+  private static void write(WireWriter out, List<String> texts) {
+    out.varint(texts.size());
+    texts.forEach(out::text);
+  }
+
+  /** Reads a message after its length. Later releases can append fields, which are ignored. */
+  static KeptMessage read(WireReader in) {
+    return new KeptMessage(
+        in.varint(),
+        in.text(),
+        in.text(),
+        in.textOrNull(),
+        in.signed(),
+        in.signed(),
+        in.varint(),
+        in.list(1, in::text),
+        in.bytes(),
+        new FieldChanges(in.list(1, in::text), in.list(1, in::text)),
+        (Value.Fields) ValueBytes.read(in.bytes()),
+        in.bytesOrNull());
+  }
+}

@@ -1,0 +1,33 @@
+package io.distric.facts;
+
+import io.distric.dsl.window.WindowAccess;
+import java.util.List;
+
+/**
+ * A message as windows see it. It contains no field of the message as a key, only hashes.
+ *
+ * @param id identifies the message among those of its client
+ * @param bodyHash tells a repeated message from another one with the same id; 0 for a generated id
+ * @param receivedAt time of receipt, in milliseconds since the epoch
+ * @param time time at which the message is counted
+ * @param accesses the keys that the message counts or reads
+ */
+public record WindowedMessage(
+    String client,
+    String id,
+    Origin origin,
+    long bodyHash,
+    long receivedAt,
+    long time,
+    List<WindowAccess> accesses) {
+
+  /** Where the id comes from. The order of the constants is stored. */
+  public enum Origin {
+    /** The client or the source chose the id. */
+    SENT,
+    /** The node chose the id. It is remembered only as long as the node can repeat the message. */
+    GENERATED,
+    /** A partition has accepted a message with this id, so that it must not be counted again. */
+    ACCEPTED
+  }
+}

@@ -1,0 +1,176 @@
+package io.distric.facts;
+
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import io.distric.dsl.window.WindowAccess;
+import io.distric.dsl.window.WindowState;
+import io.distric.message.Xxh64;
+import io.distric.replica.LogMachine;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The time windows of the cluster, in which each message counts once. Guarded by the lock of the
+ * {@link FactsMachine}.
+ */
+final class Windows {
+
+  /** One command frees at most this many keys, and as many ids, so that messages wait little. */
+  private static final int EXPIRED_MAX = 10_000;
+
+  private final CountedIds ids = new CountedIds();
+  private final WireWriter buffer = new WireWriter(256);
+  private WindowState state = new WindowState();
+  private long sequence;
+  private long catalogVersion;
+  private long evicted;
+  private long evictedAt;
+  private long hash;
+
+  /** The values that a message got for one access. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Result(long window, boolean counted, byte[] values) {}
+
+  WindowState state() {
+    return state;
+  }
+
+  CountedIds ids() {
+    return ids;
+  }
+
+  /** The number of counted messages. */
+  long sequence() {
+    return sequence;
+  }
+
+  /** The number of keys that were dropped because of the limit in bytes. */
+  long evicted() {
+    return evicted;
+  }
+
+  /** When the last of these keys was dropped, in milliseconds since the epoch; 0 if none was. */
+  long evictedAt() {
+    return evictedAt;
+  }
+
+  /** A hash of all values that messages got. */
+  long hash() {
+    return hash;
+  }
+
+  FactsOutcome apply(FactsCommand.Count count, FactsLimits limits) {
+    catalogVersion = Math.max(catalogVersion, count.catalogVersion());
+    List<WindowValues> values = new ArrayList<>(count.messages().size());
+    for (WindowedMessage message : count.messages()) {
+      CountedIds.Counted first = ids.find(message);
+      boolean isNew = first == null && message.origin() != WindowedMessage.Origin.ACCEPTED;
+      values.add(isNew ? count(message) : read(message, first));
+    }
+    shrink(
+        limits, count.messages().isEmpty() ? evictedAt : count.messages().getLast().receivedAt());
+    return new FactsOutcome.Counted(values);
+  }
+
+  private WindowValues count(WindowedMessage message) {
+    List<byte[]> results = new ArrayList<>(message.accesses().size());
+    buffer.clear();
+    for (WindowAccess access : message.accesses()) {
+      byte[] values = state.apply(access, message.time());
+      results.add(values);
+      buffer.i64(access.window().id());
+      buffer.flag(access.counts());
+      buffer.bytes(values);
+    }
+    sequence++;
+    hash = 31 * hash + Xxh64.hash(buffer.buffer(), 0, buffer.size());
+    ids.add(message, sequence, buffer.toByteArray());
+    return new WindowValues(sequence, results, false);
+  }
+
+  /** Returns the values that a message would get, and changes nothing. */
+  WindowValues preview(WindowedMessage message) {
+    return read(message, ids.find(message));
+  }
+
+  /** Returns the first values of a repeated message. Windows that are newer do not count it. */
+  private WindowValues read(WindowedMessage message, CountedIds.@Nullable Counted first) {
+    if (first != null
+        && first.bodyHash() != 0
+        && message.bodyHash() != 0
+        && first.bodyHash() != message.bodyHash()) {
+      return WindowValues.CONFLICT;
+    }
+    List<Result> earlier = new ArrayList<>();
+    WireReader in = new WireReader(first == null ? new byte[0] : first.values());
+    while (in.remaining() > 0) {
+      earlier.add(new Result(in.i64(), in.flag(), in.bytes()));
+    }
+    List<byte[]> results = new ArrayList<>();
+    for (WindowAccess access : message.accesses()) {
+      byte[] known = take(earlier, access);
+      results.add(known == null ? state.peek(access, message.time()) : known);
+    }
+    return new WindowValues(first == null ? 0 : first.sequence(), results, false);
+  }
+
+  /** Keys are not compared, because the key of a calendar window changes with the time. */
+  private static byte @Nullable [] take(List<Result> earlier, WindowAccess access) {
+    for (int i = 0; i < earlier.size(); i++) {
+      Result result = earlier.get(i);
+      if (result.window() == access.window().id() && result.counted() == access.counts()) {
+        return earlier.remove(i).values();
+      }
+    }
+    return null;
+  }
+
+  /** Drops removed windows and expired data. Returns false if more data has expired. */
+  boolean apply(FactsCommand.Maintain maintain) {
+    // A coordinator with a newer catalog may have counted in a window that the leader lacks.
+    if (maintain.catalogVersion() >= catalogVersion) {
+      state.retain(new TreeSet<>(maintain.windows()));
+    }
+    FactsLimits limits = maintain.limits();
+    int keys = state.expire(maintain.now() - limits.latenessMillis(), EXPIRED_MAX);
+    boolean allIds = ids.expire(maintain.now(), limits.idMillis(), EXPIRED_MAX);
+    shrink(limits, maintain.now());
+    return allIds && keys < EXPIRED_MAX;
+  }
+
+  private void shrink(FactsLimits limits, long now) {
+    int keys = state.evict(limits.windowBytes());
+    evicted += keys;
+    evictedAt = keys > 0 ? now : evictedAt;
+    ids.shrink(limits.idBytes());
+  }
+
+  LogMachine.Snapshot copy() {
+    long[] numbers = {sequence, catalogVersion, evicted, evictedAt, hash};
+    var keys = state.snapshot();
+    LogMachine.Snapshot counted = ids.copy();
+    return stream -> {
+      DataOutputStream out = new DataOutputStream(stream);
+      for (long number : numbers) {
+        out.writeLong(number);
+      }
+      keys.writeTo(out);
+      counted.writeTo(out);
+    };
+  }
+
+  void restore(DataInputStream in) throws IOException {
+    sequence = in.readLong();
+    catalogVersion = in.readLong();
+    evicted = in.readLong();
+    evictedAt = in.readLong();
+    hash = in.readLong();
+    state = WindowState.readFrom(in);
+    ids.restore(in);
+  }
+}

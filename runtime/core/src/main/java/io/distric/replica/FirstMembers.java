@@ -1,0 +1,34 @@
+package io.distric.replica;
+
+import io.distric.storage.DurableFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The file with the first members of a log that was added to a running cluster. Ratis stores the
+ * members only after the first election. A node that restarts before it must open the log with the
+ * same members, or it could elect itself.
+ */
+final class FirstMembers {
+
+  private FirstMembers() {}
+
+  /** Returns the first members of a log; empty if the log was created with the data folder. */
+  static Optional<List<Member>> read(Path dir, String log) throws IOException {
+    Path file = file(dir, log);
+    return Files.exists(file)
+        ? Optional.of(Member.listOf(Files.readString(file)))
+        : Optional.empty();
+  }
+
+  static void write(Path dir, String log, List<Member> members) throws IOException {
+    DurableFile.replace(file(dir, log), Member.text(members));
+  }
+
+  private static Path file(Path dir, String log) {
+    return dir.resolve(log + ".first-members");
+  }
+}

@@ -1,0 +1,52 @@
+package io.distric.verticle.admin;
+
+import io.distric.catalog.CatalogReference;
+import io.distric.codec.JsonText;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Value;
+import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.Handlers;
+import io.distric.verticle.http.Routes;
+import io.distric.verticle.service.FactsReads;
+import io.vertx.core.http.HttpServerRequest;
+import java.time.InstantSource;
+import java.util.List;
+
+/** Route that shows the values of a key of a time window. Thread-safe. */
+public final class WindowRoutes implements Routes {
+
+  private final FactsReads facts;
+  private final CatalogReference catalogs;
+  private final BlockingReads reads;
+  private final InstantSource clock = InstantSource.system();
+
+  public WindowRoutes(FactsReads facts, CatalogReference catalogs, BlockingReads reads) {
+    this.facts = facts;
+    this.catalogs = catalogs;
+    this.reads = reads;
+  }
+
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("getWindow", this::show);
+  }
+
+  private void show(Call call) {
+    String name = call.pathParam("id");
+    HttpServerRequest request = call.request();
+    List<String> key = request.getParam("key") == null ? List.of() : request.params().getAll("key");
+    reads.json(call, () -> json(name, key));
+  }
+
+  private JsonText json(String name, List<String> key) {
+    long now = clock.millis();
+    Value values = facts.window(catalogs.get(), name, key, now);
+    JsonText out = new JsonText(256).object();
+    out.name("window").text(name);
+    out.name("key").texts(key);
+    out.name("at").time(now);
+    out.name("values").raw(Json.write(values));
+    return out.endObject();
+  }
+}

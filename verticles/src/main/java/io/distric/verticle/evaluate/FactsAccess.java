@@ -1,0 +1,21 @@
+package io.distric.verticle.evaluate;
+
+import io.distric.facts.FactsLog;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+
+/**
+ * The log {@code facts}, and the limits that an evaluator checks before it counts a message.
+ * Thread-safe; never blocks.
+ *
+ * @param diskIsFull whether this node has to refuse new messages
+ * @param clockIsWrong whether the clock differs too much from those of other coordinators
+ * @param isHeld whether the cluster was restored, and is not released yet
+ * @param partitionIsFull whether a partition refuses messages because of its open instances
+ */
+public record FactsAccess(
+    FactsLog log,
+    BooleanSupplier diskIsFull,
+    BooleanSupplier clockIsWrong,
+    BooleanSupplier isHeld,
+    IntPredicate partitionIsFull) {}

@@ -1,0 +1,85 @@
+package io.distric.verticle.evaluate;
+
+import io.distric.codec.WireWriter;
+import io.distric.facts.FactsCommand;
+import io.distric.facts.KeptMessage;
+import io.micrometer.core.instrument.Counter;
+import java.security.SecureRandom;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evaluated messages that wait for an entry of the log {@code facts}. They are stored after their
+ * evaluation, because only then it is known which fields the rules remove. Confined to the
+ * evaluator's context.
+ */
+final class KeptBuffer {
+
+  /** Further messages are not kept while so many commands wait for the log. */
+  private static final int COMMANDS_MAX = 8;
+
+  private final int commandBytes;
+  private final Counter lost;
+  private final WireWriter open = new WireWriter(4096);
+  private final Deque<FactsCommand.Keep> full = new ArrayDeque<>();
+  private long nextId = new SecureRandom().nextLong();
+  private long newest;
+
+  /**
+   * Creates an empty buffer.
+   *
+   * @param commandBytes usual maximum size of a command; one with a single message can have twice
+   *     this size
+   * @param lost counts the messages that are not kept
+   */
+  KeptBuffer(int commandBytes, Counter lost) {
+    this.commandBytes = commandBytes;
+    this.lost = lost;
+  }
+
+  boolean isEmpty() {
+    return full.isEmpty() && open.size() == 0;
+  }
+
+  /** The number of commands that take no more messages. */
+  int fullCommands() {
+    return full.size();
+  }
+
+  void add(KeptMessage message) {
+    int before = open.size();
+    message.write(open);
+    if (full.size() >= COMMANDS_MAX || open.size() - before > 2 * commandBytes) {
+      open.truncate(before);
+      lost.increment();
+      return;
+    }
+    if (before > 0 && open.size() > commandBytes) {
+      close(before);
+    }
+    newest = Math.max(newest, message.receivedAt());
+  }
+
+  /** Returns the oldest command, which stays here until {@link #removeFirst}. */
+  FactsCommand.@Nullable Keep first() {
+    if (full.isEmpty() && open.size() > 0) {
+      close(open.size());
+    }
+    return full.peek();
+  }
+
+  void removeFirst() {
+    full.remove();
+  }
+
+  /** Turns the first bytes into a command. */
+  private void close(int length) {
+    byte[] rest = Arrays.copyOfRange(open.buffer(), length, open.size());
+    full.add(new FactsCommand.Keep(nextId++, newest, Arrays.copyOf(open.buffer(), length)));
+    newest = 0;
+    open.clear();
+    open.raw(rest, 0, rest.length);
+  }
+}

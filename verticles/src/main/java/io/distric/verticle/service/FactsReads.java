@@ -1,0 +1,146 @@
+package io.distric.verticle.service;
+
+import io.distric.api.ProblemCode;
+import io.distric.catalog.ActiveCatalog;
+import io.distric.dsl.match.Matcher;
+import io.distric.dsl.match.MessageView;
+import io.distric.dsl.match.WindowPlan;
+import io.distric.dsl.match.WindowRequest;
+import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.value.Value;
+import io.distric.dsl.window.Facts;
+import io.distric.dsl.window.LiveRows;
+import io.distric.dsl.window.WindowHasher;
+import io.distric.dsl.window.WindowShape;
+import io.distric.facts.FactsLog;
+import io.distric.facts.KeptMessage;
+import io.distric.facts.KeptMessages;
+import io.distric.facts.WindowedMessage;
+import io.distric.verticle.FailureText;
+import io.distric.verticle.RefusedException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads windows and kept messages, and counts nothing. Thread-safe; the methods block. They throw a
+ * {@link RefusedException} if the leader does not confirm that this node is up to date.
+ */
+public final class FactsReads {
+
+  /** The pauses before a message counts as not kept. It is stored shortly after its receipt. */
+  private static final List<Long> PAUSES_MILLIS = List.of(0L, 120L, 200L, 500L);
+
+  private final FactsLog log;
+
+  public FactsReads(FactsLog log) {
+    this.log = log;
+  }
+
+  /**
+   * Returns the facts that rules would see for a new message.
+   *
+   * @param view has read the message, and has not matched it
+   */
+  public Facts preview(Matcher matcher, MessageView view, long time) {
+    if (matcher.windows().isEmpty()) {
+      return Facts.NONE;
+    }
+    catchUp();
+    return received(matcher, view, "", "", time);
+  }
+
+  /**
+   * Returns the facts that rules saw for a message that this node has just answered.
+   *
+   * @param view has read the message, and has not matched it
+   */
+  public Facts received(Matcher matcher, MessageView view, String client, String id, long time) {
+    WindowRequest request = matcher.windows().request(view, hasher());
+    return new Facts(values(request, client, id, time), LiveRows.NONE);
+  }
+
+  /** Returns the values of a key of a window at a time. */
+  public Value window(ActiveCatalog catalog, String name, List<String> key, long time) {
+    WindowPlan plan = catalog.matcher().windows();
+    if (plan.keySize(name) < 0) {
+      List<String> names = plan.shapes().stream().map(WindowShape::name).sorted().toList();
+      throw new RefusedException(
+          ProblemCode.WINDOW_NOT_FOUND.problem(
+              "catalog version %d has no window '%s'; %s"
+                  .formatted(
+                      catalog.version(),
+                      name,
+                      names.isEmpty() ? "it has no windows" : Suggestion.hint(name, names))));
+    }
+    catchUp();
+    WindowRequest request =
+        plan.lookup(name, key, time, hasher())
+            .orElseThrow(
+                () ->
+                    RefusedException.badParameter(
+                        "window '%s' needs one value for each field of its key: %d, but the request has %d"
+                            .formatted(name, plan.keySize(name), key.size()),
+                        "key"));
+    return Objects.requireNonNull(values(request, "", "", time).fields().get(name));
+  }
+
+  private WindowHasher hasher() {
+    return new WindowHasher(log.machine().secret());
+  }
+
+  private Value.Fields values(WindowRequest request, String client, String id, long time) {
+    WindowedMessage message =
+        new WindowedMessage(
+            client, id, WindowedMessage.Origin.SENT, 0, time, time, request.accesses());
+    return request.values(log.machine().preview(message).results());
+  }
+
+  /** Returns the kept messages, including all that were stored before the call. */
+  public KeptMessages kept() {
+    catchUp();
+    return log.machine().kept();
+  }
+
+  /**
+   * Looks for a kept message on this node, without asking the leader.
+   *
+   * @param client null: any client
+   */
+  public Optional<KeptMessage> find(String id, @Nullable String client) {
+    return log.machine().kept().find(id, client);
+  }
+
+  /**
+   * Looks for a kept message that any coordinator may have answered a moment ago.
+   *
+   * @param client null: any client
+   */
+  public Optional<KeptMessage> await(String id, @Nullable String client) {
+    Optional<KeptMessage> found = find(id, client);
+    for (long pause : PAUSES_MILLIS) {
+      if (found.isEmpty() && log.exists()) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pause));
+        found = kept().find(id, client);
+      }
+    }
+    return found;
+  }
+
+  /** Without the log, nothing was counted yet. */
+  private void catchUp() {
+    try {
+      if (log.exists()) {
+        log.catchUp().join();
+      }
+    } catch (CompletionException failed) {
+      throw new RefusedException(
+          FactsLog.unreachable(
+              FailureText.of(Objects.requireNonNullElse(failed.getCause(), failed))));
+    }
+  }
+}
