@@ -1,5 +1,6 @@
 package io.distric.protocol;
 
+import io.distric.access.Client;
 import io.distric.command.MessageContext;
 import io.distric.command.TaggedFields;
 import io.distric.message.Xxh64;
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  *     message_id}, which is then an ordinary field
  * @param recordTime time of the record of a source as ISO 8601, at which windows count the message;
  *     null: they use the time of receipt
+ * @param identity the client with its roles; null if the message has not come with a key or a
+ *     certificate
  */
 public record InboundMessage(
     long correlation,
@@ -43,7 +46,8 @@ public record InboundMessage(
     Format format,
     @Nullable MessageContext context,
     boolean fixedId,
-    @Nullable String recordTime) {
+    @Nullable String recordTime,
+    @Nullable Client identity) {
 
   /** Creates a message that has no time of its own. */
   public InboundMessage(
@@ -76,6 +80,7 @@ public record InboundMessage(
         format,
         context,
         fixedId,
+        null,
         null);
   }
 
@@ -105,7 +110,8 @@ public record InboundMessage(
         Format.JSON,
         context,
         fixedId,
-        recordTime);
+        recordTime,
+        identity);
   }
 
   /** Returns a copy that has an id if its payload has none. */
@@ -125,7 +131,8 @@ public record InboundMessage(
         format,
         context,
         fixedId,
-        recordTime);
+        recordTime,
+        identity);
   }
 
   /** Returns a reference to the span of the message, or null if the message is not traced. */

@@ -182,8 +182,10 @@ public final class NodeTls {
     SortedSet<String> matching = new TreeSet<>();
     for (ClientRole each : clients) {
       for (String name : names) {
-        // A common name can be any text, also a reserved name.
+        // A common name can be any text, also a reserved name. Stored signals separate
+        // the name from the roles by line breaks.
         if (!Client.isReserved(name)
+            && name.indexOf('\n') < 0
             && CertificateNames.match(List.of(each.pattern()), List.of(name))) {
           Optional<Role> role = Role.find(each.role());
           if (role.isPresent()) {

@@ -425,7 +425,8 @@ final class Evaluation {
             results.changes(message),
             runs,
             results.emits(),
-            MatchedSignals.of(matches, settings.keptSignalBytesMax()).addTo(fields));
+            MatchedSignals.of(matches, message.identity(), settings.keptSignalBytesMax())
+                .addTo(fields));
     keep(partition, command);
   }
 

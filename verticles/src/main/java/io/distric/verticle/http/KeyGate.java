@@ -156,12 +156,12 @@ public final class KeyGate {
   }
 
   /** Returns the name of a client. Throws if the client may not send messages. */
-  public String requireSender(@Nullable Client client) throws Refused {
+  public Client requireSender(@Nullable Client client) throws Refused {
     if (client == null) {
       throw new Refused(unauthorized());
     }
     Refused.ifPresent(client.refusal(Role.SENDERS));
-    return client.name();
+    return client;
   }
 
   /** Returns the error for clients without a valid key. */
@@ -172,12 +172,10 @@ public final class KeyGate {
             + " valid for one minute, and only for streams");
   }
 
-  /**
-   * Returns the name of the client that sent these headers, or null if it may not send messages.
-   */
-  public @Nullable String client(@Nullable String authorization, @Nullable String apiKey) {
+  /** Returns the client that sent these headers, or null if it may not send messages. */
+  public @Nullable Client client(@Nullable String authorization, @Nullable String apiKey) {
     Client client = identify(authorization, apiKey);
-    return client == null || client.refusal(Role.SENDERS) != null ? null : client.name();
+    return client == null || client.refusal(Role.SENDERS) != null ? null : client;
   }
 
   /**

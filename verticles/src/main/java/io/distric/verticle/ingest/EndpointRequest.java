@@ -1,5 +1,6 @@
 package io.distric.verticle.ingest;
 
+import io.distric.access.Client;
 import io.distric.access.EndpointClients;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
@@ -23,6 +24,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,7 +146,14 @@ final class EndpointRequest implements Upload.Receiver {
     String sender = ClientAddress.of(request);
     parts
         .batcher()
-        .take((_, reply) -> answer(reply), client, sender, headers, json, 0, json.length);
+        .take(
+            (_, reply) -> answer(reply),
+            new Client(client, Set.of()),
+            sender,
+            headers,
+            json,
+            0,
+            json.length);
   }
 
   private void answer(Reply reply) {

@@ -266,7 +266,7 @@ final class FastPath extends ChannelDuplexHandler implements PendingTable.Answer
   private void complete(ChannelHandlerContext in, PlainRequest request) {
     collecting = null;
     answering = true;
-    client = request.client();
+    client = request.client().name();
     byte[] message = release();
     if (messages.take(this, request, message, size)) {
       return;

@@ -175,8 +175,8 @@ final class FrameConnection implements FrameReader.Receiver {
 
   private void take(Frame frame, MultiMap headers) throws Refused {
     int id = frame.id();
-    String client = parts.gate().requireSender(client());
-    MessageBody body = port.read(client, frame.body(), headers);
+    Client client = parts.gate().requireSender(client());
+    MessageBody body = port.read(client.name(), frame.body(), headers);
     long bytes = PendingTable.OVERHEAD * body.size() + frame.body().length;
     waitingBytes += bytes;
     PendingTable.Answer answer =

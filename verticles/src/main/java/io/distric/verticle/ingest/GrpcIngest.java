@@ -1,6 +1,7 @@
 package io.distric.verticle.ingest;
 
 import com.google.protobuf.Message;
+import io.distric.access.Client;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.api.Receipt;
@@ -184,12 +185,12 @@ public final class GrpcIngest {
   void take(GrpcServerRequest<?, ?> request, SendRequest message, PendingTable.Answer answer) {
     try {
       // The server has checked the key, but it can expire while a stream is open.
-      String client = gate.requireSender(gate.identify(request));
+      Client client = gate.requireSender(gate.identify(request));
       if (!message.getTime().isEmpty()) {
         Envelope.checkTime(message.getTime(), "/time");
       }
       byte[] payload = message.getPayload().toByteArray();
-      Refused.ifPresent(refusal(client, payload.length));
+      Refused.ifPresent(refusal(client.name(), payload.length));
       MessageHeaders headers =
           headers(message)
               .traced(MessageHeaders.traceOf(request.headers()))

@@ -1,5 +1,6 @@
 package io.distric.verticle.ingest;
 
+import io.distric.access.Client;
 import io.distric.command.TaggedFields;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Evaluator;
@@ -87,7 +88,7 @@ final class MessageBatcher {
   /** Adds the messages of a body. {@link InboundMessage} describes the parameters. */
   void take(
       PendingTable.Answer answer,
-      String client,
+      Client client,
       @Nullable String sender,
       MessageHeaders headers,
       byte[] bytes,
@@ -107,7 +108,7 @@ final class MessageBatcher {
   /** Adds one message. {@link InboundMessage} describes the parameters. */
   void take(
       PendingTable.Answer answer,
-      String client,
+      Client client,
       @Nullable String sender,
       MessageHeaders headers,
       byte[] bytes,
@@ -123,7 +124,7 @@ final class MessageBatcher {
   private void add(
       PendingTable.Answer answer,
       int item,
-      String client,
+      Client client,
       @Nullable String sender,
       @Nullable String id,
       MessageHeaders headers,
@@ -133,8 +134,8 @@ final class MessageBatcher {
     Span span = tracing.receive(headers.trace());
     arrived.add(
         new InboundMessage(
-            pending.add(traced(span, answer, client, length), item, length, nanos),
-            client,
+            pending.add(traced(span, answer, client.name(), length), item, length, nanos),
+            client.name(),
             id,
             headers.type(),
             headers.key(),
@@ -149,7 +150,9 @@ final class MessageBatcher {
                 .with(TaggedFields.Field.CLIENT_TRACE, Tracing.passedOn(headers.trace(), span)),
             headers.format(),
             headers.context(),
-            headers.fixedId()));
+            headers.fixedId(),
+            null,
+            client));
     this.bytes += length;
   }
 

@@ -1,5 +1,6 @@
 package io.distric.verticle.ingest;
 
+import io.distric.access.Client;
 import io.distric.api.ProblemCode;
 import io.distric.config.IngestConfig;
 import io.distric.dsl.match.message.MessagePackType;
@@ -157,7 +158,7 @@ record MessageBody(
 
   /** Sends the messages to the evaluator. */
   void send(
-      MessageBatcher batcher, PendingTable.Answer answer, String client, @Nullable String sender) {
+      MessageBatcher batcher, PendingTable.Answer answer, Client client, @Nullable String sender) {
     if (items == null) {
       batcher.take(answer, client, sender, headers, bytes, offset, length);
     } else if (items.size() == 0) {
@@ -177,7 +178,7 @@ record MessageBody(
       MessageSplitter events,
       MessageBatcher batcher,
       PendingTable.Answer answer,
-      String client,
+      Client client,
       @Nullable String sender) {
     for (int i = 0; i < events.size(); i++) {
       int item = i;

@@ -118,8 +118,8 @@ final class MessageResource implements Upload.Receiver {
     if (first == length || bytes[first] != '{' || request.headers().problem() != null) {
       return false;
     }
-    String client = request.client();
-    if (!parts.limits().admits(client)) {
+    Client client = request.client();
+    if (!parts.limits().admits(client.name())) {
       return false;
     }
     fastPathRequests++;
@@ -173,7 +173,7 @@ final class MessageResource implements Upload.Receiver {
           body.items() == null
               ? single(request, client, wait, body)
               : several(request, client, wait, body);
-      body.send(parts.batcher(), answer, client.name(), ClientAddress.of(request));
+      body.send(parts.batcher(), answer, client, ClientAddress.of(request));
     } catch (Refused e) {
       HttpResponses.problem(request, e.problem());
     }
@@ -252,7 +252,7 @@ final class MessageResource implements Upload.Receiver {
   private Client admit(HttpServerRequest request, int messages) throws Refused {
     // A key can expire or be revoked while the body arrives.
     Client sender = parts.gate().identify(request);
-    String client = parts.gate().requireSender(sender);
+    String client = parts.gate().requireSender(sender).name();
     Problem refusal = parts.limits().refusal(client, messages);
     parts.limits().headers(client).forEach(request.response()::putHeader);
     Refused.ifPresent(refusal);

@@ -136,7 +136,7 @@ final class MessageSocket {
       body.send(
           parts.batcher(),
           collect(answer, body.size(), body.items() != null),
-          client.identity.name(),
+          client.identity,
           client.address);
     } catch (Refused e) {
       JsonText text = new JsonText(256);

@@ -1,5 +1,6 @@
 package io.distric.verticle.ingest;
 
+import io.distric.access.Client;
 import io.distric.command.TraceContext;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.http.KeyGate;
@@ -18,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  * @param request the HTTP request
  * @param length length of its body
  * @param headers headers that describe the message
- * @param client name of the client
+ * @param client the client, with its roles
  * @param sender IP address of the client, or null if it is unknown
  */
 record PlainRequest(
     HttpRequest request,
     int length,
     MessageHeaders headers,
-    String client,
+    Client client,
     @Nullable String sender) {
 
   /** Maximum length for the fast path. */
@@ -89,7 +90,7 @@ record PlainRequest(
     if (length <= 0 || !is(values[1], "application/json") || !is(values[2], "keep-alive")) {
       return null;
     }
-    String client = gate.client(text(values[3]), text(values[4]));
+    Client client = gate.client(text(values[3]), text(values[4]));
     return client == null ? null : new PlainRequest(request, length, about(values), client, sender);
   }
 

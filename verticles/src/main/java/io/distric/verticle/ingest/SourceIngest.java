@@ -208,6 +208,7 @@ public final class SourceIngest extends VerticleBase {
         headers.format(),
         headers.context(),
         ignoreMessageId || headers.fixedId(),
-        record.id() == null && record.context() != null ? record.context().time() : null);
+        record.id() == null && record.context() != null ? record.context().time() : null,
+        null);
   }
 }

@@ -2,6 +2,7 @@ package io.distric.verticle.ingest;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.access.Client;
 import io.distric.protocol.Evaluator;
 import io.distric.protocol.MessageBatch;
 import io.distric.protocol.ReplyBatch;
@@ -15,6 +16,7 @@ import io.vertx.junit5.VertxTestContext;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -115,7 +117,14 @@ final class MessageBatcherTest {
   private void singles(int count) {
     byte[] body = {'{', '}'};
     for (int i = 0; i < count; i++) {
-      batcher.take((item, reply) -> {}, "client", null, NO_HEADERS, body, 0, body.length);
+      batcher.take(
+          (item, reply) -> {},
+          new Client("client", Set.of()),
+          null,
+          NO_HEADERS,
+          body,
+          0,
+          body.length);
     }
   }
 
@@ -124,7 +133,8 @@ final class MessageBatcherTest {
     byte[] body = line.repeat(count).getBytes(StandardCharsets.UTF_8);
     try {
       MessageSplitter lines = MessageSplitter.lines(body, body.length, count);
-      batcher.take((item, reply) -> {}, "client", null, NO_HEADERS, body, lines);
+      batcher.take(
+          (item, reply) -> {}, new Client("client", Set.of()), null, NO_HEADERS, body, lines);
     } catch (Refused e) {
       throw new AssertionError(e);
     }
