@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskError;
+import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
@@ -15,6 +16,9 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
 
   /** Prefixes of the task types that only report the error codes of {@link TaskError}. */
   private static final List<String> BUILT_IN = List.of("http.", "notify.");
+
+  /** The options that only some task types have. */
+  private static final List<String> OF_TASK_TYPES = List.of(TaskSettings.SIGN, TaskSettings.OK);
 
   /** The error codes that only HTTP tasks report. */
   private static final List<String> HTTP_CODES = List.of("http_3xx", "unexpected_status");
@@ -29,6 +33,10 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
     options.affinity().ifPresent(expressions::kind);
     options.idempotencyKey().ifPresent(expressions::kind);
     for (Expr.Entry option : options.more()) {
+      if (OF_TASK_TYPES.contains(option.key())) {
+        checkOfType(option, type);
+        continue;
+      }
       if (option.value() instanceof Expr.Call(String word, List<Expr> arguments, _)
           && Locality.WORDS.contains(word)) {
         // There are no functions with these names, so only the arguments are checked.
@@ -43,6 +51,22 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
       }
     }
     options.retry().ifPresent(retry -> retry.on().forEach(code -> checkErrorCode(code, type, at)));
+  }
+
+  private void checkOfType(Expr.Entry option, String type) {
+    if (!TaskSettings.reads(type, option.key())) {
+      diagnostics.error(
+          DiagnosticCode.FOREIGN_OPTION,
+          option.value().span(),
+          "only notify.webhook has the option '%s'".formatted(option.key()),
+          option.key().equals(TaskSettings.OK)
+              ? "other HTTP tasks have ok among their parameters"
+              : "use notify.webhook, or remove this option");
+    } else if (option.key().equals(TaskSettings.SIGN)) {
+      new SignChecker(expressions, diagnostics).check(option.value());
+    } else {
+      expressions.kind(option.value());
+    }
   }
 
   private void checkEffect(Expr.Entry option) {

@@ -69,7 +69,11 @@ record BlockOpener(DocumentScanner scan) {
     SymbolBuilder node = block.node;
     return switch (block.clause) {
       case "input" -> new OpenBlock(OpenBlock.Kind.FIELDS, "input", node, null);
-      case "defaults", "with" -> new OpenBlock(OpenBlock.Kind.OPTIONS, "options", node, null);
+      case "defaults", "with" -> {
+        boolean ofTask = block.clause.equals("with") && block.step.equals("task");
+        String subject = ofTask ? TaskProposals.OPTIONS + taskType() : "options";
+        yield new OpenBlock(OpenBlock.Kind.OPTIONS, subject, node, null);
+      }
       case "undo", "on" -> new OpenBlock(OpenBlock.Kind.STEPS, "", node, null);
       case "params" ->
           block.step.equals("workflow")

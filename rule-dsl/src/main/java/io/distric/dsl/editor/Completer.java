@@ -90,6 +90,7 @@ public final class Completer {
       case FIELDS -> types();
       case ANGLES -> proposals.words(Vocabulary.TYPES, Kind.TYPE, 0);
       case OPTIONS -> {
+        new TaskProposals(document, context, proposals).options();
         if (!OptionProposals.add(context, proposals)) {
           expression();
         }

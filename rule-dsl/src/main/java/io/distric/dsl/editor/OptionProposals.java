@@ -1,5 +1,6 @@
 package io.distric.dsl.editor;
 
+import io.distric.dsl.ast.Endpoint;
 import io.distric.dsl.editor.Proposal.Kind;
 import io.distric.dsl.editor.Vocabulary.Word;
 import java.util.List;
@@ -25,6 +26,13 @@ final class OptionProposals {
         proposals.function(
             "exponential", "exponential(${1:1s}, ${2:1m})", "First and longest wait.");
         proposals.function("fixed", "fixed(${1:5s})", "The same wait each time.");
+      }
+      case "sign" -> {
+        for (Endpoint.Scheme scheme : Endpoint.Scheme.values()) {
+          String header = scheme == Endpoint.Scheme.HMAC_SHA256 ? ", header: \"$2\"" : "";
+          String call = scheme.word() + "(secret(\"$1\")" + header + ")";
+          proposals.function(scheme.word(), call, "Signs the request with this scheme.");
+        }
       }
       case "isolation" -> proposals.texts("jvm", "wasm", "process");
       case "locality" -> {

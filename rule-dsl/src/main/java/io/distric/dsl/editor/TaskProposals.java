@@ -12,11 +12,22 @@ record TaskProposals(Document document, CursorContext context, ProposalList prop
   /** Begins the subject of the block with a task's parameters. The task type follows. */
   static final String PARAMS = "task ";
 
+  /** Begins the subject of the block with a task's options. The task type follows. */
+  static final String OPTIONS = "options of ";
+
   /** Proposes the missing keys if the cursor is among the parameters of a task. */
   void parameters() {
     if (context.subject().startsWith(PARAMS)) {
       TaskDescriptions.of(context.subject().substring(PARAMS.length()))
           .ifPresent(task -> keys(task.parameters()));
+    }
+  }
+
+  /** Proposes the options that only the type of this task has. */
+  void options() {
+    if (context.subject().startsWith(OPTIONS) && context.clause().isEmpty()) {
+      TaskDescriptions.of(context.subject().substring(OPTIONS.length()))
+          .ifPresent(task -> keys(task.options()));
     }
   }
 

@@ -40,7 +40,8 @@ public final class EndpointSettings {
             .orElse(scheme == Scheme.GITHUB ? List.of("x-github-event") : List.of()));
   }
 
-  private static Signature signature(Scheme scheme, Expr.Call verify) {
+  /** Returns the form of the signatures for a valid call of a scheme. */
+  public static Signature signature(Scheme scheme, Expr.Call verify) {
     return switch (scheme) {
       case STRIPE -> new Signature(scheme, "Stripe-Signature", "v1=", false);
       case GITHUB -> new Signature(scheme, "X-Hub-Signature-256", "sha256=", false);

@@ -103,6 +103,9 @@ public enum DiagnosticCode {
   ENDLESS_WORKFLOWS("R416", "a workflow starts itself"),
 
   VALUE_IN_SQL("R417", "a value becomes a part of an SQL statement"),
+  BAD_SIGN("R445", "the signature of a task is invalid"),
+  FOREIGN_OPTION("R446", "a task has an option of another task type"),
+  SECRET_ON_COORDINATOR("R447", "a task that coordinators run has a secret"),
   MISPLACED_SECRET("R420", "a secret cannot be used here"),
   BAD_SECRET_NAME("R421", "invalid name of a secret"),
   LITERAL_CREDENTIAL("R422", "a credential is written in the catalog"),

@@ -92,7 +92,14 @@ final class HttpDescriptions {
     return response(TaskDescription.of("notify.webhook", RESERVED, summary))
         .required("url", TEXT, URL)
         .optional("headers", MAP, "none", HEADERS)
-        .anyOther("a member of the JSON object");
+        .anyOther("a member of the JSON object")
+        .option(
+            "sign",
+            ANY,
+            "no signature",
+            "scheme and secret of a signature: `standard_webhooks(secret(\"name\"))`, `stripe(…)`,"
+                + " `github(…)` or `hmac_sha256(…, header: \"X-Signature\")`")
+        .option("ok", LIST, OK_FALLBACK, OK);
   }
 
   private static TaskDescription response(TaskDescription task) {

@@ -1,6 +1,8 @@
 package io.distric.dsl.editor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,14 @@ final class TaskProposalsTest {
     assertEquals(List.of(), labels(steps + "output { x: w.result.| }"));
     assertEquals(
         List.of("body", "code", "message", "status"), labels(steps + "output { x: b.error.| }"));
+  }
+
+  @Test
+  void shouldProposeSignOnlyForAWebhook() {
+    // then
+    assertTrue(labels("task a: notify.webhook {} with { | }").contains("sign"));
+    assertTrue(labels("task a: notify.webhook {} with { sign: | }").contains("stripe"));
+    assertFalse(labels("task a: http.post {} with { | }").contains("sign"));
   }
 
   private static List<String> labels(String steps) {

@@ -8,6 +8,7 @@ import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.expand.WorkflowConstants;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -48,6 +49,7 @@ record Construct(
               "a key of several columns",
               Table.class,
               table -> table.keys().size() > 1),
+          step(EngineFeature.TASK_SETTINGS, "the option 'sign' or 'ok'", Construct::hasSettings),
           step(EngineFeature.ALL_STEPS, "foreach", Step.Foreach.class::isInstance),
           step(EngineFeature.ALL_STEPS, "repeat", Step.Repeat.class::isInstance),
           step(EngineFeature.ALL_STEPS, "wait", Step.Wait.class::isInstance),
@@ -113,6 +115,13 @@ record Construct(
   private static Construct action(
       EngineFeature feature, String name, Class<? extends Effect> type) {
     return item(feature, name, Rule.class, it -> it.effects().stream().anyMatch(type::isInstance));
+  }
+
+  private static boolean hasSettings(Step step) {
+    return step instanceof Step.Task task
+        && !(TaskSettings.of(task.type(), task.options()).isEmpty()
+            && task.undo().stream()
+                .allMatch(it -> TaskSettings.of(it.type(), it.options()).isEmpty()));
   }
 
   /** An option of {@code run} in a rule. */

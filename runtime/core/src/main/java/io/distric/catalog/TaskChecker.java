@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
@@ -83,6 +84,17 @@ public final class TaskChecker {
     TaskDescriptions.of(type)
         .filter(known -> describes(known, plugin))
         .ifPresent(known -> checkNames(type, known, params, span));
+    if (TaskDescriptions.runsOnCoordinators(type)
+        && plugin == null
+        && !SecretCalls.names(params).isEmpty()) {
+      report(
+          DiagnosticCode.SECRET_ON_COORDINATOR,
+          Severity.WARNING,
+          span,
+          "the built-in task %s cannot use a secret, because the cluster would store it"
+              .formatted(type),
+          "remove the secret; with it, the task waits for a worker with its own " + type);
+    }
     if (plugin == null) {
       if (!TaskDescriptions.runsOnCoordinators(type)
           && (onNode ? !types.isOffered(type) : BUILT_IN.stream().anyMatch(type::startsWith))) {

@@ -194,6 +194,9 @@ public enum EngineFeature {
 
   /** Rules can add to scores and reply. The engine stores the reply with the message id. */
   REPLIES(6),
+  /** {@code notify.webhook} can have the options {@code sign} and {@code ok}. */
+  TASK_SETTINGS(6),
+
   /** The built-in tasks of {@link TaskOwners#TYPES} run, unless their names belong to users. */
   TASK_OWNERS(6),
 

@@ -1,8 +1,10 @@
 package io.distric.task;
 
+import io.distric.dsl.expand.TaskSettings;
 import io.distric.task.api.TaskContext;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,13 +35,26 @@ record HttpContent(Map<String, List<String>> headers, byte @Nullable [] body, St
     return switch (kind) {
       case GET -> new HttpContent(headers, null);
       case POST, PUT, PATCH, DELETE, HEAD, OPTIONS, REQUEST -> withBody(kind, context, headers);
-      case WEBHOOK -> {
-        Map<String, Object> rest = new LinkedHashMap<>(input);
-        rest.remove("url");
-        rest.remove("headers");
-        yield new HttpContent(headers, PlainJson.write(rest));
-      }
+      case WEBHOOK -> webhook(context, headers);
     };
+  }
+
+  private static HttpContent webhook(TaskContext context, Map<String, List<String>> given) {
+    Map<String, Object> rest = new LinkedHashMap<>(context.input());
+    rest.remove("url");
+    rest.remove("headers");
+    rest.remove(TaskSettings.KEY);
+    byte[] body = PlainJson.write(rest);
+    Map<String, List<String>> headers = new LinkedHashMap<>(given);
+    if (setting(context, TaskSettings.SIGN) instanceof Map<?, ?> sign) {
+      headers.putAll(HttpSignature.headers(sign, context.idempotencyKey(), Instant.now(), body));
+    }
+    return new HttpContent(headers, body);
+  }
+
+  /** Returns an option of {@code notify.webhook}, or null. */
+  static @Nullable Object setting(TaskContext context, String name) {
+    return context.input().get(TaskSettings.KEY) instanceof Map<?, ?> all ? all.get(name) : null;
   }
 
   private static HttpContent withBody(

@@ -106,7 +106,11 @@ final class HttpTask implements TaskPlugin {
     HttpStatuses ok;
     try {
       content = HttpContent.of(kind, context);
-      ok = HttpStatuses.of(kind == Kind.WEBHOOK ? null : context.input().get("ok"));
+      ok =
+          HttpStatuses.of(
+              kind == Kind.WEBHOOK
+                  ? HttpContent.setting(context, "ok")
+                  : context.input().get("ok"));
       if (kind != Kind.WEBHOOK) {
         address = address.withQuery(context.input().get("query"));
       }

@@ -2,6 +2,7 @@ package io.distric.workflow;
 
 import io.distric.command.EngineFeature;
 import io.distric.command.KeyText;
+import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
 import io.distric.message.JsonHash;
@@ -84,6 +85,7 @@ final class IdempotencyKeys {
     }
     LinkedHashMap<String, Value> request = new LinkedHashMap<>(fields);
     request.remove(HEADERS);
+    request.remove(TaskSettings.KEY);
     return new Value.Fields(request);
   }
 

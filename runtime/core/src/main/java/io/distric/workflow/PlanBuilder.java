@@ -10,6 +10,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.expand.ResultReads;
 import io.distric.dsl.expand.SecretCalls;
+import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.source.Span;
 import io.distric.workflow.PlanNode.Guard;
 import io.distric.workflow.PlanNode.Part;
@@ -255,7 +256,8 @@ final class PlanBuilder {
    * @param reads for undo tasks: the parts of the original result that the parameters read
    */
   private Supplier<PlanNode.Work> task(
-      PlanDraft draft, String type, List<Expr.Entry> params, Options options, List<Expr> reads) {
+      PlanDraft draft, String type, List<Expr.Entry> given, Options options, List<Expr> reads) {
+    List<Expr.Entry> params = TaskSettings.addTo(given, type, options);
     List<Expr.Entry> hidden = SecretCalls.replace(params, _ -> SecretCalls.HIDDEN);
     Supplier<Binding> input = bind(draft, hidden);
     @Nullable Supplier<UrlTemplate> url = UrlTemplate.add(type, hidden, expressions, level);

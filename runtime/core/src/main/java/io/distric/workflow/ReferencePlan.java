@@ -6,6 +6,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.expand.SecretCalls;
+import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
 import io.distric.protocol.SecretText;
@@ -43,11 +44,13 @@ record ReferencePlan(
     Optional<Supplier<CompiledExpression>> connection =
         expressions.add(
             TaskConnection.of(type, params).filter(_ -> EngineFeature.CONNECTIONS.isIn(level)));
-    if (names.isEmpty() && connection.isEmpty()) {
+    // Workers of older releases would send the settings as a part of the body.
+    boolean settings = TaskConnection.find(params, TaskSettings.KEY).isPresent();
+    if (names.isEmpty() && connection.isEmpty() && !settings) {
       return () -> NONE;
     }
     List<WorkerFeature> needs = new ArrayList<>();
-    if (!names.isEmpty()) {
+    if (!names.isEmpty() || settings) {
       needs.add(WorkerFeature.SECRETS);
     }
     if (connection.isPresent() && TaskConnection.needsSupport(type, params)) {

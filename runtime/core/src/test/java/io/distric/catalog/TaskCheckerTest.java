@@ -72,4 +72,18 @@ final class TaskCheckerTest {
             "http.patch: ok must be a list of statuses from 200 to 599, such as [200, 404]"),
         found.stream().map(Diagnostic::message).toList());
   }
+
+  @Test
+  void shouldWarnOfASecretInAMessageToTheCluster() {
+    // given
+    String source = "workflow a { task b: message.send { message: { key: secret(\"k\") } } }";
+    Workflow workflow =
+        new SourceReader().read(new SourceText("a.distric", source)).model().workflows().getFirst();
+
+    // when
+    List<Diagnostic> found = TaskChecker.check(workflow, _ -> null, "a.distric");
+
+    // then
+    assertEquals(List.of("R447"), found.stream().map(Diagnostic::code).toList());
+  }
 }

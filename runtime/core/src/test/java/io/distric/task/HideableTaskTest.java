@@ -62,6 +62,20 @@ final class HideableTaskTest {
     assertEquals(1, load(builtIn, own, own).problems().size());
   }
 
+  @Test
+  void shouldPreferAPluginThatWasLoadedBeforeAPackage() {
+    // given
+    TaskRegistry registry = load(own);
+
+    // when
+    registry.add(new InlineTask("mail.send", _ -> TaskOutcome.completed()), "a package", true);
+
+    // then
+    assertSame(own, registry.find("mail.send"));
+    assertFalse(registry.isHideable("mail.send"));
+    assertEquals(List.of(), registry.problems());
+  }
+
   private static TaskRegistry load(TaskPlugin... more) {
     return TaskRegistry.load(NodeConfig.defaults().execute(), List.of(more));
   }

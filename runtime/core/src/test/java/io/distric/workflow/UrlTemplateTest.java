@@ -10,10 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
+import io.distric.command.TaskOwners;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.source.Span;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,18 @@ final class UrlTemplateTest {
   void shouldEncodeValuesUnlessTheyAreTheStartOrTheEndOfAUrl(String url, String expected) {
     // then
     assertEquals(expected, request("http.get", EngineFeature.LEVEL_MAX, url));
+  }
+
+  @Test
+  void shouldEncodeValuesInAShortFormUnlessItsNameBelongsToAUser() {
+    // given
+    Command own = TaskOwners.mark("http.put", true);
+    int level = EngineFeature.TASK_OWNERS.level();
+
+    // then
+    assertEquals("http://h/a%3F/x", url(start("http.put", level, "http://h/*/x", "a?")));
+    assertEquals("http://h/a?/x", url(start("http.put", level, "http://h/*/x", "a?", own)));
+    assertEquals("http://h/a?/x", url(start("http.put", level - 1, "http://h/*/x", "a?")));
   }
 
   @Test
@@ -99,7 +113,8 @@ final class UrlTemplateTest {
     return url(start(type, level, url, "a&b?c#d%e+f/g"));
   }
 
-  private static Applied start(String type, int level, String url, String value) {
+  private static Applied start(
+      String type, int level, String url, String value, Command... before) {
     List<Expr> parts = new ArrayList<>();
     for (String part : url.split("(?=\\*)|(?<=\\*)", 0)) {
       parts.add(part.equals("*") ? path("input.value") : text(part));
@@ -109,6 +124,7 @@ final class UrlTemplateTest {
     rig.engine = new PartitionEngine(0, rig.language());
     rig.engine.apply(
         0, new Entry(0, 0, List.of(), List.of(), List.of(new Command.RaiseLevel(level))));
+    Arrays.stream(before).forEach(rig::apply);
     return rig.start("f", "{\"value\":\"" + value + "\"}");
   }
 

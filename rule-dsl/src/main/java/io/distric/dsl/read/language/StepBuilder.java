@@ -78,7 +78,7 @@ record StepBuilder(ClauseParts parts, ClauseComments comments) {
         id(tree.id()),
         parts.name(tree.qualified()),
         parts.entries(tree.map()),
-        parts.options(tree.with(), "a task", Keys.OPTIONS));
+        parts.options(tree.with(), "a task", Keys.UNDO_OPTIONS));
   }
 
   private Step child(DistricParser.ChildStepContext tree) {

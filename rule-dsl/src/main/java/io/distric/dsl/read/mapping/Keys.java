@@ -20,8 +20,15 @@ public final class Keys {
   public static final Set<String> OPTIONS =
       joined(of("timeout", "retry", "priority", "deadline", "affinity", "idempotency_key"), KEPT);
 
+  /** Options that only some task types have. */
+  static final Set<String> OF_TASK_TYPES = of("sign", "ok");
+
+  /** Options of an undo task. */
+  public static final Set<String> UNDO_OPTIONS = joined(OPTIONS, OF_TASK_TYPES);
+
   /** Options of a task in a workflow. */
-  public static final Set<String> TASK_OPTIONS = joined(OPTIONS, of(Options.OPTIONAL));
+  public static final Set<String> TASK_OPTIONS =
+      joined(OPTIONS, of(Options.OPTIONAL), OF_TASK_TYPES);
 
   public static final Set<String> RUN_OPTIONS = joined(OPTIONS, StartOptions.NAMES);
 
@@ -32,7 +39,7 @@ public final class Keys {
   public static final Set<String> ANY_OPTIONS = joined(RUN_OPTIONS, SCHEDULE_OPTIONS);
 
   private static final Set<String> KEPT_ANYWHERE =
-      joined(KEPT, of(Schedule.OVERLAP, Schedule.MISSED), StartOptions.NAMES);
+      joined(KEPT, of(Schedule.OVERLAP, Schedule.MISSED), StartOptions.NAMES, OF_TASK_TYPES);
 
   /** Keys that the catalog adds to rules and workflows. They are accepted and ignored. */
   private static final Set<String> ADDED_BY_CATALOG =

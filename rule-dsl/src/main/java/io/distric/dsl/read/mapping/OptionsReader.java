@@ -21,7 +21,9 @@ public record OptionsReader(ReadContext context, ParameterReader parameters) {
   private static final BigDecimal THOUSAND = BigDecimal.valueOf(1_000);
 
   public Options options(CheckedMap section) {
-    if (!section.has(Options.OPTIONAL) && Keys.ANY_OPTIONS.stream().noneMatch(section::has)) {
+    if (!section.has(Options.OPTIONAL)
+        && Keys.ANY_OPTIONS.stream().noneMatch(section::has)
+        && Keys.OF_TASK_TYPES.stream().noneMatch(section::has)) {
       return Options.NONE;
     }
     // Options without a component of their own in the record.

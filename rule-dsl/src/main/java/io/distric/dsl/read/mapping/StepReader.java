@@ -34,7 +34,7 @@ record StepReader(
   private static final Set<String> CHILD =
       Keys.joined(COMMON, Keys.of("workflow", "params", "optional"));
   private static final Set<String> UNDO =
-      Keys.joined(Keys.of("id", "task", "params"), Keys.OPTIONS);
+      Keys.joined(Keys.of("id", "task", "params"), Keys.UNDO_OPTIONS);
   private static final Set<String> ALL =
       Keys.joined(TASK, SWITCH, FOREACH, REPEAT, WAIT, FAIL, CHILD);
   private static final List<String> KINDS =

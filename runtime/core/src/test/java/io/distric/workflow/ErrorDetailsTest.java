@@ -1,0 +1,66 @@
+package io.distric.workflow;
+
+import static io.distric.workflow.EngineRig.only;
+import static io.distric.workflow.EngineRig.text;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.Entry;
+import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.read.SourceReader;
+import io.distric.dsl.source.SourceText;
+import io.distric.protocol.Assignment;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests the fields that a worker reports with an error. */
+final class ErrorDetailsTest {
+
+  private static final String SOURCE =
+      """
+      workflow f {
+        task a: call with { optional: true }
+        task b: call after a
+        task c: call { status: a.error.status, why: a.error.body.why, code: a.error.code } after b
+      }
+      """;
+  private static final String DETAILS =
+      "{\"status\":402,\"body\":{\"why\":\"card\"},\"code\":\"x\"}";
+  private static final String ONLY_CODE = "{\"code\":\"http_4xx\"}";
+
+  @Test
+  void shouldKeepTheFieldsInASnapshot() {
+    // then
+    assertEquals(
+        "{\"status\":402,\"why\":\"card\",\"code\":\"http_4xx\"}",
+        inputAfter(DETAILS, EngineFeature.ERROR_DETAILS.level()));
+  }
+
+  @Test
+  void shouldIgnoreTheFieldsAtAnEarlierLevelAndIfTheyAreInvalid() {
+    // given
+    int level = EngineFeature.ERROR_DETAILS.level();
+
+    // then
+    assertEquals(ONLY_CODE, inputAfter(DETAILS, level - 1));
+    assertEquals(ONLY_CODE, inputAfter("{\"status\":", level));
+    assertEquals(ONLY_CODE, inputAfter(DETAILS + " ".repeat(Command.FailTask.DETAILS_MAX), level));
+  }
+
+  /** Returns the input of the last task, with a snapshot after the failure of the first one. */
+  private static String inputAfter(String details, int level) {
+    Workflow workflow =
+        new SourceReader().read(new SourceText("a.distric", SOURCE)).model().workflows().getFirst();
+    EngineRig rig = new EngineRig();
+    rig.workflows.put("f", workflow);
+    rig.engine = new PartitionEngine(0, rig.language());
+    rig.engine.apply(
+        0, new Entry(0, 0, List.of(), List.of(), List.of(new Command.RaiseLevel(level))));
+    Assignment first = only(rig.start("f", "{}"));
+    Command.FailTask failure = new Command.FailTask(first.task(), 1, "http_4xx", "no", false);
+    Assignment second = only(rig.apply(failure.withDetails(details)));
+    rig.engine = rig.restored();
+    return text(only(rig.complete(second, "{}")).input());
+  }
+}
