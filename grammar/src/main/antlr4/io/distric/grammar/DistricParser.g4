@@ -98,7 +98,8 @@ block: LEFT_BRACE step* RIGHT_BRACE;
 
 testClause
   : AT expr                                                                 # testAt
-  | GIVEN id? sender? map                                                   # testGiven
+  | ROWS id expr                                                            # testRows
+  | (REPEAT NUMBER)? (AFTER expr)? GIVEN id? sender? map                    # testGiven
   | MOCK qualified ANSWER (FAULT plainText | expr)                          # testMock
   | EXPECT MATCH plainId (COMMA plainId)*                                   # expectMatch
   | EXPECT NO MATCH (plainId (COMMA plainId)*)?                             # expectNoMatch

@@ -134,6 +134,9 @@ public enum Clause {
           + " failure { compensate }`."),
 
   AT(Parent.TEST, "at", "at", "Time of the test: `at @2026-01-15T12:00:00Z`."),
+  TEST_ROWS(Parent.TEST, "rows", "rows", "Rows of a live table: `rows blocked [{ card: 1 }]`."),
+  TEST_REPEAT(Parent.TEST, "repeat", "", "Sends a message several times: `repeat 5 given { … }`."),
+  TEST_AFTER(Parent.TEST, "after", "", "Advances the clock first: `after 2d given { … }`."),
   GIVEN(Parent.TEST, "given", "given", "Message to evaluate."),
   MOCK(Parent.TEST, "mock", "mocks", "Result of a task: `mock ml.score => { … }`."),
   EXPECT(

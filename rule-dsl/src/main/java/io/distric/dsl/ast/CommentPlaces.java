@@ -29,6 +29,7 @@ public final class CommentPlaces {
       case Workflow workflow -> workflow(workflow, places);
       case Test test -> {
         test.at().ifPresent(_ -> places.add("at"));
+        each("rows/", test.rows(), places);
         each("given/", test.givens(), places);
         each("mocks/", test.mocks(), places);
         each("expect/", test.expectations(), places);

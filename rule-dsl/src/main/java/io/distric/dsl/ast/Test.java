@@ -1,6 +1,7 @@
 package io.distric.dsl.ast;
 
 import io.distric.dsl.source.Span;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Optional;
  *
  * @param name for people, unique in a source
  * @param at result of {@code now()}; empty for the current time
+ * @param rows rows of live tables
  * @param givens messages, one after the other
  * @param mocks results of tasks
  * @param expectations checked after all messages
@@ -19,6 +21,7 @@ import java.util.Optional;
 public record Test(
     String name,
     Optional<Instant> at,
+    List<Rows> rows,
     List<Given> givens,
     List<Mock> mocks,
     List<Expectation> expectations,
@@ -26,13 +29,32 @@ public record Test(
     Span span)
     implements Commented<Test> {
 
+  /** Maximum number of times that a test repeats a message. */
+  public static final int REPEATS_MAX = 10_000;
+
+  /** Maximum pause before a message. */
+  public static final Duration PAUSE_MAX = Duration.ofDays(3660);
+
   public Test {
+    rows = List.copyOf(rows);
     givens = List.copyOf(givens);
     mocks = List.copyOf(mocks);
     expectations = List.copyOf(expectations);
   }
 
-  /** A test without comments. */
+  /** A test without rows. */
+  public Test(
+      String name,
+      Optional<Instant> at,
+      List<Given> givens,
+      List<Mock> mocks,
+      List<Expectation> expectations,
+      Comments comments,
+      Span span) {
+    this(name, at, List.of(), givens, mocks, expectations, comments, span);
+  }
+
+  /** A test without rows and comments. */
   public Test(
       String name,
       Optional<Instant> at,
@@ -45,7 +67,14 @@ public record Test(
 
   @Override
   public Test withComments(Comments others) {
-    return new Test(name, at, givens, mocks, expectations, others, span);
+    return new Test(name, at, rows, givens, mocks, expectations, others, span);
+  }
+
+  /** The rows that a live table has during the whole test. */
+  public record Rows(String table, List<Expr.MapOf> rows, Span span) {
+    public Rows {
+      rows = List.copyOf(rows);
+    }
   }
 
   /**
@@ -54,13 +83,20 @@ public record Test(
    * @param schema its schema; empty to find it by the content
    * @param endpoint the endpoint for which {@code from_endpoint} is true; empty for other senders
    * @param message its fields
+   * @param after the clock of the test advances by this time before the message
+   * @param times how often the message is sent, each time after the pause
    */
   public record Given(
-      Optional<String> schema, Optional<String> endpoint, Expr.MapOf message, Span span) {
+      Optional<String> schema,
+      Optional<String> endpoint,
+      Expr.MapOf message,
+      Duration after,
+      int times,
+      Span span) {
 
-    /** A message that is not from an endpoint. */
+    /** A single message without a pause, which is not from an endpoint. */
     public Given(Optional<String> schema, Expr.MapOf message, Span span) {
-      this(schema, Optional.empty(), message, span);
+      this(schema, Optional.empty(), message, Duration.ZERO, 1, span);
     }
   }
 

@@ -250,6 +250,7 @@ public final class Completer {
     }
     switch (context.clause()) {
       case "match" -> proposals.definitions(Set.of(Symbol.Kind.RULE), Kind.RULE, 0);
+      case "rows" -> proposals.definitions(Set.of(Symbol.Kind.TABLE), Kind.CONSTANT, 0);
       case "expect" -> {
         proposals.keywords(0, "match", "no", "run", "emit", "signal", "workflow");
         expression();
@@ -353,6 +354,16 @@ public final class Completer {
     Optional<Symbol> owner = context.declaration();
     String head = path.getFirst();
     boolean workflow = owner.map(Symbol::kind).filter(k -> k == Symbol.Kind.WORKFLOW).isPresent();
+    Optional<Symbol> window =
+        workspace
+            .walk(uri, owner, Optional.empty(), path)
+            .map(Definition::symbol)
+            .filter(symbol -> symbol.kind() == Symbol.Kind.WINDOW);
+    if (window.isPresent() && !workflow) {
+      proposals.add("count", Kind.FIELD, "", "The number of messages in the window.", "count", 0);
+      proposals.parts(window.get(), Symbol.Kind.FIELD, Kind.FIELD, 0);
+      return;
+    }
     // Task types contain dots too, such as http.get.
     if (context.clause().equals("params") || context.kind() == OpenBlock.Kind.TEST) {
       proposals.taskTypes();

@@ -136,7 +136,9 @@ public record Workspace(Map<String, Document> documents, Map<String, StructuredF
         return rest.isEmpty() ? found : Optional.empty();
       }
     }
-    Optional<Definition> field = inWorkflow ? Optional.empty() : field(schema, head);
+    // A window hides a field with its name.
+    boolean hidden = inWorkflow || find(Kind.WINDOW, head).isPresent();
+    Optional<Definition> field = hidden ? Optional.empty() : field(schema, head);
     if (field.isPresent()) {
       return descend(field, rest);
     }

@@ -54,7 +54,7 @@ final class FactValues {
             : expr instanceof Expr.At(Expr.Path table, _, _) && FactNames.isTable(table.head());
     if (isRead) {
       values.put(ExpressionPrinter.print(expr), evaluator.value(expr));
-    } else {
+    } else if (!(expr instanceof Expr.Lambda)) {
       SubExpressions.of(expr).forEach(this::collect);
     }
   }

@@ -38,6 +38,12 @@ final class MapText {
     return new Part(inline, before + "{", lines, "}");
   }
 
+  static Part list(List<String> elements) {
+    List<String> lines = elements.stream().map(element -> element + ",").toList();
+    String inline = "[" + String.join(", ", elements) + "]";
+    return elements.isEmpty() ? Part.of(inline) : new Part(inline, "[", lines, "]");
+  }
+
   static List<String> pairs(List<Expr.Entry> entries) {
     return entries.stream()
         .map(e -> PrintedNames.key(e.key()) + ": " + ExpressionPrinter.print(e.value()))

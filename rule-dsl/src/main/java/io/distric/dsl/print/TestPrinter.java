@@ -1,7 +1,9 @@
 package io.distric.dsl.print;
 
 import io.distric.dsl.ast.Test;
+import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
+import java.util.Optional;
 
 /** Converts tests to maps for YAML and JSON. */
 final class TestPrinter {
@@ -12,6 +14,7 @@ final class TestPrinter {
     return new MapBuilder()
         .put("name", test.name())
         .putIfPresent("at", test.at().map(at -> new Value.Text(at.toString())))
+        .putUnlessEmpty("rows", test.rows().stream().map(TestPrinter::rows).toList())
         .putUnlessEmpty("given", test.givens().stream().map(TestPrinter::given).toList())
         .putUnlessEmpty("mocks", test.mocks().stream().map(TestPrinter::mock).toList())
         .putUnlessEmpty(
@@ -19,8 +22,17 @@ final class TestPrinter {
         .done();
   }
 
+  private static Value rows(Test.Rows rows) {
+    return new MapBuilder()
+        .put("table", rows.table())
+        .put("rows", new Value.Items(rows.rows().stream().map(Parameters::value).toList()))
+        .done();
+  }
+
   private static Value given(Test.Given given) {
     return new MapBuilder()
+        .putIfPresent("repeat", Optional.of(given.times()).filter(it -> it > 1).map(Value.Num::of))
+        .putUnlessEmpty("after", given.after().isZero() ? "" : Times.spell(given.after()))
         .putIfPresent("schema", given.schema().map(Value.Text::new))
         .putIfPresent("from", given.endpoint().map(Value.Text::new))
         .put("message", Parameters.value(given.message()))

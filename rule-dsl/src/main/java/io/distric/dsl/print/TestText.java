@@ -1,6 +1,7 @@
 package io.distric.dsl.print;
 
 import io.distric.dsl.ast.Test;
+import io.distric.dsl.value.Times;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -17,6 +18,7 @@ final class TestText {
   private static void clauses(Test test, LanguageLines lines) {
     lines.printComment("at");
     test.at().ifPresent(at -> lines.line("at @" + at));
+    lines.each("rows/", test.rows(), rows -> rows(rows, lines));
     lines.each("given/", test.givens(), given -> given(given, lines));
     lines.each(
         "mocks/",
@@ -25,11 +27,18 @@ final class TestText {
     lines.each("expect/", test.expectations(), expected -> expectation(expected, lines));
   }
 
+  private static void rows(Test.Rows rows, LanguageLines lines) {
+    List<String> each = rows.rows().stream().map(ExpressionPrinter::print).toList();
+    lines.clause("rows " + PrintedNames.id(rows.table()), List.of(MapText.list(each)));
+  }
+
   private static void given(Test.Given given, LanguageLines lines) {
+    String repeat = given.times() > 1 ? "repeat " + given.times() + " " : "";
+    String after = given.after().isZero() ? "" : "after " + Times.spell(given.after()) + " ";
     String schema = given.schema().map(s -> " " + PrintedNames.id(s)).orElse("");
     String from = given.endpoint().map(e -> " from " + PrintedNames.id(e)).orElse("");
     List<String> pairs = MapText.pairs(given.message().entries());
-    lines.clause("given" + schema + from, List.of(MapText.map("", pairs)));
+    lines.clause(repeat + after + "given" + schema + from, List.of(MapText.map("", pairs)));
   }
 
   private static String answer(Test.Answer answer) {

@@ -99,9 +99,9 @@ final class CoverageProbes {
   }
 
   /** Evaluates a message and records the outcomes. */
-  void record(byte[] message, Optional<String> type, Optional<String> endpoint, long now)
-      throws MalformedMessage {
-    Observation seen = Observation.of(matcher, message, type, endpoint, now);
+  void record(Observation one) throws MalformedMessage {
+    Observation seen =
+        Observation.of(matcher, one.message(), one.type(), one.endpoint(), one.now(), one.facts());
     Set<String> shadows = new HashSet<>(seen.shadows());
     matched.addAll(seen.matched());
     // Rules of the model can be shadow rules too.

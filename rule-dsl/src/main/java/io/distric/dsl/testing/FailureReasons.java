@@ -49,7 +49,8 @@ final class FailureReasons {
     }
     explainer.setEndpoint(one.endpoint().orElse(null));
     try {
-      Explanation found = explainer.one(rule, message, one.now(), one.type().orElse(null));
+      Explanation found =
+          explainer.one(rule, message, one.now(), one.type().orElse(null), one.facts());
       List<String> lines = new ArrayList<>();
       lines.add(found.reason());
       found

@@ -7,6 +7,7 @@ import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.window.Facts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.stream.IntStream;
  * @param type schema of the message, if the test names one
  * @param endpoint endpoint of the message, if the test names one
  * @param now receive time of the message, in milliseconds since the epoch
+ * @param facts the values of windows, and the rows of live tables
  * @param matched ids of the rules that matched, in the order of evaluation
  * @param shadows ids of the shadow rules that matched
  * @param runs the workflows that were started
@@ -31,6 +33,7 @@ record Observation(
     Optional<String> type,
     Optional<String> endpoint,
     long now,
+    Facts facts,
     List<String> matched,
     List<String> shadows,
     List<Sent> runs,
@@ -50,11 +53,17 @@ record Observation(
 
   /** Evaluates the rules for a message. */
   static Observation of(
-      Matcher matcher, byte[] message, Optional<String> type, Optional<String> endpoint, long now)
+      Matcher matcher,
+      byte[] message,
+      Optional<String> type,
+      Optional<String> endpoint,
+      long now,
+      Facts facts)
       throws MalformedMessage {
     MessageView view = matcher.newView();
     view.readJson(message, 0, message.length, now, type.orElse(null));
     view.setEndpoint(endpoint.orElse(null));
+    view.setFacts(facts);
     Matches matches = matcher.newMatches();
     matcher.match(view, matches);
     List<Sent> runs = new ArrayList<>();
@@ -72,6 +81,7 @@ record Observation(
         type,
         endpoint,
         now,
+        facts,
         IntStream.range(0, matches.size()).mapToObj(matches::ruleId).toList(),
         IntStream.range(0, matches.shadows()).mapToObj(matches::shadowId).toList(),
         runs,

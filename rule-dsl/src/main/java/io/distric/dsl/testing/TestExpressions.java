@@ -10,6 +10,7 @@ import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.window.Facts;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -65,7 +66,9 @@ final class TestExpressions {
   }
 
   Value.Fields message(Test.Given given, long now) throws MalformedMessage {
-    return data(given, Observation.of(matcher, NOTHING, Optional.empty(), Optional.empty(), now));
+    return data(
+        given,
+        Observation.of(matcher, NOTHING, Optional.empty(), Optional.empty(), now, Facts.NONE));
   }
 
   /** Evaluates the expected input of a workflow, output of a workflow, or data of an event. */
@@ -90,7 +93,7 @@ final class TestExpressions {
 
   /** Evaluates the message with the changes of all rules. */
   private Observation result(Observation one) throws MalformedMessage {
-    return Observation.of(matcher, one.after(), one.type(), one.endpoint(), one.now());
+    return Observation.of(matcher, one.after(), one.type(), one.endpoint(), one.now(), one.facts());
   }
 
   private Value.Fields data(Object part, Observation result) {

@@ -6,7 +6,6 @@ import io.distric.dsl.ast.Test;
 import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
-import io.distric.dsl.value.Json;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,15 +54,17 @@ public final class TestRunner {
    * @param today the time for tests without {@code at}
    */
   public TestOutcome run(Test test, Instant today) {
-    long now = test.at().orElse(today).toEpochMilli();
     TestExpressions expressions = new TestExpressions(model, test, compiler);
+    TestMessages messages =
+        new TestMessages(model, matcher, test, expressions, test.at().orElse(today));
     List<Observation> seen = new ArrayList<>();
     for (Test.Given given : test.givens()) {
       try {
-        byte[] message = Json.write(expressions.message(given, now));
-        seen.add(Observation.of(matcher, message, given.schema(), given.endpoint(), now));
-        if (coverage.isPresent()) {
-          coverage.get().record(message, given.schema(), given.endpoint(), now);
+        for (int i = 0; i < given.times(); i++) {
+          seen.add(messages.send(given));
+          if (coverage.isPresent()) {
+            coverage.get().record(seen.getLast());
+          }
         }
       } catch (MalformedMessage e) {
         return new TestOutcome(

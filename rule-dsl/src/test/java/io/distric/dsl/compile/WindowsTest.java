@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.check.Checker;
+import io.distric.dsl.check.Sources;
 import io.distric.dsl.diff.WindowChanges;
 import io.distric.dsl.explain.Explainer;
 import io.distric.dsl.explain.Explanation;
@@ -29,7 +30,6 @@ import io.distric.dsl.window.RecordedRows;
 import io.distric.dsl.window.WindowHasher;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -195,6 +195,7 @@ class WindowsTest {
         "w.place.x == 1 and w[card].place.x == 1",
         "whole.count == 2 and pair[[card, other]].count == 2 and pair[[other, card]].count == 0",
         "seen(w) and seen(w[card]) and not seen(w[other])",
+        "any([other, card], k => t[k].level == 3 and w.count == 2)",
         "everyone.count == 2 and w[nothing].count is missing",
         "t[card].level == 3 and t[7].level == 3 and t[\"7\"].level == 3 and t[other] is missing"
       })
@@ -307,7 +308,7 @@ class WindowsTest {
   private void apply(String text) {
     ReadResult read = new SourceReader().read(new SourceText("a.distric", text));
     assertEquals(List.of(), read.diagnostics());
-    assertEquals(List.of(), Checker.check(read.model(), (_, _) -> Optional.empty()));
+    assertEquals(List.of(), Checker.check(read.model(), Sources.of("a.distric")));
     matcher = compiler.compile(read.model(), 1, RuleChange.between(model, read.model()), matcher);
     model = read.model();
   }

@@ -83,7 +83,7 @@ final class ClauseSplitter {
     List<Token> clause = new ArrayList<>();
     for (int i = openingBrace + 1; i < end; i++) {
       Token token = tokens.get(i);
-      if (!clause.isEmpty() && begins(i, depth)) {
+      if (!clause.isEmpty() && !continuesMessage(clause, token) && begins(i, depth)) {
         clauses.add(clause);
         clause = new ArrayList<>();
         depth = 0;
@@ -95,6 +95,15 @@ final class ClauseSplitter {
       clauses.add(clause);
     }
     return clauses;
+  }
+
+  /** Whether a token is the next keyword in {@code repeat 5 after 1m given { … }}. */
+  private boolean continuesMessage(List<Token> clause, Token token) {
+    int first = clause.getFirst().getType();
+    return kind == Kind.TEST
+        && (token.getType() == DistricLexer.GIVEN || token.getType() == DistricLexer.AFTER)
+        && (first == DistricLexer.REPEAT || first == DistricLexer.AFTER)
+        && clause.stream().noneMatch(it -> it.getType() == DistricLexer.GIVEN);
   }
 
   /** Whether a clause begins with a token. The depth is the number of brackets around it. */
@@ -230,7 +239,8 @@ final class ClauseSplitter {
     /** Whether a token continues the clause of the previous line. */
     boolean continuesClause(int type) {
       return switch (type) {
-        case DistricLexer.WITH, DistricLexer.AFTER, DistricLexer.UNDO, DistricLexer.IF -> true;
+        case DistricLexer.WITH, DistricLexer.UNDO, DistricLexer.IF -> true;
+        case DistricLexer.AFTER -> this != TEST;
         default -> false;
       };
     }

@@ -10,17 +10,20 @@ import io.distric.dsl.read.mapping.ParameterReader;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.value.Value;
 import io.distric.grammar.DistricParser;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.antlr.v4.runtime.Token;
 
 /** Converts the syntax tree of a test to the model. */
 record TestBuilder(ClauseParts parts, ClauseComments comments) {
 
   Test test(DistricParser.Test_Context tree) {
     Optional<Instant> at = Optional.empty();
+    List<Test.Rows> rows = new ArrayList<>();
     List<Test.Given> givens = new ArrayList<>();
     List<Test.Mock> mocks = new ArrayList<>();
     List<Expectation> expectations = new ArrayList<>();
@@ -31,6 +34,10 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
         case DistricParser.TestAtContext it -> {
           comments.clause("at", it);
           at = at(it, at);
+        }
+        case DistricParser.TestRowsContext it -> {
+          comments.clause("rows/" + rows.size(), it);
+          rows.add(rows(it));
         }
         case DistricParser.TestGivenContext it -> {
           comments.clause("given/" + givens.size(), it);
@@ -50,6 +57,7 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
     return new Test(
         parts.name(tree.plainText()),
         at,
+        rows,
         givens,
         mocks,
         expectations,
@@ -77,7 +85,51 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
         Optional.ofNullable(tree.id()).map(parts::name),
         Optional.ofNullable(tree.sender()).map(sender -> parts.name(sender.id())),
         parts.expressions().map(tree.map()),
+        tree.expr() == null ? Duration.ZERO : pause(tree.expr()),
+        tree.NUMBER() == null ? 1 : times(tree.NUMBER().getSymbol()),
         parts.span(tree));
+  }
+
+  private Duration pause(DistricParser.ExprContext tree) {
+    if (parts.expr(tree) instanceof Expr.Literal(Value.Length(Duration length), _)
+        && length.isPositive()
+        && length.compareTo(Test.PAUSE_MAX) <= 0) {
+      return length;
+    }
+    parts.report(
+        DiagnosticCode.BAD_VALUE,
+        tree.getStart(),
+        "'after' needs a duration above 0, of at most " + Test.PAUSE_MAX.toDays() + "d",
+        "write it as in after 10m given { … }");
+    return Duration.ZERO;
+  }
+
+  private int times(Token number) {
+    String digits = number.getText().replace("_", "");
+    int times = digits.matches("[0-9]{1,9}") ? Integer.parseInt(digits) : 0;
+    if (times < 1 || times > Test.REPEATS_MAX) {
+      parts.report(
+          DiagnosticCode.BAD_VALUE,
+          number,
+          "'repeat' needs a whole number from 1 to " + Test.REPEATS_MAX,
+          "write it as in repeat 5 given { … }");
+    }
+    return times;
+  }
+
+  private Test.Rows rows(DistricParser.TestRowsContext tree) {
+    List<Expr.MapOf> rows = List.of();
+    if (parts.expr(tree.expr()) instanceof Expr.ListOf(var elements, _)
+        && elements.stream().allMatch(Expr.MapOf.class::isInstance)) {
+      rows = elements.stream().map(Expr.MapOf.class::cast).toList();
+    } else {
+      parts.report(
+          DiagnosticCode.WRONG_SHAPE,
+          tree.expr().getStart(),
+          "'rows' needs a list of maps",
+          "write it as in rows blocked [{ card: \"4111\" }]");
+    }
+    return new Test.Rows(parts.name(tree.id()), rows, parts.span(tree));
   }
 
   private Test.Mock mock(DistricParser.TestMockContext tree) {

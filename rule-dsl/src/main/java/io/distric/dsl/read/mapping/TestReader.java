@@ -1,6 +1,7 @@
 package io.distric.dsl.read.mapping;
 
 import io.distric.dsl.ast.Clause;
+import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Test.Expectation;
@@ -8,6 +9,7 @@ import io.distric.dsl.read.expression.Literals;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +20,8 @@ import java.util.function.Function;
 record TestReader(ReadContext context, ParameterReader parameters, ConditionReader conditions) {
 
   static final Set<String> KEYS = Keys.joined(Keys.of("name"), Clause.keys(Clause.Parent.TEST));
-  private static final Set<String> GIVEN = Keys.of("schema", "from", "message");
+  private static final Set<String> GIVEN = Keys.of("schema", "from", "message", "after", "repeat");
+  private static final Set<String> ROWS = Keys.of("table", "rows");
   private static final Set<String> MOCK = Keys.of("task", "result", "error");
   private static final List<String> KINDS =
       List.of("match", "no_match", "run", "emit", "signal", "workflow");
@@ -27,9 +30,11 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
     return new Test(
         section.requiredName("name", "the test"),
         section.get("at").flatMap(this::instant),
+        each(section, "rows", n -> CheckedMap.of(n, "rows", ROWS, context).map(this::rows)),
         each(section, "given", n -> CheckedMap.of(n, "given", GIVEN, context).flatMap(this::given)),
         each(section, "mocks", n -> CheckedMap.of(n, "a mock", MOCK, context).flatMap(this::mock)),
         each(section, "expect", this::expectation),
+        Comments.NONE,
         section.node().span());
   }
 
@@ -60,7 +65,34 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
         section.require("message", "given").flatMap(n -> parameters.map(n, "message"));
     Optional<String> schema = section.get("schema").map(n -> context.name(n, "schema"));
     Optional<String> endpoint = section.get("from").map(n -> context.name(n, "from"));
-    return message.map(m -> new Test.Given(schema, endpoint, m, section.node().span()));
+    Duration after = section.get("after").map(this::pause).orElse(Duration.ZERO);
+    int times =
+        section.get("repeat").map(n -> context.integer(n, "repeat", 1, Test.REPEATS_MAX)).orElse(1);
+    return message.map(
+        m -> new Test.Given(schema, endpoint, m, after, times, section.node().span()));
+  }
+
+  private Duration pause(Node node) {
+    Duration pause = context.duration(node, "after");
+    if (pause.compareTo(Test.PAUSE_MAX) > 0) {
+      context.error(
+          DiagnosticCode.BAD_VALUE,
+          node,
+          "after must be at most " + Test.PAUSE_MAX.toDays() + "d",
+          "use a shorter pause");
+    }
+    return pause;
+  }
+
+  private Test.Rows rows(CheckedMap section) {
+    Function<Node, Optional<Expr.MapOf>> row = node -> parameters.map(node, "a row");
+    return new Test.Rows(
+        section.requiredName("table", "the rows"),
+        section
+            .require("rows", "the table")
+            .map(node -> context.list(node, "rows", "a list of maps", row))
+            .orElse(List.of()),
+        section.node().span());
   }
 
   private Optional<Test.Mock> mock(CheckedMap section) {

@@ -1,0 +1,71 @@
+package io.distric.dsl.testing;
+
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Table;
+import io.distric.dsl.ast.Test;
+import io.distric.dsl.expand.TableRows;
+import io.distric.dsl.match.LocalWindows;
+import io.distric.dsl.match.MalformedMessage;
+import io.distric.dsl.match.Matcher;
+import io.distric.dsl.match.MessageView;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Paths;
+import io.distric.dsl.value.Value;
+import io.distric.dsl.window.Facts;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Confined to one thread. Sends the messages of one test, with its clock, windows and rows. */
+final class TestMessages {
+
+  private final Matcher matcher;
+  private final TestExpressions expressions;
+  private final LocalWindows windows = new LocalWindows();
+  private final Map<String, Value> tables = new HashMap<>();
+  private long now;
+
+  TestMessages(Model model, Matcher matcher, Test test, TestExpressions expressions, Instant at) {
+    this.matcher = matcher;
+    this.expressions = expressions;
+    this.now = at.toEpochMilli();
+    for (Table table : model.tables().stream().filter(Table::live).toList()) {
+      List<Expr.MapOf> rows =
+          test.rows().stream()
+              .filter(it -> it.table().equals(table.name()))
+              .flatMap(it -> it.rows().stream())
+              .toList();
+      tables.put(table.name(), TableRows.of(table.withRows(rows)));
+    }
+  }
+
+  /** Advances the clock, counts a message once, and evaluates the rules for it. */
+  Observation send(Test.Given given) throws MalformedMessage {
+    now += given.after().toMillis();
+    byte[] message = Json.write(expressions.message(given, now));
+    LinkedHashMap<String, Value> values = new LinkedHashMap<>();
+    if (!matcher.windows().isEmpty()) {
+      // The conditions of the test can read keys that no rule reads.
+      Matcher own = expressions.matcher();
+      values.putAll(windows.peek(own, read(own, message, given), now).fields());
+      values.putAll(windows.count(matcher, read(matcher, message, given), now).fields());
+    }
+    Facts facts = new Facts(new Value.Fields(values), this::row);
+    return Observation.of(matcher, message, given.schema(), given.endpoint(), now, facts);
+  }
+
+  private MessageView read(Matcher reader, byte[] message, Test.Given given)
+      throws MalformedMessage {
+    MessageView view = reader.newView();
+    view.readJson(message, 0, message.length, now, given.schema().orElse(null));
+    view.setEndpoint(given.endpoint().orElse(null));
+    return view;
+  }
+
+  private Value row(String table, String key) {
+    return Paths.field(tables.getOrDefault(table, Value.Missing.MISSING), key);
+  }
+}

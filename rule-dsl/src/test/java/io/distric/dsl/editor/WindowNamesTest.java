@@ -1,0 +1,57 @@
+package io.distric.dsl.editor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the support of editors for windows and live tables. */
+final class WindowNamesTest {
+
+  private static final String URI = "file:///a.distric";
+  private static final String DECLARED =
+      """
+      schema Pay { card: string, amount: decimal, per_card: string }
+      window per_card { on Pay  key card  over 1h  sum spent: amount }
+      table blocked key card live
+      """;
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "rule r { on Pay  when per_card.",
+        "rule r { when per_card[user].",
+        "test \"t\" { expect per_card."
+      })
+  void shouldProposeTheValuesOfAWindow(String text) {
+    String whole = DECLARED + text;
+    List<Proposal> proposals =
+        Completer.complete(workspace(whole), URI, whole.length(), Set.of("a.b")).proposals();
+    assertEquals(List.of("count", "spent"), proposals.stream().map(Proposal::label).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"per_card {, 4", "spent:, 3", "blocked key, 3", "amount:, 2"})
+  void shouldRenameEveryUse(String declaration, int places) {
+    String text =
+        DECLARED
+            + """
+            rule r { on Pay  when per_card.spent > per_card[card].spent or blocked[card] is present }
+            test "t" {
+              rows blocked [{ card: "1" }]
+              expect per_card.count == 1
+            }
+            """;
+    assertEquals(
+        places,
+        Renames.rename(workspace(text), URI, text.indexOf(declaration), "other").changes().size());
+  }
+
+  private static Workspace workspace(String text) {
+    return new Workspace(Map.of(URI, new Document(text)), Map.of());
+  }
+}
