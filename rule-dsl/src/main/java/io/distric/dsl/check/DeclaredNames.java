@@ -9,8 +9,10 @@ import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.WindowDefinition;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.window.Aggregate;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,12 +26,13 @@ import java.util.stream.Collectors;
 /** The declarations of a model that expressions, rules and schedules can refer to, by name. */
 final class DeclaredNames {
 
-  /** Types of constants, lists and tables, which share one set of names. */
+  /** Types of constants, lists, tables and windows, which share one set of names. */
   private final Map<String, Kind> constants = new HashMap<>();
 
   private final Set<String> lists = new TreeSet<>();
   private final Map<String, List<String>> tables = new HashMap<>();
   private final Map<String, List<String>> tableKeys = new HashMap<>();
+  private final Map<String, WindowDefinition> windows = new HashMap<>();
   private final Macros macros;
   private final Set<String> endpoints = new TreeSet<>();
   private final WorkflowConstants workflowConstants;
@@ -54,6 +57,8 @@ final class DeclaredNames {
     tables.keySet().forEach(name -> constants.put(name, Kind.MAP));
     model.tables().forEach(table -> tableKeys.put(table.name(), table.keys()));
     model.connections().forEach(connection -> connections.add(connection.name()));
+    model.windows().forEach(it -> windows.put(it.name(), WindowDefinition.of(it)));
+    windows.keySet().forEach(name -> constants.put(name, Kind.MAP));
     macros = new Macros(model.macros());
     model.endpoints().forEach(endpoint -> endpoints.add(endpoint.name()));
     workflowConstants = new WorkflowConstants(model);
@@ -72,6 +77,10 @@ final class DeclaredNames {
   }
 
   private static List<String> columns(Table table) {
+    if (table.live()) {
+      // Its rows can have any columns.
+      return List.of();
+    }
     Set<String> columns = new TreeSet<>(table.keys());
     if (table.rows() instanceof CompactRows compact) {
       columns.addAll(compact.columns());
@@ -97,6 +106,20 @@ final class DeclaredNames {
   /** The key columns of a table; empty if there is no table with this name. */
   List<String> keys(String table) {
     return tableKeys.getOrDefault(table, List.of());
+  }
+
+  boolean isWindow(String name) {
+    return windows.containsKey(name);
+  }
+
+  /** The type of a window's value; any type if there is no such window or value. */
+  Kind windowValue(String window, String label) {
+    WindowDefinition found = windows.get(window);
+    boolean isNumber =
+        found != null
+            && found.labels().contains(label)
+            && found.input(label).filter(it -> it.aggregate() == Aggregate.PREVIOUS).isEmpty();
+    return isNumber ? Kind.NUMBER : Kind.ANY;
   }
 
   Macros macros() {

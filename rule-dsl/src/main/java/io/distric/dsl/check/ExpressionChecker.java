@@ -139,6 +139,11 @@ final class ExpressionChecker {
 
   private Kind member(Expr.Member member) {
     kind(member.target());
+    if (member.target() instanceof Expr.At(Expr.Path window, _, _)
+        && window.segments().size() == 1
+        && scope.windowValue(window.head(), member.name()) == Kind.NUMBER) {
+      return Kind.NUMBER;
+    }
     if (member.target() instanceof Expr.At(Expr table, _, _)) {
       Optional<List<String>> columns = scope.columns(table);
       // If the file of a table is missing, only the name of the key column is known.

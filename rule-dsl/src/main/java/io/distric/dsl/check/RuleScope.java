@@ -46,6 +46,10 @@ record RuleScope(
     String head = path.head();
     Optional<Kind> named = named(head);
     if (named.isPresent()) {
+      if (path.segments().size() == 2
+          && path.segments().getLast() instanceof Expr.Segment.Name(var label)) {
+        return windowValue(head, label);
+      }
       return path.segments().size() == 1 ? named.get() : Kind.ANY;
     }
     return type(path).map(Kind::of).orElse(Kind.ANY);
@@ -98,6 +102,11 @@ record RuleScope(
   @Override
   public Optional<Set<String>> endpoints() {
     return evaluatedByMatcher ? Optional.of(declared.endpointNames()) : Optional.empty();
+  }
+
+  @Override
+  public Kind windowValue(String window, String label) {
+    return lets.containsKey(window) ? Kind.ANY : declared.windowValue(window, label);
   }
 
   @Override

@@ -59,6 +59,11 @@ interface Scope {
     return List.of();
   }
 
+  /** The type of a window's value; any type if the names mean something else. */
+  default Kind windowValue(String window, String label) {
+    return Kind.ANY;
+  }
+
   /** The scope for bodies of macros: the same names without the lets of the rule. */
   Scope declarations();
 }

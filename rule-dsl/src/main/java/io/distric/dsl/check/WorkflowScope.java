@@ -125,12 +125,13 @@ final class WorkflowScope implements Scope {
     if (FIXED_NAMES.contains(head)) {
       return type(path).map(Kind::of).orElse(Kind.ANY);
     }
-    if (declared.table(head).isPresent()) {
+    if (declared.table(head).isPresent() || declared.isWindow(head)) {
       // A version of a workflow keeps its constants. Tables are too large for this.
       diagnostics.error(
           DiagnosticCode.NOT_IN_WORKFLOW,
           path.span(),
-          "workflow '%s' cannot use table '%s'".formatted(workflow.id(), head),
+          "workflow '%s' cannot use %s '%s'"
+              .formatted(workflow.id(), declared.isWindow(head) ? "window" : "table", head),
           "look the value up in the rule, and pass it as a parameter");
     } else if (declared.constant(head).isPresent()) {
       return path.segments().size() == 1 ? declared.constant(head).orElseThrow() : Kind.ANY;

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -56,6 +57,7 @@ public final class ModelDiff {
           Configured::name,
           ModelDiff::printed);
     }
+    diff.addEmptiedWindows(before, after);
     diff.compare("rule", before, after, Model::rules, Rule::id, ModelDiff::rule);
     diff.compare("chain", before, after, Model::chains, Chain::id, ModelDiff::printed);
     diff.compare("workflow", before, after, Model::workflows, Workflow::id, ModelDiff::printed);
@@ -92,6 +94,22 @@ public final class ModelDiff {
       if (!first.containsKey(added)) {
         changes.add(new Change(Change.How.ADDED, kind, added, List.of()));
       }
+    }
+  }
+
+  /** Adds the clause {@code state}. A changed macro can empty a window whose text is the same. */
+  private void addEmptiedWindows(Model before, Model after) {
+    for (WindowChanges.Emptied emptied : WindowChanges.emptied(before, after)) {
+      if (emptied.changed().isEmpty()) {
+        continue;
+      }
+      String kind = Configured.Kind.WINDOW.word();
+      Predicate<Change> own = it -> it.kind().equals(kind) && it.id().equals(emptied.window());
+      List<Change.Clause> clauses = new ArrayList<>();
+      changes.stream().filter(own).forEach(it -> clauses.addAll(it.clauses()));
+      clauses.add(new Change.Clause("state", "", emptied.sentence()));
+      changes.removeIf(own);
+      changes.add(new Change(Change.How.CHANGED, kind, emptied.window(), clauses));
     }
   }
 

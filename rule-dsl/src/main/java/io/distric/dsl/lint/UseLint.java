@@ -1,5 +1,6 @@
 package io.distric.dsl.lint;
 
+import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
@@ -8,6 +9,7 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.check.Sources.Part;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.WindowDefinition;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
@@ -47,6 +49,11 @@ final class UseLint {
       checkLets(rule, own);
       checkTypes(rule);
     }
+    for (Configured window : model.windows()) {
+      Rule rule = WindowDefinition.of(window).asRule();
+      ReadPaths.of(rule).forEach(path -> used.add(path.head()));
+      used.addAll(Calls.names(rule));
+    }
     model.macros().forEach(macro -> collect(macro.body()));
     model.constants().forEach(e -> collect(e.value()));
     model.lists().forEach(e -> collect(e.value()));
@@ -55,6 +62,7 @@ final class UseLint {
     model.constants().forEach(e -> checkUsed(Part.CONSTANT, e.key(), e.value().span()));
     model.lists().forEach(e -> checkUsed(Part.LIST, e.key(), e.value().span()));
     model.tables().forEach(t -> checkUsed(Part.TABLE, t.name(), t.span()));
+    model.windows().forEach(w -> checkUsed(Part.WINDOW, w.name(), w.span()));
     model.macros().forEach(m -> checkUsed(Part.MACRO, m.name(), m.span()));
   }
 

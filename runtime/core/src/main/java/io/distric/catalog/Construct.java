@@ -43,7 +43,9 @@ record Construct(
               EngineFeature.EMPTY_TABLES,
               "an empty list of rows",
               Table.class,
-              table -> table.rows().isEmpty()),
+              table -> table.rows().isEmpty() && !table.live()),
+          kind(EngineFeature.FACTS_LOG, ItemKind.WINDOW),
+          item(EngineFeature.FACTS_LOG, "'live'", Table.class, Table::live),
           item(
               EngineFeature.MORE_EXPRESSIONS,
               "a key of several columns",

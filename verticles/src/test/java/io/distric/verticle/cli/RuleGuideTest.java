@@ -52,6 +52,7 @@ final class RuleGuideTest {
   @CsvSource({
     "rules.md, 18",
     "expressions.md, 1",
+    "decisions.md, 4",
     "signals.md, 3",
     "workflows.md, 5",
     "endpoints.md, 2",
@@ -75,7 +76,7 @@ final class RuleGuideTest {
         case "distric" -> take(name.isEmpty() ? "rules.distric" : name, content);
         case "yaml" -> yaml(name, content);
         case "json" -> message(content);
-        case "csv" -> Files.writeString(folder.resolve(name), content);
+        case "csv", "jsonl" -> Files.writeString(folder.resolve(name), content);
         case "sh" -> {
           // These commands need a node.
         }

@@ -41,20 +41,22 @@ public final class EvalCommand implements CliCommand {
   private Path messages = Path.of("-");
 
   @Mixin private final StampOption stamp = new StampOption();
+  @Mixin private final FactOptions facts = new FactOptions();
   @Mixin private final OutputOption output = new OutputOption();
 
   @Override
   public int run(Session session) throws IOException, CliException {
     Terminal terminal = session.terminal();
-    long now = stamp.now();
     Optional<OfflineModel> loaded = rules.read(terminal);
     if (loaded.isEmpty()) {
       return ExitCode.FAILED;
     }
+    MessageSequence sequence = new MessageSequence(loaded.get(), stamp, facts);
     try (InputStream in = open(terminal)) {
       OutputStream out = new BufferedOutputStream(terminal.out(), 1 << 16);
-      int refused = evaluate(loaded.get(), new MessageLines(in), now, out);
+      int refused = evaluate(sequence, new MessageLines(in), out);
       out.flush();
+      sequence.reportEvictions(terminal);
       return refused == 0 ? ExitCode.OK : ExitCode.FAILED;
     }
   }
@@ -67,20 +69,18 @@ public final class EvalCommand implements CliCommand {
   }
 
   /** Returns the number of invalid messages. */
-  private int evaluate(OfflineModel loaded, MessageLines lines, long now, OutputStream out)
-      throws IOException, CliException {
-    String endpoint = stamp.endpoint(loaded.model());
-    Matcher matcher = loaded.compile();
-    MessageView view = matcher.newView();
+  private int evaluate(MessageSequence sequence, MessageLines lines, OutputStream out)
+      throws IOException {
+    Matcher matcher = sequence.matcher();
     Matches matches = matcher.newMatches();
     EvalLine text = new EvalLine(!output.json());
     int refused = 0;
     while (lines.next()) {
       try {
-        view.readJson(lines.bytes(), 0, lines.length(), now, stamp.type());
-        view.setEndpoint(endpoint);
+        MessageView view = sequence.next(lines.bytes(), lines.length());
         matcher.match(view, matches);
-        out.write(text.matched(lines.number(), view.messageId(), matches));
+        out.write(
+            text.matched(lines.number(), view.messageId(), matches, sequence.facts().windows()));
       } catch (MalformedMessage e) {
         refused++;
         out.write(text.refused(lines.number(), Refusals.of(e)));

@@ -21,7 +21,7 @@ final class EvalLine {
     this.plain = plain;
   }
 
-  byte[] matched(long number, @Nullable String messageId, Matches matches) {
+  byte[] matched(long number, @Nullable String messageId, Matches matches, Value.Fields windows) {
     if (plain) {
       return bytes(plain(number, messageId, matches));
     }
@@ -38,6 +38,9 @@ final class EvalLine {
     }
     if (!matches.scores().isEmpty()) {
       json.name("scores").raw(Json.write(new Value.Fields(new LinkedHashMap<>(matches.scores()))));
+    }
+    if (!windows.fields().isEmpty()) {
+      json.name("windows").raw(Json.write(windows));
     }
     edits(matches);
     json.name("runs").list();

@@ -23,6 +23,7 @@ import io.distric.verticle.cli.session.Terminal;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +57,7 @@ public final class ExplainCommand implements CliCommand {
   private boolean all;
 
   @Mixin private final StampOption stamp = new StampOption();
+  @Mixin private final FactOptions facts = new FactOptions();
   @Mixin private final OutputOption output = new OutputOption();
   @Mixin private final DialectOption dialect = new DialectOption();
   @Mixin private final NodeOption node = new NodeOption();
@@ -91,6 +93,12 @@ public final class ExplainCommand implements CliCommand {
         paramLabel = "JSON|FILE",
         description = "The message as JSON, or a file with it; -: standard input.")
     private String message = "-";
+
+    @Option(
+        names = "--earlier",
+        paramLabel = "FILE",
+        description = "File with one message per line, which windows count first.")
+    private @Nullable Path earlier;
   }
 
   @Override
@@ -99,21 +107,28 @@ public final class ExplainCommand implements CliCommand {
     String messageId = subject.messageId;
     if (messageId != null) {
       stamp.expectNone("accepted messages have their own time and type");
+      facts.expectNone("the node has the values that were used");
       return explainAccepted(terminal, messageId);
     }
     return explainGiven(terminal, subject.given == null ? new Given() : subject.given);
   }
 
   private int explainGiven(Terminal terminal, Given given) throws IOException, CliException {
-    long now = stamp.now();
     Optional<OfflineModel> loaded = OfflineModel.read(given.path, terminal, dialect.dialects());
     if (loaded.isEmpty()) {
       return ExitCode.FAILED;
     }
+    MessageSequence sequence = new MessageSequence(loaded.get(), stamp, facts);
+    sequence.ignoreIds();
+    if (given.earlier != null) {
+      count(given.earlier, sequence);
+      sequence.reportEvictions(terminal);
+    }
     Explainer explainer =
-        new Explainer(loaded.get().model(), loaded.get().compile(), dialect.dialects());
+        new Explainer(loaded.get().model(), sequence.matcher(), dialect.dialects());
     explainer.setEndpoint(stamp.endpoint(loaded.get().model()));
-    List<Explanation> explained = explain(explainer, loaded.get(), message(terminal, given), now);
+    List<Explanation> explained =
+        explain(explainer, loaded.get(), message(terminal, given), sequence);
     if (output.json()) {
       terminal.print(ExplanationJson.text(explained));
     } else {
@@ -122,7 +137,21 @@ public final class ExplainCommand implements CliCommand {
     return ExitCode.OK;
   }
 
-  private List<Explanation> explain(Explainer explainer, OfflineModel loaded, byte[] json, long now)
+  private static void count(Path file, MessageSequence sequence) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      MessageLines lines = new MessageLines(in);
+      while (lines.next()) {
+        try {
+          sequence.next(lines.bytes(), lines.length());
+        } catch (MalformedMessage e) {
+          throw new IOException(file + ":" + lines.number() + ": " + e.getMessage(), e);
+        }
+      }
+    }
+  }
+
+  private List<Explanation> explain(
+      Explainer explainer, OfflineModel loaded, byte[] json, MessageSequence sequence)
       throws CliException {
     String only = rule;
     if (only != null && !explainer.contains(only)) {
@@ -134,9 +163,11 @@ public final class ExplainCommand implements CliCommand {
           ExitCode.NOT_FOUND);
     }
     try {
+      sequence.next(json, json.length);
+      long now = sequence.time();
       return only == null
-          ? explainer.all(json, now, stamp.type())
-          : List.of(explainer.one(only, json, now, stamp.type()));
+          ? explainer.all(json, now, stamp.type(), sequence.facts())
+          : List.of(explainer.one(only, json, now, stamp.type(), sequence.facts()));
     } catch (MalformedMessage e) {
       Problem problem = Refusals.of(e);
       throw CliException.withDiagnostics(
