@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Compiles rules to bytecode. Generates one class for up to 100 rules, because many small classes
@@ -32,13 +33,22 @@ final class RuleCompiler {
   private RuleCompiler() {}
 
   static List<PlannedRule> compile(List<Rule> rules, Environment environment, SlotTable slots) {
+    List<DispatchClassWriter> groups = new ArrayList<>();
+    List<RuleWriter> writers = new ArrayList<>(rules.size());
+    for (Rule rule : rules) {
+      if (writers.size() % GROUP_RULES == 0) {
+        groups.add(new DispatchClassWriter(SLOTS));
+      }
+      writers.add(new RuleWriter(rule, groups.getLast(), environment, slots));
+    }
+    List<SharedExpressions.Plan> plans = SharedExpressions.plan(writers, slots);
     List<PlannedRule> compiled = new ArrayList<>(rules.size());
-    for (int from = 0; from < rules.size(); from += GROUP_RULES) {
-      List<Rule> part = rules.subList(from, Math.min(rules.size(), from + GROUP_RULES));
-      DispatchClassWriter writer = new DispatchClassWriter(SLOTS);
+    for (DispatchClassWriter group : groups) {
       List<Function<RuleCode, PlannedRule>> unlinked =
-          part.stream().map(r -> new RuleWriter(r, writer, environment, slots).write()).toList();
-      RuleCode code = load(writer);
+          IntStream.range(compiled.size(), Math.min(rules.size(), compiled.size() + GROUP_RULES))
+              .mapToObj(rule -> writers.get(rule).write(plans.get(rule)))
+              .toList();
+      RuleCode code = load(group);
       unlinked.forEach(rule -> compiled.add(rule.apply(code)));
     }
     return compiled;

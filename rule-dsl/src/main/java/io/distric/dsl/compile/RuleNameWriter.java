@@ -63,6 +63,11 @@ record RuleNameWriter(
         environment, slots, schema, lets.subList(0, let), letMethods, used, scores);
   }
 
+  /** Returns the names without variables, and registers the slots that they read in another set. */
+  RuleNameWriter withoutLets(BitSet read) {
+    return new RuleNameWriter(environment, slots, schema, List.of(), List.of(), read, scores);
+  }
+
   private @Nullable Value constant(Expr.Path path) {
     boolean isPart = path.segments().size() > 1;
     return isPart || lets.contains(path.head()) ? null : environment.constant(path.head());

@@ -14,6 +14,7 @@ import io.distric.dsl.match.rule.CompiledRule;
 import io.distric.dsl.match.rule.PlannedRule;
 import io.distric.dsl.match.rule.RuleCode;
 import io.distric.dsl.match.rule.RuleEffect;
+import io.distric.dsl.plan.FieldResolver;
 import io.distric.dsl.plan.IndexCondition;
 import io.distric.dsl.plan.Literal;
 import io.distric.dsl.plan.Planner;
@@ -56,12 +57,20 @@ final class RuleWriter {
             environment, slots, rule.on(), letNames, new ArrayList<>(), used, slots.scores());
   }
 
+  Rule rule() {
+    return rule;
+  }
+
+  RuleNameWriter names() {
+    return names;
+  }
+
   /** Generates the methods of the rule. The result completes the rule with the loaded class. */
-  Function<RuleCode, PlannedRule> write() {
+  Function<RuleCode, PlannedRule> write(SharedExpressions.Plan plan) {
     for (int i = 0; i < rule.lets().size(); i++) {
       let(i);
     }
-    IndexCondition condition = condition();
+    IndexCondition condition = plan.condition();
     // If the index checks the whole condition, the rule needs no code for it.
     int position = condition.exact() ? CompiledRule.EXACT : classWriter.test(names, this::test);
     List<RuleEffect> effects = rule.effects().stream().map(this::effect).toList();
@@ -69,18 +78,22 @@ final class RuleWriter {
       // Complete only now: the code of the expressions is generated when the class is loaded.
       int[] reads = used.stream().toArray();
       return new PlannedRule(
-          new CompiledRule(rule, loaded, position, lets, effects, reads), condition, rule);
+          new CompiledRule(rule, loaded, position, lets, effects, reads),
+          condition,
+          rule,
+          plan.shared());
     };
   }
 
-  private IndexCondition condition() {
+  /** Converts the condition for the index. */
+  IndexCondition condition(FieldResolver fields) {
     List<Literal> first = new ArrayList<>();
     if (rule.on().isPresent()) {
       Value schema = Value.Num.of(slots.schema(rule.on().get()));
       first.add(new Literal(SlotTable.SCHEMA, new Literal.Test.Equal(schema), Literal.TRUE));
     }
     List<Expr> excepts = rule.excepts().stream().map(Rule.Except::when).toList();
-    return new Planner(names).plan(first, rule.when().stream().toList(), excepts);
+    return new Planner(fields).plan(first, rule.when().stream().toList(), excepts);
   }
 
   private void let(int position) {

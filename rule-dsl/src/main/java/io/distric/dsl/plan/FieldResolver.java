@@ -13,6 +13,14 @@ public interface FieldResolver {
    */
   int slot(Expr.Path path);
 
+  /**
+   * Returns the slot in which a computed value is stored for each message; negative if there is
+   * none.
+   */
+  default int computed(Operand operand) {
+    return -1;
+  }
+
   /** Returns the value of a constant expression, or null for other expressions. */
   @Nullable Value known(Expr expr);
 }

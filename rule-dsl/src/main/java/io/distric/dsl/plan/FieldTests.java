@@ -48,11 +48,15 @@ record FieldTests(FieldResolver fields) {
    * test compares with false if false or not false is wanted, and otherwise with true.
    */
   private Optional<Literal> flag(Expr.Path path, int wanted) {
+    int slot = fields.known(path) != null ? -1 : fields.slot(path);
+    return slot < 0 ? Optional.empty() : Optional.of(flag(slot, wanted));
+  }
+
+  /** Does the same for any slot. */
+  static Literal flag(int slot, int wanted) {
     boolean value = wanted == TRUE || wanted == Literal.NOT_TRUE;
     int accepted = wanted == TRUE || wanted == Literal.FALSE ? TRUE : Literal.NOT_TRUE;
-    return fields.known(path) != null
-        ? Optional.empty()
-        : on(path, new Test.Equal(Value.Bool.of(value)), accepted);
+    return new Literal(slot, new Test.Equal(Value.Bool.of(value)), accepted);
   }
 
   private Optional<Literal> binary(BinaryOperator operator, Expr left, Expr right, int wanted) {
@@ -87,7 +91,8 @@ record FieldTests(FieldResolver fields) {
     return slot < 0 ? Optional.empty() : Optional.of(new Literal(slot, test, wanted));
   }
 
-  private static @Nullable Test test(BinaryOperator operator, Value constant, int wanted) {
+  /** Converts a comparison with a constant; null if the index cannot check it. */
+  static @Nullable Test test(BinaryOperator operator, Value constant, int wanted) {
     return switch (operator) {
       // The index compares only texts, numbers and booleans. Other constants have the hash 0.
       case EQUAL -> SlotHash.of(constant) == 0 ? null : new Test.Equal(constant);

@@ -1,6 +1,7 @@
 package io.distric.dsl.plan;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.value.LinearPattern;
 import io.distric.dsl.value.TextFactors;
 import io.distric.dsl.value.TextPattern;
 import io.distric.dsl.value.Truth;
@@ -108,15 +109,42 @@ public record Literal(int slot, Test test, int wanted) {
      * A pattern is found in a text.
      *
      * @param factors substrings that every match needs
+     * @param isLinear whether the index follows the pattern as a {@link LinearPattern}, because its
+     *     factors would exclude too few texts
      */
-    record Found(TextPattern pattern, Optional<TextFactors> factors) implements Test {
+    record Found(TextPattern pattern, Optional<TextFactors> factors, boolean isLinear)
+        implements Test {
+
+      /**
+       * Factors with a smaller estimated share of the texts are a good filter: 4 characters, or 2
+       * at an end.
+       */
+      private static final double ANYWHERE_RARE = 0.0005;
+
+      private static final double ANCHORED_RARE = 0.01;
+
       public Found(TextPattern pattern) {
         this(pattern, pattern.factors());
       }
 
+      private Found(TextPattern pattern, Optional<TextFactors> factors) {
+        this(
+            pattern,
+            factors,
+            !pattern.isLiteral()
+                && factors.filter(Found::areRare).isEmpty()
+                && LinearPattern.of(pattern.source()).isPresent());
+      }
+
+      private static boolean areRare(TextFactors factors) {
+        return factors.share()
+            < (factors.where() == TextFactors.Where.ANYWHERE ? ANYWHERE_RARE : ANCHORED_RARE);
+      }
+
       @Override
       public boolean equals(Object other) {
-        return other instanceof Found(var another, _) && another.source().equals(pattern.source());
+        return other instanceof Found(var another, _, _)
+            && another.source().equals(pattern.source());
       }
 
       @Override
@@ -125,10 +153,7 @@ public record Literal(int slot, Test test, int wanted) {
       }
     }
 
-    /**
-     * A text has one of the factors of a pattern, so that the pattern can match. Used only with
-     * {@link #TRUE}.
-     */
+    /** A text has one of the factors of a pattern, so that the pattern can match. */
     record OneOf(TextFactors factors) implements Test {}
 
     /**

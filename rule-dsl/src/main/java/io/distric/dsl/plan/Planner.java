@@ -23,10 +23,12 @@ public final class Planner {
   private static final int DEPTH_MAX = 100;
 
   private final FieldTests tests;
+  private final ComputedTests computed;
 
   /** Creates a planner that resolves names with {@code fields}. */
   public Planner(FieldResolver fields) {
     this.tests = new FieldTests(fields);
+    this.computed = new ComputedTests(fields);
   }
 
   /**
@@ -58,6 +60,7 @@ public final class Planner {
     }
     return tests
         .literal(expr, wanted)
+        .or(() -> computed.literal(expr, wanted))
         .map(literal -> new IndexCondition(List.of(literal), List.of(), true))
         .orElse(Alternatives.ANYTHING);
   }

@@ -89,7 +89,8 @@ public final class Functions {
         : value;
   }
 
-  static Value timestamp(Value value) {
+  /** Converts a text to a timestamp. Missing if the value is neither. */
+  public static Value timestamp(Value value) {
     return Times.instantOrSame(value) instanceof Value.Time time ? time : MISSING;
   }
 

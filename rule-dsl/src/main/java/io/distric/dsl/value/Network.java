@@ -1,5 +1,6 @@
 package io.distric.dsl.value;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -18,6 +19,7 @@ public record Network(long high, long low, int prefix) {
 
   private static final int BITS = 128;
   private static final int GROUPS = 8;
+  private static final int NUMBER_BITS = 48;
   private static final int TEXT_CHARS_MAX = 49;
   private static final long MAPPED = 0xFFFFL << 32;
 
@@ -48,6 +50,39 @@ public record Network(long high, long low, int prefix) {
       truth = Math.max(truth, range == null ? Truth.UNKNOWN : Truth.of(range.contains(own)));
     }
     return truth;
+  }
+
+  /** Whether this is a range of IPv4 addresses. */
+  public boolean isVersion4() {
+    return high == 0 && low >>> 32 == MAPPED >>> 32 && prefix >= BITS - 32;
+  }
+
+  /** The lowest and highest {@link #number} of this range; empty for an IPv6 prefix above 48. */
+  public List<BigDecimal> numbers() {
+    int free = (isVersion4() ? BITS : NUMBER_BITS) - prefix;
+    if (free < 0) {
+      return List.of();
+    }
+    long lowest = number(isVersion4()) >>> free << free;
+    return List.of(BigDecimal.valueOf(lowest), BigDecimal.valueOf(lowest + (1L << free) - 1));
+  }
+
+  /**
+   * Converts an address to a number that a double holds exactly. Missing for other values.
+   *
+   * @param version4 true: the 32 bits of an IPv4 address, or -1 for other addresses; false: the
+   *     first 48 bits
+   */
+  public static Value number(Value address, boolean version4) {
+    Network own = address instanceof Value.Text(var text) ? address(text) : null;
+    return own == null ? Value.Missing.MISSING : Value.Num.of(own.number(version4));
+  }
+
+  private long number(boolean version4) {
+    if (!version4) {
+      return high >>> Long.SIZE - NUMBER_BITS;
+    }
+    return isVersion4() ? low - MAPPED : -1;
   }
 
   private boolean contains(Network address) {

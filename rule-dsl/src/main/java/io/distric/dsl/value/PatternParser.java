@@ -21,13 +21,18 @@ final class PatternParser {
   private static final int TIMES_MAX = 200;
 
   private final String source;
+
+  /** Whether the tree may match more texts than the pattern. */
+  private final boolean loose;
+
   private int at;
   private int depth;
 
   /** Whether upper and lower case are equal, which {@code (?i)} sets until the end of its group. */
   private boolean folds;
 
-  private PatternParser(String source) {
+  private PatternParser(String source, boolean loose) {
+    this.loose = loose;
     this.source = source;
   }
 
@@ -42,7 +47,16 @@ final class PatternParser {
 
   /** Returns the syntax tree of a pattern; empty if the syntax is not supported. */
   static Optional<PatternNode> parse(String source) {
-    PatternParser parser = new PatternParser(source);
+    return parse(source, false);
+  }
+
+  /** Returns a tree that matches at least the texts of a pattern, for more kinds of patterns. */
+  static Optional<PatternNode> parseLoosely(String source) {
+    return parse(source, true);
+  }
+
+  private static Optional<PatternNode> parse(String source, boolean loose) {
+    PatternParser parser = new PatternParser(source, loose);
     try {
       PatternNode tree = parser.choice();
       return parser.at == source.length() ? Optional.of(tree) : Optional.empty();
@@ -94,7 +108,10 @@ final class PatternParser {
       case '.' -> Chars.of('\n').not();
       case '[' -> charClass();
       case '(' -> group();
-      case '\\' -> inCase(escaped());
+      case '\\' ->
+          loose && (isNext('b') || isNext('B') || isNext('p') || isNext('P'))
+              ? loosely()
+              : inCase(escaped());
       case '*', '+', '?', '{' -> throw new Unsupported();
       default -> inCase(Chars.of(c));
     };
@@ -106,11 +123,35 @@ final class PatternParser {
 
   private PatternNode nonAscii() throws Unsupported {
     int c = source.codePointAt(at);
-    if (folds || c <= Character.MAX_VALUE && Character.isSurrogate((char) c)) {
+    if (c <= Character.MAX_VALUE && Character.isSurrogate((char) c)) {
       throw new Unsupported();
     }
     at += Character.charCount(c);
-    return new PatternNode.NonAscii(Character.toString(c));
+    if (!folds) {
+      return new PatternNode.NonAscii(Character.toString(c));
+    }
+    List<String> variants = CaseVariants.of(c);
+    if (variants.isEmpty()) {
+      throw new Unsupported();
+    }
+    return new PatternNode.Choice(
+        variants.stream()
+            .<PatternNode>map(
+                one ->
+                    one.charAt(0) < 128 ? Chars.of(one.charAt(0)) : new PatternNode.NonAscii(one))
+            .toList());
+  }
+
+  /** Reads a word boundary or a Unicode class as something that matches more texts. */
+  private PatternNode loosely() throws Unsupported {
+    char kind = next();
+    if (kind == 'b' || kind == 'B') {
+      return NOTHING;
+    }
+    if (next() == '{') {
+      at = source.indexOf('}', at) + 1;
+    }
+    return new Chars(0, 0, false).not();
   }
 
   /** Adds the other case if case is ignored. "k" then includes the Kelvin sign, "s" the long s. */

@@ -2,7 +2,6 @@ package io.distric.dsl.value;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.BiPredicate;
 
 /**
  * A prefilter for a pattern: every text that matches contains at least one of these literals. Texts
@@ -26,21 +25,29 @@ public record TextFactors(Where where, List<String> texts) {
   /** Removes a literal if a shorter one finds the same texts: {@code ab} also finds {@code abc}. */
   public TextFactors {
     List<String> all = texts;
-    BiPredicate<String, String> has =
-        switch (where) {
-          case START -> String::startsWith;
-          case END -> String::endsWith;
-          case ANYWHERE -> String::contains;
-        };
+
     texts =
         all.stream()
-            .filter(text -> all.stream().noneMatch(o -> !o.equals(text) && has.test(text, o)))
+            .filter(text -> all.stream().noneMatch(o -> !o.equals(text) && has(text, o, where)))
             .sorted(Comparator.naturalOrder())
             .toList();
   }
 
+  /** Whether a text has one of the literals. */
+  public boolean isOneIn(String text) {
+    return texts.stream().anyMatch(literal -> has(text, literal, where));
+  }
+
+  private static boolean has(String text, String literal, Where where) {
+    return switch (where) {
+      case START -> text.startsWith(literal);
+      case END -> text.endsWith(literal);
+      case ANYWHERE -> text.contains(literal);
+    };
+  }
+
   /** Estimates the share of texts that have one of the literals. The result can exceed 1. */
-  double share() {
+  public double share() {
     return Literals.likelihood(texts) * (where == Where.ANYWHERE ? PLACES : 1);
   }
 

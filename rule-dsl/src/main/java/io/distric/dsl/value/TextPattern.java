@@ -170,7 +170,7 @@ public final class TextPattern {
 
   /** Computes the prefilter of the pattern; empty if none is known. */
   public Optional<TextFactors> factors() {
-    return PatternParser.parse(source).flatMap(PatternFactors::of).or(this::factorsOfHead);
+    return PatternParser.parseLoosely(source).flatMap(PatternFactors::of).or(this::factorsOfHead);
   }
 
   private Optional<TextFactors> factorsOfHead() {

@@ -2,6 +2,7 @@ package io.distric.dsl.compile;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -64,6 +66,27 @@ final class MatcherPropertyTest {
       previous = compiler.compile(model, catalog, change, catalog % 7 == 0 ? null : previous);
       before = model;
       check(model, previous);
+    }
+  }
+
+  @Test
+  void shouldAgreeWithTheOracleOnSharedExpressions() throws MalformedMessage, MalformedJson {
+    System.out.println("distric.seed = " + seed);
+    MatcherCompiler compiler = new MatcherCompiler(DecoderLimits.STANDARD);
+    for (int catalog = 0; catalog < CATALOGS / 10; catalog++) {
+      RandomRules source = new RandomRules(random, catalog % 2 == 0).sharing();
+      // A rule that stops would hide the results of most others.
+      List<Rule> rules =
+          IntStream.range(0, 200)
+              .mapToObj(source::next)
+              .filter(rule -> rule.effects().stream().noneMatch(Effect.Stop.class::isInstance))
+              .toList();
+      Model before = model(rules.subList(0, 120));
+      Model model = model(rules.subList(20, rules.size()));
+      check(
+          model,
+          compiler.compile(
+              model, 2, RuleChange.between(before, model), compiler.compile(before, 1)));
     }
   }
 

@@ -40,10 +40,27 @@ final class RandomRules {
           BinaryOperator.DIVIDE,
           BinaryOperator.COALESCE);
   private static final List<String> PATTERNS =
-      List.of("^a", "b$", "^ab$", "a", "^[a-z]+$", "", "^", "\\d", "a|é", "^.$");
+      List.of(
+          "^a",
+          "b$",
+          "^ab$",
+          "a",
+          "^[a-z]+$",
+          "",
+          "^",
+          "\\d",
+          "a|é",
+          "^.$",
+          "a.*b",
+          "^(a|b).",
+          "(?i)A.?",
+          "(ab|é)+$");
 
   private final RandomGenerator random;
   private final boolean edits;
+
+  /** Operands and tests that several rules have. */
+  private final List<Expr> shared = new ArrayList<>();
 
   RandomRules(RandomGenerator random, boolean edits) {
     this.random = random;
@@ -113,7 +130,31 @@ final class RandomRules {
     };
   }
 
+  /** Lets the following rules share some expressions. */
+  RandomRules sharing() {
+    shared.addAll(
+        List.of(
+            value(2),
+            value(2),
+            value(1),
+            test(),
+            test(),
+            timely(),
+            path("l0"),
+            path(RandomMessages.field(random) + "[*]")));
+    return this;
+  }
+
   private Expr test() {
+    if (!shared.isEmpty() && random.nextInt(3) == 0) {
+      Expr one = pick(shared);
+      return switch (random.nextInt(6)) {
+        case 0 -> one;
+        case 1 -> new Expr.Between(one, constant(), constant(), random.nextBoolean(), Span.NONE);
+        case 2 -> binary(pick(TESTS), constant(), one);
+        default -> binary(pick(TESTS), one, constant());
+      };
+    }
     return switch (random.nextInt(10)) {
       case 9 -> timely();
       case 0 -> new Expr.Between(operand(), operand(), operand(), random.nextBoolean(), Span.NONE);

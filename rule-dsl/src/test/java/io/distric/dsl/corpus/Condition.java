@@ -3,6 +3,7 @@ package io.distric.dsl.corpus;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +71,20 @@ sealed interface Condition {
     @Override
     public String yaml() {
       return "{not: " + part.yaml() + "}";
+    }
+  }
+
+  /** An expression of the rule language, and the same condition in Java. */
+  record Computed(String expression, Function<Map<String, Object>, @Nullable Boolean> truth)
+      implements Condition {
+    @Override
+    public @Nullable Boolean of(Map<String, Object> fields) {
+      return truth.apply(fields);
+    }
+
+    @Override
+    public String yaml() {
+      return "{expr: '" + expression + "'}";
     }
   }
 

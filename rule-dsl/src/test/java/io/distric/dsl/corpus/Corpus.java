@@ -23,7 +23,8 @@ record Corpus(List<CorpusRule> rules, List<Map<String, Object>> messages) {
     WIDE,
     TEXTS,
     PATTERNS,
-    CHOICES
+    CHOICES,
+    FORMULAS
   }
 
   /** Generates rules and messages. */
@@ -56,6 +57,7 @@ record Corpus(List<CorpusRule> rules, List<Map<String, Object>> messages) {
       case TEXTS -> new Texts(draw);
       case PATTERNS -> new Patterns(draw);
       case CHOICES -> new Choices(draw);
+      case FORMULAS -> new Formulas(draw);
     };
   }
 

@@ -48,9 +48,15 @@ final class CorpusMatcher {
    * {@link MatchHashes}.
    */
   long match(int message) throws MalformedMessage {
+    count(message);
+    return MatchHashes.of(matches);
+  }
+
+  /** Decodes and matches a message, and returns the number of matching rules. */
+  int count(int message) throws MalformedMessage {
     byte[] bytes = messages.get(message);
     view.readJson(bytes, 0, bytes.length, 0, null);
     matcher.match(view, matches);
-    return MatchHashes.of(matches);
+    return matches.size();
   }
 }

@@ -4,13 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.dsl.match.text.PatternFinder;
 import io.distric.dsl.value.TextFactors.Where;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +65,44 @@ final class TextPatternTest {
       }
     }
     assertTrue(automata > PATTERNS / 8, "automata " + automata);
+  }
+
+  @Test
+  void shouldFindTheSameLinearPatternsAsRe2() {
+    System.out.println("distric.seed = " + SEED);
+    // given
+    Map<LinearPattern, List<Integer>> facts = new LinkedHashMap<>();
+    List<TextPattern> patterns = new ArrayList<>();
+    for (int i = 0; i < PATTERNS; i++) {
+      String source =
+          (random.nextBoolean() ? "^" : "") + pattern(2) + (random.nextBoolean() ? "$" : "");
+      Optional<TextPattern> pattern = TextPattern.compile(source);
+      Optional<LinearPattern> linear = pattern.flatMap(_ -> LinearPattern.of(source));
+      if (linear.isPresent()) {
+        facts.computeIfAbsent(linear.get(), _ -> new ArrayList<>()).add(patterns.size());
+        patterns.add(pattern.get());
+      }
+    }
+    PatternFinder finder = new PatternFinder(facts);
+    long[] scratch = new long[finder.words()];
+    assertTrue(patterns.size() > PATTERNS / 20, "linear " + patterns.size());
+
+    for (int j = 0; j < 60; j++) {
+      // when
+      String text = text();
+      byte[] bytes = ("a" + text + "b").getBytes(StandardCharsets.UTF_8);
+      long[] found = new long[patterns.size() / Long.SIZE + 2];
+      finder.flip(bytes, 1, bytes.length - 1, found, scratch);
+
+      // then
+      for (int i = 0; i < patterns.size(); i++) {
+        TextPattern pattern = patterns.get(i);
+        assertEquals(
+            pattern.isFoundIn(text),
+            (found[i >>> 6] >>> i & 1) != 0,
+            () -> "seed " + SEED + " pattern <" + pattern + "> text <" + text + ">");
+      }
+    }
   }
 
   @Test
@@ -179,7 +221,7 @@ final class TextPatternTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "(?i)é",
+        "(?i)ａ",
         "(?i)[^k]",
         "(?i)\\W",
         "(?s)a",
@@ -240,5 +282,32 @@ final class TextPatternTest {
 
   private String pick(List<String> all) {
     return all.get(random.nextInt(all.size()));
+  }
+
+  @Test
+  void shouldIgnoreTheCaseOfLettersBeyondAsciiAsRe2Does() {
+    List<String> cased =
+        IntStream.range(0, 0x3000)
+            .filter(c -> Character.isLowerCase(c) || Character.isUpperCase(c))
+            .mapToObj(Character::toString)
+            .toList();
+    for (int c = 0x80; c < 0x590; c++) {
+      com.google.re2j.Pattern pattern =
+          com.google.re2j.Pattern.compile("(?i)" + Character.toString(c));
+      List<String> variants = CaseVariants.of(c);
+      assertEquals(
+          cased.stream().filter(pattern::matches).toList(),
+          variants.stream().filter(cased::contains).toList());
+    }
+  }
+
+  @Test
+  void shouldFindFactorsAroundWordBoundariesAndUnicodeClasses() {
+    assertEquals(
+        List.of("refund"),
+        TextPattern.compile("\\brefund\\b").orElseThrow().factors().orElseThrow().texts());
+    assertEquals(
+        List.of("gmbh"),
+        TextPattern.compile("a\\p{Lu}\\pLgmbh").orElseThrow().factors().orElseThrow().texts());
   }
 }

@@ -7,6 +7,8 @@ import io.distric.dsl.match.text.BitFlipTable;
 import io.distric.dsl.match.text.SubstringFinder;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds rules by the most selective part of their conditions. It first computes which simple
@@ -22,6 +24,9 @@ final class FactIndex {
    * filler.
    */
   static final int ALWAYS = 0;
+
+  /** A fact that is never true. */
+  static final int NEVER = 1;
 
   /** Number of facts that a row checks besides its hook. {@link PackedRows} checks the rest. */
   static final int OTHERS = 3;
@@ -47,6 +52,12 @@ final class FactIndex {
 
   private final long[] hooks;
 
+  /** The positions of the words that have hooks. */
+  private final int[] hookWords;
+
+  /** Checks the rows instead of {@link #firsts} and {@link #rests}, if many have choices. */
+  private final @Nullable FactPrograms programs;
+
   /** Two further facts for each hook. */
   private final long[] firsts;
 
@@ -66,6 +77,7 @@ final class FactIndex {
    * @param hooks the facts that are hooks
    * @param firsts see {@link #firsts}
    * @param rests see {@link #rests}
+   * @param programs see {@link #programs}
    */
   FactIndex(
       List<SlotFacts> facts,
@@ -74,18 +86,25 @@ final class FactIndex {
       long[] missing,
       long[] hooks,
       long[] firsts,
-      long[] rests) {
+      long[] rests,
+      @Nullable FactPrograms programs) {
     this.facts = facts.toArray(SlotFacts[]::new);
     this.numbers = new NumberFacts(facts.stream().map(SlotFacts::numbers).toList());
     this.texts = new TextFacts(facts, table, dictionary);
     this.missing = missing;
     this.hooks = hooks;
+    this.hookWords = IntStream.range(0, hooks.length).filter(word -> hooks[word] != 0).toArray();
+    this.programs = programs;
     this.firsts = firsts;
     this.rests = rests;
     this.bySlot = new int[facts.stream().mapToInt(SlotFacts::slot).max().orElse(-1) + 1];
     for (int i = 0; i < this.facts.length; i++) {
       bySlot[this.facts[i].slot()] = i + 1;
     }
+  }
+
+  boolean hasPrograms() {
+    return programs != null;
   }
 
   /** Number of words for the facts of a message. */
@@ -98,8 +117,9 @@ final class FactIndex {
     return facts.length;
   }
 
-  int hooks() {
-    return Arrays.stream(hooks).mapToInt(Long::bitCount).sum();
+  int rows() {
+    return Arrays.stream(hooks).mapToInt(Long::bitCount).sum()
+        + (programs == null ? 0 : programs.unhooked().length);
   }
 
   /** Words of scratch memory that the search for substrings needs. */
@@ -143,7 +163,11 @@ final class FactIndex {
         flip(entry, slot, slots, scratch);
       }
     }
-    verifyRows(collectHooks(scratch), slots, scratch, index);
+    if (programs == null) {
+      verifyRows(collectHooks(scratch), slots, scratch, index);
+    } else {
+      programs.run(collectHooks(scratch), slots, scratch, index);
+    }
   }
 
   /** Position of a slot's facts in {@link #facts}, or a negative number if it has none. */
@@ -184,7 +208,7 @@ final class FactIndex {
     int[] found = scratch.found;
     long[] known = scratch.facts;
     int next = 0;
-    for (int word = 0; word < hooks.length; word++) {
+    for (int word : hookWords) {
       long left = known[word] & hooks[word];
       int base = word << 6;
       int end = next + Long.bitCount(left);

@@ -3,14 +3,17 @@ package io.distric.dsl.match.index;
 import io.distric.dsl.ast.Expr.Presence;
 import io.distric.dsl.match.message.Dictionary;
 import io.distric.dsl.match.text.BitFlipTable;
+import io.distric.dsl.plan.Choice;
 import io.distric.dsl.plan.Literal;
 import io.distric.dsl.plan.Literal.Test;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +21,20 @@ import org.jspecify.annotations.Nullable;
 /** Builds a {@link FactIndex}, which explains facts, hooks and rows. Used once. */
 final class FactIndexBuilder {
 
+  /** Rows become programs if more than one in this many has a choice. */
+  private static final int PROGRAM_SHARE = 16;
+
+  /** Stands for the hook of a row that has none. */
+  private static final Literal NO_HOOK = new Literal(-1, ImpliedTest.ANYTHING, Literal.TRUE);
+
   private final Dictionary.Builder dictionary;
   private final ToIntFunction<Row> writer;
+  private final Selectivity statistics;
+
+  /** Rows without a hook, which only {@link FactPrograms} can check. */
+  private final List<Row> unhooked = new ArrayList<>();
+
+  private boolean programs;
   private final Map<Integer, SlotRows> slots = new TreeMap<>();
 
   /** The rows and facts of one slot. */
@@ -68,7 +83,9 @@ final class FactIndexBuilder {
    * @param writer stores the conditions of a row that facts do not check, and returns their
    *     position
    */
-  FactIndexBuilder(Dictionary.Builder dictionary, ToIntFunction<Row> writer) {
+  FactIndexBuilder(
+      Dictionary.Builder dictionary, ToIntFunction<Row> writer, Selectivity statistics) {
+    this.statistics = statistics;
     this.dictionary = dictionary;
     this.writer = writer;
   }
@@ -126,7 +143,55 @@ final class FactIndexBuilder {
     }
   }
 
+  /**
+   * Decides whether the rows become {@link FactPrograms}. Must be called before any is added.
+   *
+   * @param rows the rows that no hash table finds
+   * @param all the number of all rows
+   */
+  void prepare(List<Row> rows, int all) {
+    long withChoices =
+        rows.stream()
+            .filter(row -> row.choices().stream().anyMatch(FactIndexBuilder::isFacts))
+            .count();
+    programs = withChoices * PROGRAM_SHARE > all;
+  }
+
+  /** Whether a program would check a choice of a row. */
+  boolean checksChoiceOf(Row row) {
+    return programs && row.choices().stream().anyMatch(FactIndexBuilder::isFacts);
+  }
+
+  private static boolean isFacts(Choice choice) {
+    return choice.alternatives().stream().flatMap(List::stream).allMatch(SlotFactsBuilder::isFact);
+  }
+
+  /** Adds a row that is checked for every message. Returns false if this index cannot. */
+  boolean addUnhooked(Row row) {
+    return programs && unhooked.add(row);
+  }
+
+  /**
+   * Adds a row. For a negated pattern it adds two: a text without the factors of the pattern cannot
+   * match it, so only the row for the other texts evaluates the pattern.
+   */
   void add(Row row, Literal hook) {
+    for (Literal literal : row.literals()) {
+      if (literal.test() instanceof Test.Found(_, var factors, _)
+          && factors.isPresent()
+          && (literal.wanted() & Literal.TRUE) == 0
+          && !SlotFactsBuilder.isFact(literal)) {
+        Test oneOf = new Test.OneOf(factors.get());
+        List<Literal> without = new ArrayList<>(row.literals());
+        without.set(without.indexOf(literal), new Literal(literal.slot(), oneOf, literal.wanted()));
+        of(hook.slot()).register(row.with(without), hook);
+        List<Literal> with =
+            Literal.joined(
+                row.literals(), List.of(new Literal(literal.slot(), oneOf, Literal.TRUE)));
+        of(hook.slot()).register(row.with(with), hook);
+        return;
+      }
+    }
     of(hook.slot()).register(row, hook);
   }
 
@@ -143,15 +208,24 @@ final class FactIndexBuilder {
     // Fields without a hook need an entry too if another index uses their codes.
     coded.stream().forEach(this::of);
     for (SlotRows slot : slots.values()) {
-      slot.byTest.values().forEach(hooks -> hooks.forEach(slot::numberRows));
+      List<Test> tests = new ArrayList<>(slot.byTest.keySet());
+      if (programs) {
+        // Ranges that hold together become neighbours, so that their steps are read in sequence.
+        tests.sort(
+            Comparator.comparingDouble(
+                test -> test instanceof Test.Range range ? RowPacker.least(range) : Double.NaN));
+      }
+      tests.forEach(
+          test -> Objects.requireNonNull(slot.byTest.get(test)).forEach(slot::numberRows));
     }
     // Further facts come after those of all hooks. This can add slots, so it needs a copy.
     for (SlotRows slot : List.copyOf(slots.values())) {
       for (int i = 0; i < slot.rows.size(); i++) {
-        others(slot.rows.get(i), slot.facts.get(i)).forEach(fact -> of(fact.slot()).number(fact));
+        number(slot.rows.get(i), slot.facts.get(i));
       }
     }
-    int bits = FactIndex.ALWAYS + 1;
+    unhooked.forEach(row -> number(row, NO_HOOK));
+    int bits = FactIndex.NEVER + 1;
     for (SlotRows slot : slots.values()) {
       slot.first = bits;
       bits += slot.facts.size();
@@ -166,7 +240,59 @@ final class FactIndexBuilder {
           SlotFactsBuilder builder = new SlotFactsBuilder(slot, its.first, its.facts, dictionary);
           facts.add(builder.build(missing, table, tag, coded.get(slot)));
         });
-    return assemble(facts, table, missing);
+    return programs ? withPrograms(facts, table, missing) : assemble(facts, table, missing);
+  }
+
+  private void number(Row row, Literal hook) {
+    others(row, hook).forEach(fact -> of(fact.slot()).number(fact));
+    for (Choice choice : choices(row)) {
+      choice.alternatives().forEach(all -> all.forEach(fact -> of(fact.slot()).number(fact)));
+    }
+  }
+
+  /** The choices of a row that its program checks, the most selective first. */
+  private List<Choice> choices(Row row) {
+    return programs && !row.choices().isEmpty()
+        ? row.choices().stream()
+            .filter(FactIndexBuilder::isFacts)
+            .sorted(Comparator.comparingDouble(statistics::share))
+            .toList()
+        : List.of();
+  }
+
+  private FactIndex withPrograms(
+      List<SlotFacts> facts, List<BitFlipTable.Entry> table, long[] missing) {
+    FactProgramWriter steps = new FactProgramWriter(this::position);
+    long[] hooks = new long[missing.length];
+    int[] starts = new int[missing.length * Long.SIZE];
+    for (SlotRows slot : slots.values()) {
+      for (int i = 0; i < slot.rows.size(); i++) {
+        int bit = slot.first + i;
+        ColumnBuilder.set(hooks, bit);
+        starts[bit] = program(slot.rows.get(i), slot.facts.get(i), steps);
+      }
+    }
+    int[] always = unhooked.stream().mapToInt(row -> program(row, NO_HOOK, steps)).toArray();
+    return new FactIndex(
+        facts,
+        new BitFlipTable(table),
+        dictionary.build(),
+        missing,
+        hooks,
+        new long[0],
+        new long[0],
+        steps.build(starts, always));
+  }
+
+  private int program(Row row, Literal hook, FactProgramWriter steps) {
+    List<Literal> others = others(row, hook);
+    Row rest =
+        new Row(
+            row.rule(),
+            row.exact(),
+            row.literals(),
+            row.choices().stream().filter(choice -> !isFacts(choice)).toList());
+    return steps.add(others, choices(row), rest(rest, hook, others));
   }
 
   private FactIndex assemble(
@@ -186,16 +312,17 @@ final class FactIndexBuilder {
       }
     }
     return new FactIndex(
-        facts, new BitFlipTable(table), dictionary.build(), missing, hooks, firsts, rests);
+        facts, new BitFlipTable(table), dictionary.build(), missing, hooks, firsts, rests, null);
   }
 
   /** Returns the position of a further fact among the facts of all slots. */
   private int position(List<Literal> others, int number) {
-    if (number >= others.size()) {
-      return FactIndex.ALWAYS;
-    }
-    SlotRows slot = of(others.get(number).slot());
-    return slot.first + slot.numbers.getOrDefault(others.get(number), 0);
+    return number < others.size() ? position(others.get(number)) : FactIndex.ALWAYS;
+  }
+
+  private int position(Literal fact) {
+    SlotRows slot = of(fact.slot());
+    return slot.first + Objects.requireNonNull(slot.numbers.get(fact));
   }
 
   /**

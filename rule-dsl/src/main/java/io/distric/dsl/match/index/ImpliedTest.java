@@ -25,7 +25,7 @@ final class ImpliedTest {
       case Test.Ends(var tail) -> tail.isEmpty() ? ANYTHING : test;
       case Test.Contains(var part) ->
           part.isEmpty() || part.length() > SubstringFinder.PART_MAX ? ANYTHING : test;
-      case Test.Found(_, var factors) -> factors.map(ImpliedTest::by).orElse(ANYTHING);
+      case Test.Found(_, var factors, _) -> factors.map(ImpliedTest::by).orElse(ANYTHING);
       case Test.Equal _, Test.In _, Test.Range _, Test.OneOf _, Test.Is _ -> test;
     };
   }

@@ -26,6 +26,9 @@ public final class IndexScratch {
   /** The hooks that are true for the message. */
   final int[] found;
 
+  /** The results of the {@link FactPrograms} that have passed. */
+  final int[] passed;
+
   /** Slots whose codes were set. */
   private final int[] codedSlots;
 
@@ -50,7 +53,8 @@ public final class IndexScratch {
 
   IndexScratch(int slots, int rules, ScratchSize size, int predicates, FactIndex index) {
     facts = new long[index.words() + TextCache.WORDS];
-    found = new int[index.hooks() + FactIndex.WRITTEN_MIN];
+    found = new int[index.rows() + FactIndex.WRITTEN_MIN];
+    passed = new int[index.hasPrograms() ? found.length : 0];
     codedSlots = new int[index.slots()];
     knownSlots = new int[index.slots() + 1];
     parts = new long[Math.max(index.partWords(), size.partWords())];

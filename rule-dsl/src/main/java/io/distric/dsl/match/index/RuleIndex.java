@@ -69,6 +69,11 @@ public final class RuleIndex {
     return new RuleIndexBuilder(conditions).build(test);
   }
 
+  /** Estimates for each condition the share of the messages that fulfil it. */
+  public static double[] shares(List<IndexCondition> conditions) {
+    return conditions.stream().mapToDouble(new Selectivity(conditions)::share).toArray();
+  }
+
   /** Creates working memory for {@link #find}, for messages with a number of slots. */
   public IndexScratch newScratch(int slots) {
     return new IndexScratch(slots, rules, scratchSize, rows.predicates().length, facts);

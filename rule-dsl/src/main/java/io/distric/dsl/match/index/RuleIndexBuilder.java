@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +36,7 @@ final class RuleIndexBuilder {
   private final Dictionary.Builder dictionary = new Dictionary.Builder();
   private final RowPacker packer = new RowPacker(dictionary);
   private final List<HashIndex> keys = new ArrayList<>();
-  private final FactIndexBuilder facts = new FactIndexBuilder(dictionary, this::write);
+  private final FactIndexBuilder facts;
 
   /** Slots that are compared with constants, so that the codes of their values are needed. */
   private final BitSet coded = new BitSet();
@@ -48,6 +49,7 @@ final class RuleIndexBuilder {
   RuleIndexBuilder(List<IndexCondition> conditions) {
     this.conditions = conditions;
     statistics = new Selectivity(conditions);
+    facts = new FactIndexBuilder(dictionary, this::write, statistics);
     ChoiceExpansion expansion = new ChoiceExpansion(statistics, conditions);
     for (int rule = 0; rule < conditions.size(); rule++) {
       IndexCondition condition = conditions.get(rule);
@@ -60,9 +62,17 @@ final class RuleIndexBuilder {
     KeySelection selection = new KeySelection(rows, dictionary.size(), statistics);
     Map<List<Integer>, Map<Long, List<Row>>> bySlots = new LinkedHashMap<>();
     List<Row> others = new ArrayList<>();
-    for (Row row : rows) {
-      List<Literal> key = selection.of(row);
-      if (key.isEmpty()) {
+    List<List<Literal>> rowKeys = rows.stream().map(selection::of).toList();
+    facts.prepare(
+        IntStream.range(0, rows.size())
+            .filter(row -> rowKeys.get(row).isEmpty())
+            .mapToObj(rows::get)
+            .toList(),
+        rows.size());
+    for (int i = 0; i < rows.size(); i++) {
+      Row row = rows.get(i);
+      List<Literal> key = rowKeys.get(i);
+      if (key.isEmpty() || (key.size() == 1 && facts.checksChoiceOf(row))) {
         others.add(row);
       } else {
         put(row, key, bySlots);
@@ -141,17 +151,27 @@ final class RuleIndexBuilder {
    */
   private void divide(List<Row> others, List<Row> together, List<Row> always) {
     Map<Integer, Integer> popularity = popularityOfRows(others);
+
     int many = Math.max(2, others.size() / COLUMN_SHARE);
     for (Row row : others) {
       Literal best = narrowest(row);
       if (best == null) {
-        always.add(row);
-      } else if (popularity.getOrDefault(best.slot(), 0) >= many) {
+        if (!facts.addUnhooked(row)) {
+          always.add(row);
+        }
+      } else if (popularity.getOrDefault(best.slot(), 0) >= many && !needsFacts(row)) {
         together.add(row);
       } else {
         facts.add(row, best);
       }
     }
+  }
+
+  /** Whether a row has a pattern or choices that facts check faster than the code after columns. */
+  private boolean needsFacts(Row row) {
+    return facts.checksChoiceOf(row)
+        || row.literals().stream()
+            .anyMatch(literal -> literal.test() instanceof Test.Found found && found.isLinear());
   }
 
   /** Returns the hook that is true for the fewest messages, or null if the row has no hook. */

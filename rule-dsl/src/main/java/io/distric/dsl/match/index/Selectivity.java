@@ -1,5 +1,7 @@
 package io.distric.dsl.match.index;
 
+import io.distric.dsl.match.message.SlotTable;
+import io.distric.dsl.plan.Choice;
 import io.distric.dsl.plan.IndexCondition;
 import io.distric.dsl.plan.Literal;
 import io.distric.dsl.plan.Literal.Test;
@@ -49,6 +51,27 @@ final class Selectivity {
     }
   }
 
+  /** Estimates the share of the messages with its schema for which a condition holds. */
+  double share(IndexCondition condition) {
+    double share = share(condition.literals());
+    for (Choice choice : condition.choices()) {
+      share *= share(choice);
+    }
+    return share;
+  }
+
+  double share(Choice choice) {
+    return Math.min(1, choice.alternatives().stream().mapToDouble(this::share).sum());
+  }
+
+  private double share(List<Literal> literals) {
+    double share = 1;
+    for (Literal literal : literals) {
+      share *= literal.slot() == SlotTable.SCHEMA ? 1 : share(literal);
+    }
+    return share;
+  }
+
   /** Estimates the share of messages for which a literal holds. */
   double share(Literal literal) {
     double share =
@@ -58,6 +81,8 @@ final class Selectivity {
           case Test.Begins(var head) -> shareWith(0.6, head);
           case Test.Ends(var tail) -> shareWith(0.6, tail);
           case Test.Contains(var part) -> Math.min(0.3, shareWith(20, part));
+          case Test.Found(_, var factors, var isLinear) when isLinear ->
+              Math.min(0.1, factors.map(TextFactors::share).orElse(1.0));
           case Test.Found pattern -> shareOfPattern(ImpliedTest.by(pattern));
           case Test.OneOf oneOf -> shareOfPattern(oneOf);
           case Test.Is _ -> 0.5;

@@ -5,9 +5,11 @@ import io.distric.dsl.match.message.Dictionary;
 import io.distric.dsl.match.message.MessageSlots;
 import io.distric.dsl.match.text.BitFlipTable;
 import io.distric.dsl.match.text.BitFlipTable.Entry;
+import io.distric.dsl.match.text.PatternFinder;
 import io.distric.dsl.match.text.SubstringFinder;
 import io.distric.dsl.plan.Literal;
 import io.distric.dsl.plan.Literal.Test;
+import io.distric.dsl.value.LinearPattern;
 import io.distric.dsl.value.TextFactors;
 import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
@@ -61,6 +63,7 @@ final class SlotFactsBuilder {
   private final Map<String, List<Integer>> heads = new LinkedHashMap<>();
   private final Map<String, List<Integer>> tails = new LinkedHashMap<>();
   private final Map<List<String>, List<Integer>> parts = new LinkedHashMap<>();
+  private final Map<LinearPattern, List<Integer>> patterns = new LinkedHashMap<>();
 
   /**
    * Takes the literals. Each of them must be a {@link #isFact fact}.
@@ -89,8 +92,9 @@ final class SlotFactsBuilder {
           literal.wanted() == Literal.TRUE || constants.size() <= UNWANTED_MAX;
       case Test.Contains(var part) -> part.length() <= SubstringFinder.PART_MAX;
       case Test.Range range -> RowPacker.isExact(range);
+      case Test.Found found when found.isLinear() -> true;
       // Other patterns are only evaluated for rows whose other conditions hold.
-      case Test.Found(var pattern, _) ->
+      case Test.Found(var pattern, _, _) ->
           pattern.isLiteral()
               && !(pattern.isFromStart() && pattern.isToEnd())
               && pattern.literal().length() <= SubstringFinder.PART_MAX;
@@ -137,9 +141,17 @@ final class SlotFactsBuilder {
         !codes.isEmpty(),
         lengths(heads),
         lengths(tails),
-        SubstringFinder.of(parts).toArray(SubstringFinder[]::new),
+        finders(),
         tests,
         wanted);
+  }
+
+  private SubstringFinder[] finders() {
+    List<SubstringFinder> finders = new ArrayList<>(SubstringFinder.of(parts));
+    if (!patterns.isEmpty()) {
+      finders.add(new PatternFinder(patterns));
+    }
+    return finders.toArray(SubstringFinder[]::new);
   }
 
   private void add(int fact, Literal literal) {
@@ -166,10 +178,12 @@ final class SlotFactsBuilder {
       case Test.Begins(var head) -> text(heads, fact, head, ifTrue, ifFalse);
       case Test.Ends(var tail) -> text(tails, fact, tail, ifTrue, ifFalse);
       case Test.Contains(var part) -> part(fact, part, ifTrue, ifFalse);
-      case Test.OneOf(var factors) -> oneOf(fact, factors);
-      case Test.Found(var pattern, _) when pattern.isFromStart() || pattern.isToEnd() ->
+      case Test.OneOf(var factors) -> oneOf(fact, factors, ifTrue, ifFalse);
+      case Test.Found(var pattern, _, var isLinear) when isLinear ->
+          post(patterns, LinearPattern.of(pattern.source()).orElseThrow(), fact, ifTrue != ifFalse);
+      case Test.Found(var pattern, _, _) when pattern.isFromStart() || pattern.isToEnd() ->
           text(pattern.isFromStart() ? heads : tails, fact, pattern.literal(), ifTrue, ifFalse);
-      case Test.Found(var pattern, _) -> part(fact, pattern.literal(), ifTrue, ifFalse);
+      case Test.Found(var pattern, _, _) -> part(fact, pattern.literal(), ifTrue, ifFalse);
     }
   }
 
@@ -181,11 +195,11 @@ final class SlotFactsBuilder {
     }
   }
 
-  private void oneOf(int fact, TextFactors factors) {
+  private void oneOf(int fact, TextFactors factors, boolean ifTrue, boolean ifFalse) {
     switch (factors.where()) {
-      case START -> factors.texts().forEach(head -> text(heads, fact, head, true, false));
-      case END -> factors.texts().forEach(tail -> text(tails, fact, tail, true, false));
-      case ANYWHERE -> post(parts, factors.texts(), fact, true);
+      case START -> factors.texts().forEach(head -> text(heads, fact, head, ifTrue, ifFalse));
+      case END -> factors.texts().forEach(tail -> text(tails, fact, tail, ifTrue, ifFalse));
+      case ANYWHERE -> post(parts, factors.texts(), fact, ifTrue != ifFalse);
     }
   }
 

@@ -5,6 +5,7 @@ import io.distric.dsl.match.message.SlotTests;
 import io.distric.dsl.plan.Literal;
 import io.distric.dsl.plan.Literal.Test;
 import io.distric.dsl.value.Comparison;
+import io.distric.dsl.value.TextFactors;
 import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
 import java.nio.charset.StandardCharsets;
@@ -32,10 +33,8 @@ interface SlotPredicate {
         Value.Text text = new Value.Text(part);
         yield slots -> SlotTests.contains(slots, slot, utf8, text);
       }
-      case Test.Found(var pattern, _) -> slots -> SlotTests.matches(slots, slot, pattern);
-      // The index searches texts for these parts itself, and evaluates this predicate only for
-      // other values. They never match a pattern.
-      case Test.OneOf _ -> _ -> Truth.FALSE;
+      case Test.Found(var pattern, _, _) -> slots -> SlotTests.matches(slots, slot, pattern);
+      case Test.OneOf(var factors) -> slots -> hasOne(slots, slot, factors);
       case Test.Is(var state) ->
           switch (state) {
             case MISSING -> slots -> SlotTests.isMissing(slots, slot);
@@ -49,6 +48,13 @@ interface SlotPredicate {
         yield slots -> Comparison.in(slots.value(slot), list);
       }
     };
+  }
+
+  private static int hasOne(MessageSlots slots, int slot, TextFactors factors) {
+    if (slots.isText(slot)) {
+      return Truth.of(factors.isOneIn(slots.string(slot)));
+    }
+    return slots.kind(slot) <= MessageSlots.NULL ? Truth.UNKNOWN : Truth.FALSE;
   }
 
   private static int within(MessageSlots slots, int slot, Test.Range range) {

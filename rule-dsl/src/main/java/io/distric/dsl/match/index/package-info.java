@@ -20,7 +20,7 @@
  *
  * <p>Rows with equality tests are in hash tables ({@code HashIndex}). Other rows are either
  * filtered together by bitsets ({@code RowGroup}), or found by the fact of their most selective
- * literal ({@code FactIndex}).
+ * literal ({@code FactIndex}). {@code FactPrograms} checks their choices.
  */
 @NullMarked
 package io.distric.dsl.match.index;

@@ -67,8 +67,8 @@ public final class MessageSlots {
 
   private boolean inexact;
 
-  /** Whether a rule has changed a slot. */
-  private boolean isEdited;
+  /** Whether a slot has lost its value, so that it is missing but registered. */
+  private boolean hasRemoved;
 
   private @Nullable Value[] lets = new Value[8];
   private byte[] bytes = {};
@@ -95,7 +95,7 @@ public final class MessageSlots {
     endpoint = null;
     ownLength = 0;
     inexact = false;
-    isEdited = false;
+    hasRemoved = false;
     for (int i = 0; i < filled.numbers(); i++) {
       forget(filled.number(i));
     }
@@ -130,7 +130,7 @@ public final class MessageSlots {
 
   /** Whether a slot is not registered. Slots that a rule has removed are registered. */
   private boolean isNew(int slot) {
-    return kind(slot) == MISSING && !(isEdited && filled.has(slot));
+    return kind(slot) == MISSING && !(hasRemoved && filled.has(slot));
   }
 
   /** Returns the slots that can have a value. All others are missing. */
@@ -280,7 +280,7 @@ public final class MessageSlots {
 
   /** Sets the value that a rule has assigned. */
   public void set(int slot, Value value) {
-    isEdited = true;
+    hasRemoved |= value instanceof Value.Missing && kind(slot) != MISSING;
     cells[slot * STRIDE + NEAREST] = NO_NUMBER;
     values[slot] = null;
     switch (value) {

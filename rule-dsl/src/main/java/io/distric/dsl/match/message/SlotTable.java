@@ -89,6 +89,12 @@ public final class SlotTable {
     return Collections.unmodifiableMap(scores);
   }
 
+  /** Assigns a new slot to a value that is computed from the message. */
+  public int addComputed() {
+    paths.add(new Object[0]);
+    return paths.size() - 1;
+  }
+
   /** Number of slots. */
   public int size() {
     return paths.size();

@@ -55,7 +55,7 @@ record Layer(
   }
 
   void find(MessageSlots slots, IndexScratch scratch) {
-    segment.index().find(slots, scratch);
+    segment.find(slots, scratch);
     if (dead != null) {
       scratch.candidates.remove(dead);
     }

@@ -2,6 +2,7 @@ package io.distric.dsl.match.rule;
 
 import io.distric.dsl.match.index.IndexScratch;
 import io.distric.dsl.match.index.RuleIndex;
+import io.distric.dsl.match.message.MessageSlots;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -12,6 +13,7 @@ final class Segment {
 
   private final CompiledRule[] rules;
   private final RuleIndex index;
+  private final SharedValue[] shared;
 
   /** Slots that conditions read. */
   private final BitSet reads = new BitSet();
@@ -32,6 +34,11 @@ final class Segment {
         RuleIndex.of(
             sorted.stream().map(PlannedRule::condition).toList(),
             (rule, slots) -> rules[rule].matches(slots));
+    shared =
+        sorted.stream()
+            .flatMap(rule -> rule.shared().stream())
+            .distinct()
+            .toArray(SharedValue[]::new);
     byId = new int[Integer.highestOneBit(rules.length * 2 + 1) * 2];
     plain = new boolean[rules.length];
     boolean all = true;
@@ -69,6 +76,14 @@ final class Segment {
 
   CompiledRule rule(int number) {
     return rules[number];
+  }
+
+  /** Finds the rules that match, and leaves them in the scratch memory. */
+  void find(MessageSlots slots, IndexScratch scratch) {
+    for (SharedValue value : shared) {
+      value.compute(slots);
+    }
+    index.find(slots, scratch);
   }
 
   RuleIndex index() {

@@ -9,7 +9,7 @@ import java.util.Map;
  * Finds substrings of a text and flips the facts that depend on them. A fact is a bit that tells
  * whether a condition is true for the current message. Immutable.
  */
-public sealed interface SubstringFinder permits ShiftAndFinder, AhoCorasickFinder {
+public sealed interface SubstringFinder permits ShiftAndFinder, AhoCorasickFinder, PatternFinder {
 
   /** Maximum length of a substring in characters. Longer ones are tested one by one. */
   int PART_MAX = 256;

@@ -1,0 +1,64 @@
+package io.distric.dsl.match.rule;
+
+import io.distric.dsl.match.message.MessageSlots;
+import io.distric.dsl.match.message.SlotTable;
+import io.distric.dsl.plan.Operand;
+import io.distric.dsl.value.Value;
+import java.util.BitSet;
+
+/**
+ * An expression that the conditions of several rules contain. It is computed before the index is
+ * searched, and stored in a slot. Immutable.
+ */
+public final class SharedValue {
+
+  /** The schema of a value that is computed for all messages. */
+  public static final int ALL_SCHEMAS = -1;
+
+  private final int slot;
+  private final int schema;
+  private final RuleCode code;
+  private final int position;
+  private final Operand.Form form;
+  private final int[] reads;
+
+  /**
+   * Creates a shared value.
+   *
+   * @param schema number of the schema of the rules, or {@link #ALL_SCHEMAS}
+   * @param position number of the expression in the code
+   * @param reads the slots that the expression reads
+   */
+  public SharedValue(
+      int slot, int schema, RuleCode code, int position, Operand.Form form, int[] reads) {
+    this.slot = slot;
+    this.schema = schema;
+    this.code = code;
+    this.position = position;
+    this.form = form;
+    this.reads = reads;
+  }
+
+  public int slot() {
+    return slot;
+  }
+
+  /** Adds the slots that the expression reads. */
+  public void collectSlots(BitSet used) {
+    for (int read : reads) {
+      used.set(read);
+    }
+  }
+
+  /** Stores the value for a message, also after a rule has changed the message. */
+  void compute(MessageSlots slots) {
+    if (schema != ALL_SCHEMAS && slots.number(SlotTable.SCHEMA) != schema) {
+      return;
+    }
+    Value value = form.of(code.value(position, slots));
+    // Each text that is set takes memory until the next message.
+    if (!(value instanceof Value.Text) || !value.equals(slots.value(slot))) {
+      slots.set(slot, value);
+    }
+  }
+}
