@@ -20,6 +20,18 @@ record CredentialChecker(DeclaredNames declared, ItemDiagnostics diagnostics) {
   private static final List<String> HEADERS = List.of("Authorization", "Proxy-Authorization");
 
   void check(String type, List<Expr.Entry> params, Span at) {
+    if (!SecretCalls.names(params).isEmpty()
+        && TaskDescriptions.of(type)
+            .filter(it -> it.origin() == TaskDescription.Origin.COORDINATOR)
+            .isPresent()) {
+      diagnostics.warning(
+          DiagnosticCode.MISPLACED_SECRET,
+          at,
+          type
+              + " stores its parameters in the cluster and gets no secrets, so the task never"
+              + " starts",
+          "remove the secret");
+    }
     if (!TaskConnection.isSupportedBy(type) && !type.equals("notify.webhook")) {
       return;
     }

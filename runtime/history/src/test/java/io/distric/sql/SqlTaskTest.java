@@ -5,11 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.command.Command;
+import io.distric.config.ConfigLoader;
+import io.distric.protocol.Assignment;
+import io.distric.protocol.SecretText;
+import io.distric.protocol.TaskReferences;
 import io.distric.storage.postgresql.PostgresServer;
+import io.distric.task.PlainJson;
+import io.distric.task.TaskRegistry;
+import io.distric.task.TaskRunner;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
+import io.distric.tracing.Tracing;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +28,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TimeZone;
+import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -365,6 +376,47 @@ final class SqlTaskTest {
     assertMessage("no driver accepts shop.url", write("shop.url=jdbc:other:shop"));
     assertMessage("'url' must begin with the name of a database", noName);
     assertMessage("does not exist", dir.resolve("nothing"));
+  }
+
+  @Test
+  void shouldHideASecretInRowsAndErrors() throws IOException {
+    // given
+    Files.writeString(dir.resolve("marker"), "Wm7'Kq2\"Zr9");
+    var config = ConfigLoader.with(Map.of("secrets.dir", dir.toString()));
+    TaskRunner runner = new TaskRunner(TaskRegistry.load(config, List.of(task)), 1000, Tracing.OFF);
+
+    // when
+    Command rows = runner.run(withSecret("select v, length(v) as n from (select ?::text as v) t"));
+    Command error = runner.run(withSecret("select ?::text::int"));
+
+    // then
+    String result = new String(((Command.CompleteTask) rows).result(), StandardCharsets.UTF_8);
+    assertTrue(result.contains("{\"v\":\"***\",\"n\":11}"), result);
+    assertTrue(((Command.FailTask) error).message().contains("\"***\""), error::toString);
+  }
+
+  private static Assignment withSecret(String sql) {
+    UUID id = UUID.randomUUID();
+    byte[] input =
+        PlainJson.write(Map.of("database", "shop", "sql", sql, "values", List.of("***")));
+    SecretText text = new SecretText("/values/0", List.of(new SecretText.Part("marker", true)));
+    long deadline = System.currentTimeMillis() + 60_000;
+    return new Assignment(
+        0,
+        id,
+        id,
+        "s",
+        "sql.query",
+        1,
+        "w",
+        "w/1",
+        deadline,
+        id.toString(),
+        input,
+        false,
+        false,
+        null,
+        new TaskReferences(List.of(text), null));
   }
 
   private static void assertMessage(String part, Path file) {

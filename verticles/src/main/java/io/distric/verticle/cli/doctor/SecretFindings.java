@@ -12,6 +12,10 @@ final class SecretFindings {
   static List<Finding> of(SecretReport report) {
     List<Finding> findings = new ArrayList<>();
     for (SecretReport.Secret secret : report.secrets()) {
+      if (secret.usedBy().stream().allMatch(item -> item.startsWith("endpoint "))) {
+        // EndpointFindings knows whether the endpoint has a second secret.
+        continue;
+      }
       String users = String.join(", ", secret.usedBy());
       for (SecretReport.NodeProblem problem : secret.problems()) {
         findings.add(
