@@ -2,6 +2,7 @@ package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.TaskConnection;
+import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.print.ExpressionPrinter;
@@ -64,7 +65,7 @@ record CredentialChecker(DeclaredNames declared, ItemDiagnostics diagnostics) {
     boolean empty =
         value instanceof Expr.Literal literal && !(literal.value() instanceof Value.Text);
     if (!empty
-        && SecretCalls.names(value).isEmpty()
+        && Calls.in(value).stream().noneMatch(it -> it.function().equals(SecretCalls.FUNCTION))
         && ReadPaths.of(value).stream().allMatch(this::isInCatalog)) {
       diagnostics.warning(
           DiagnosticCode.LITERAL_CREDENTIAL,

@@ -64,7 +64,8 @@ public final class Completer {
   }
 
   private void propose() {
-    if (EndpointProposals.add(workspace, context, proposals)) {
+    if (EndpointProposals.add(workspace, context, proposals)
+        || ConnectionProposals.add(workspace, context, proposals)) {
       return;
     }
     if (context.inTextOrComment()) {
@@ -335,6 +336,7 @@ public final class Completer {
       String doc = FunctionDocs.sentence(builtin);
       proposals.add(name, Kind.FUNCTION, FunctionDocs.signature(builtin), doc, call, 3);
     }
+    ConnectionProposals.addSecret(context, proposals);
     proposals.words(Vocabulary.CONSTANTS, Kind.CONSTANT, 4);
     proposals.keywords(4, "not");
   }

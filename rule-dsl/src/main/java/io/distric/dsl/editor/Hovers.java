@@ -40,6 +40,11 @@ public final class Hovers {
             () ->
                 word.flatMap(w -> EndpointProposals.doc(document.contextAt(w.start()), w.text()))
                     .map(text -> new Hover(place, text)))
+        .or(
+            () ->
+                word.filter(w -> isCalled(document, w))
+                    .flatMap(w -> ConnectionProposals.doc(document.contextAt(w.start()), w.text()))
+                    .map(text -> new Hover(place, text)))
         .or(() -> word.flatMap(w -> ofWord(document, w)));
   }
 

@@ -30,6 +30,8 @@ public record Reference(Kind kind, List<String> names, List<TextRange> places, i
     WORKFLOW,
     /** An endpoint, in {@code from_endpoint} and after {@code given … from}. */
     ENDPOINT,
+    /** A connection, in the parameter {@code connection} of an HTTP task. */
+    CONNECTION,
     /** A task type. */
     TASK,
     /** A step, after {@code after}. */

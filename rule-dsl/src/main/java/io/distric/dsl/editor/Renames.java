@@ -76,9 +76,11 @@ public final class Renames {
     List<Change> changes = new ArrayList<>();
     for (Workspace.Occurrence at : workspace.occurrences(definition.get(), true)) {
       boolean other = workspace.others().containsKey(at.uri());
-      // The argument of from_endpoint is a text.
+      // The argument of from_endpoint and the connection of a task are texts.
       boolean quoted = at.place().end() - at.place().start() != symbol.name().length();
-      String written = symbol.kind() == Symbol.Kind.ENDPOINT && quoted ? '"' + name + '"' : plain;
+      boolean text =
+          symbol.kind() == Symbol.Kind.ENDPOINT || symbol.kind() == Symbol.Kind.CONNECTION;
+      String written = text && quoted ? '"' + name + '"' : plain;
       changes.add(
           new Change(
               at, other ? StructuredFile.written(name, at.place(), symbol.name()) : written));

@@ -366,6 +366,8 @@ record WordInterpreter(DocumentScanner scan) {
       scan.reference(Reference.Kind.ENDPOINT, text);
     } else if (block.kind == OpenBlock.Kind.PARENTHESES && block.subject.equals("from_endpoint")) {
       scan.reference(Reference.Kind.ENDPOINT, text);
+    } else if (isConnection(block)) {
+      scan.reference(Reference.Kind.CONNECTION, text);
     } else if (isWorkflow(block)) {
       block.target = content;
       scan.reference(Reference.Kind.WORKFLOW, text);
@@ -379,6 +381,16 @@ record WordInterpreter(DocumentScanner scan) {
       block.fieldOrNode().appendToType('"' + content + '"');
     }
     scan.endPath();
+  }
+
+  /** A text in the condition of {@code ? :}, or the next key, is no connection. */
+  private boolean isConnection(OpenBlock block) {
+    Lexeme next = scan.ahead(1);
+    boolean last =
+        next.is(":")
+            ? block.conditionals > 0
+            : !next.is("?") && !Vocabulary.isOperator(next.text());
+    return last && ConnectionProposals.isName(block.kind, block.subject, block.clause);
   }
 
   private static boolean isWorkflow(OpenBlock block) {

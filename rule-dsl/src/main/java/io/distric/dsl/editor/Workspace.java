@@ -96,7 +96,12 @@ public record Workspace(Map<String, Document> documents, Map<String, StructuredF
       case WORKFLOW -> find(Kind.WORKFLOW, reference.dotted());
       case ENDPOINT -> find(Kind.ENDPOINT, reference.dotted());
       case FUNCTION -> find(Kind.MACRO, reference.dotted());
-      case TASK -> Optional.empty();
+      case CONNECTION -> find(Kind.CONNECTION, reference.dotted());
+      // A mock can name a connection in place of a task type.
+      case TASK ->
+          owner
+              .filter(it -> it.kind() == Kind.TEST)
+              .flatMap(_ -> find(Kind.CONNECTION, reference.dotted()));
       case STEP -> owner.flatMap(o -> part(uri, o, Kind.STEP, reference.names().getFirst()));
       case PARAMETER ->
           find(Kind.WORKFLOW, reference.names().getFirst())
@@ -205,7 +210,7 @@ public record Workspace(Map<String, Document> documents, Map<String, StructuredF
   private static String nameOf(Reference reference, int part) {
     return switch (reference.kind()) {
       case PATH, PARAMETER, STEP -> reference.names().get(part);
-      case SCHEMA, RULE, WORKFLOW, ENDPOINT, TASK, FUNCTION -> reference.dotted();
+      case SCHEMA, RULE, WORKFLOW, ENDPOINT, CONNECTION, TASK, FUNCTION -> reference.dotted();
     };
   }
 
@@ -213,7 +218,7 @@ public record Workspace(Map<String, Document> documents, Map<String, StructuredF
     TextRange last = reference.places().get(part);
     return switch (reference.kind()) {
       case PATH, PARAMETER, STEP -> last;
-      case SCHEMA, RULE, WORKFLOW, ENDPOINT, TASK, FUNCTION ->
+      case SCHEMA, RULE, WORKFLOW, ENDPOINT, CONNECTION, TASK, FUNCTION ->
           new TextRange(reference.places().getFirst().start(), last.end());
     };
   }

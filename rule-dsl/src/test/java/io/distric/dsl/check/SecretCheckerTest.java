@@ -95,9 +95,9 @@ final class SecretCheckerTest {
 
   @Test
   void shouldRefuseSecretsInRulesButKeepAMacroWithTheName() {
-    assertEquals("R420", codes("rule r { when a == secret(\"a\") emit b }"));
+    assertEquals("R420", codes("rule r { when a == secret(\"a\") stop }"));
     assertEquals("R420", codes("const A = secret(\"a\")"));
-    assertEquals("", codes("macro secret(x) = x\nrule r { when a == secret(\"a\") emit b }"));
+    assertEquals("", codes("macro secret(x) = x\nrule r { when a == secret(\"a\") stop }"));
   }
 
   @Test

@@ -40,30 +40,44 @@ final class EscapedText {
   /** Adds the positions of all occurrences in a text. */
   void find(String text, BitSet found) {
     for (int at = 0; at <= text.length() - characters.length; at++) {
-      // The text itself can contain "%25" or two backslashes, which look like escapes.
-      int end = Math.max(end(text, at, true), end(text, at, false));
-      if (end > 0) {
-        found.set(at, end);
+      boolean possible =
+          plain(text, at, characters[0]) > 0 || "+%\\&".indexOf(text.charAt(at)) >= 0;
+      if (possible) {
+        found.set(at, at + occurrence(text, at));
       }
     }
   }
 
-  /** Returns the end of an occurrence that begins at a position, or -1. */
-  private int end(String text, int start, boolean escapesFirst) {
-    int at = start;
+  /**
+   * Returns the length of the longest occurrence at a position, or 0. Follows all readings, because
+   * {@code %25} can be one character or three.
+   */
+  private int occurrence(String text, int start) {
+    BitSet ends = new BitSet();
+    ends.set(0);
     for (int character : characters) {
-      if (at >= text.length()) {
-        return -1;
+      BitSet next = new BitSet();
+      for (int end = ends.nextSetBit(0);
+          end >= 0 && start + end < text.length();
+          end = ends.nextSetBit(end + 1)) {
+        int at = start + end;
+        int twice = text.startsWith("%25", at) ? percent(text, at, character, "%25") : 0;
+        add(next, end, plain(text, at, character));
+        add(next, end, escaped(text, at, character));
+        add(next, end, twice);
       }
-      int plain = plain(text, at, character);
-      int length =
-          plain > 0 && !escapesFirst ? plain : Math.max(plain, escaped(text, at, character));
-      if (length == 0) {
-        return -1;
+      if (next.isEmpty()) {
+        return 0;
       }
-      at += length;
+      ends = next;
     }
-    return at;
+    return ends.length() - 1;
+  }
+
+  private static void add(BitSet ends, int end, int length) {
+    if (length > 0) {
+      ends.set(end + length);
+    }
   }
 
   private int plain(String text, int at, int character) {
@@ -78,7 +92,7 @@ final class EscapedText {
   private static int escaped(String text, int at, int character) {
     return switch (text.charAt(at)) {
       case '+' -> character == ' ' ? 1 : 0;
-      case '%' -> Math.max(percent(text, at, character, "%"), percent(text, at, character, "%25"));
+      case '%' -> percent(text, at, character, "%");
       case '\\' -> backslash(text, at, character);
       case '&' -> entity(text, at, character);
       default -> 0;

@@ -1,5 +1,6 @@
 package io.distric.secret;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -22,6 +23,9 @@ final class SecretForms {
 
   private static final int PART_MAX = 12;
 
+  /** Limits the memory for the Base64 of escaped forms. Longer values are keys in PEM. */
+  private static final int NESTED_MAX = 1024;
+
   private final List<EscapedText> wholes;
 
   /** The forms whose parts are found. */
@@ -39,8 +43,10 @@ final class SecretForms {
     Set<String> forms = new LinkedHashSet<>();
     forms.add(new String(bytes, ISO_8859_1));
     forms.add(HexFormat.of().formatHex(bytes));
-    forms.addAll(base64(bytes, Base64.getEncoder()));
-    forms.addAll(base64(bytes, Base64.getUrlEncoder()));
+    for (String sent : asSent(value)) {
+      forms.addAll(base64(sent.getBytes(UTF_8), Base64.getEncoder()));
+      forms.addAll(base64(sent.getBytes(UTF_8), Base64.getUrlEncoder()));
+    }
     forms.removeIf(form -> form.length() < PART_MIN);
     forms.add(value);
     this.wholes = forms.stream().map(EscapedText::new).toList();
@@ -54,6 +60,15 @@ final class SecretForms {
                     IntStream.rangeClosed(0, form.length() - partLength).map(i -> hash(form, i)))
             .sorted()
             .toArray();
+  }
+
+  /** Returns the value as a request can contain it, because servers encode whole requests. */
+  private static List<String> asSent(String value) {
+    String form = URLEncoder.encode(value, UTF_8);
+    String query = form.replace("+", "%20");
+    String path = query.replace("%2F", "/").replace("%3A", ":");
+    String json = new String(JsonStringEncoder.getInstance().quoteAsString(value));
+    return value.length() > NESTED_MAX ? List.of(value) : List.of(value, form, query, path, json);
   }
 
   /**

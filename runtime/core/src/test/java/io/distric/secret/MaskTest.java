@@ -35,6 +35,7 @@ final class MaskTest {
             .replace("<", "&lt;")
             .replace("\"", "&#034;")
             .replace("/", "&#x2F;"),
+        Base64.getEncoder().encodeToString(url.getBytes(UTF_8)),
         HexFormat.of().formatHex(SECRET.getBytes(UTF_8)),
         Base64.getEncoder().encodeToString(SECRET.getBytes(UTF_8)),
         Base64.getUrlEncoder().encodeToString(SECRET.getBytes(UTF_8)));

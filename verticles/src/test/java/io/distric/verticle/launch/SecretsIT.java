@@ -55,19 +55,21 @@ final class SecretsIT {
         on failure { compensate }
       }
       workflow leak {
-        foreach all: status in [200, 500] {
-          task call: http.post {
-            url: "SERVER/${status}/${secret("marker")}/${input.text}?a=${secret("marker")}",
-            query: { b: secret("marker") },
-            headers: { "X-Key": "key ${secret("marker")}" },
-            body: { list: [input.text, secret("marker")] }
-          } with { optional: true }
-        }
+        task fine: http.post { url: "SERVER/200/REQUEST }
+        task broken: http.post { url: "SERVER/500/REQUEST } with { optional: true }
         task down: http.get { url: "http://127.0.0.1:CLOSED/${secret("marker")}" } with { optional: true }
         task echo: core.echo { text: input.text, value: "<${secret("marker")}>" }
         task plugin: acme.leak { value: secret("marker") } with { optional: true }
-        output { all: all.result, echo: echo.result }
+        output { fine: fine.result, broken: broken.error, echo: echo.result }
       }
+      """;
+
+  private static final String REQUEST =
+      """
+      ${secret("marker")}/${input.text}?a=${secret("marker")}",
+      query: { b: secret("marker") },
+      headers: { "X-Key": "key ${secret("marker")}" },
+      body: { list: [input.text, secret("marker")] }
       """;
 
   private static final String PLUGIN =
@@ -107,6 +109,7 @@ final class SecretsIT {
     Files.writeString(
         dir.resolve("catalog/a.distric"),
         CATALOG
+            .replace("REQUEST", REQUEST)
             .replace("SERVER", "http://127.0.0.1:" + server.getAddress().getPort())
             .replace("CLOSED", FreePorts.find(1).getFirst().toString()));
     PluginJar.write(dir, "Leak", PLUGIN);
@@ -137,12 +140,12 @@ final class SecretsIT {
     Files.writeString(dir.resolve("secrets/token"), "new-" + CORE);
     try (NodeProcess node = start(true)) {
       for (String order : orders) {
-        call(node, "/instances/" + order + "/signals/shipped", "{}");
+        call(node, "/instances/" + order + "/signals", "{\"name\":\"shipped\"}");
         awaitStatus(node, order, "compensated");
       }
       leak(node);
       awaitSpans(2);
-      List.of("/events", "/instances", "/workflows/leak", "/secrets", "/dead-letters")
+      List.of("/instances", "/workflows/leak", "/secrets", "/dead-letters")
           .forEach(path -> call(node, path, null));
       String backup = dir.resolve("node.backup").toString();
       assertEquals(0, new Console().run("backup create " + backup + " --url " + node.url()));
