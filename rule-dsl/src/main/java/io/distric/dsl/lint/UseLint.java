@@ -59,6 +59,7 @@ final class UseLint {
     model.lists().forEach(e -> collect(e.value()));
     model.schemas().forEach(s -> s.match().ifPresent(this::collect));
     model.workflows().forEach(workflow -> used.addAll(WorkflowConstants.names(workflow)));
+    model.connections().forEach(it -> it.settings().forEach(setting -> collect(setting.value())));
     model.constants().forEach(e -> checkUsed(Part.CONSTANT, e.key(), e.value().span()));
     model.lists().forEach(e -> checkUsed(Part.LIST, e.key(), e.value().span()));
     model.tables().forEach(t -> checkUsed(Part.TABLE, t.name(), t.span()));

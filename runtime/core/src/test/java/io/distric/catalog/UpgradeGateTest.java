@@ -60,6 +60,25 @@ final class UpgradeGateTest {
     assertTrue(problem.detail().contains("finish-upgrade"), problem.detail());
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "connections: [{name: c, url: 'https://a'}]",
+        "workflows: [{id: w, tasks: [{id: t, task: a.b, params: {k: {expr: 'secret(\"s\")'}}}]}]"
+      })
+  void shouldRefuseSecretsAndConnectionsUntilTheUpgradeIsFinished(String items) {
+    // given
+    harness.level = EngineFeature.SECRETS.level() - 1;
+
+    // when
+    Problem problem = harness.refused(bundle(items));
+    harness.level = EngineFeature.SECRETS.level();
+    harness.done(bundle(items));
+
+    // then
+    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code());
+  }
+
   @Test
   void shouldRefuseEndpointsUntilTheUpgradeIsFinished() {
     // given

@@ -29,6 +29,9 @@ public final class SecretRoute implements Routes {
   /** A worker waits 10 seconds for its store. */
   private static final long ANSWER_MILLIS = 11_000;
 
+  private static final List<WorkerFeature> RESOLVING =
+      List.of(WorkerFeature.SECRETS, WorkerFeature.CONNECTIONS);
+
   private final String node;
   private final Secrets secrets;
   private final Supplier<Model> catalog;
@@ -66,7 +69,8 @@ public final class SecretRoute implements Routes {
         Future.fromCompletionStage(secrets.problems(own), call.vertx().getOrCreateContext())
             .map(problems -> new Answer(node, own, new JsonObject(new TreeMap<>(problems)))));
     for (WorkerHello worker : connected) {
-      List<String> needed = names(uses, type -> !worker.features(type).isEmpty());
+      List<String> needed =
+          names(uses, type -> worker.features(type).stream().anyMatch(RESOLVING::contains));
       if (!needed.isEmpty()) {
         answers.add(ask(call.vertx(), worker, needed));
       }

@@ -96,8 +96,21 @@ final class SecretWorkersTest {
         assertEquals(Set.of(), old.attempts());
         JsonObject first = node.json("/api/v1/secrets").getJsonArray("secrets").getJsonObject(0);
         assertEquals(List.of("w1"), first.getJsonArray("found_on").getList());
+        failWithoutConnection(node, secrets);
       }
     }
+  }
+
+  /** An open instance outlives its connection. */
+  private static void failWithoutConnection(LocalNode node, Path secrets) throws Exception {
+    Files.delete(secrets.resolve("token"));
+    String id =
+        LocalNode.object(node.send("{\"amount\":1}")).getJsonArray("instances").getString(0);
+    node.replaceCatalog(
+        "rules: [{id: other, when: {expr: 'a > 0'}, actions: [{workflow: w}]}]\n"
+            + "workflows: [{id: w, tasks: [{id: t, task: core.noop}]}]");
+    LocalCluster.await(
+        "a failure", () -> node.instance(id).encode().contains("has no connection 'bank'"));
   }
 
   /** Starts a server that needs the certificate of the client, and returns its port. */

@@ -54,6 +54,10 @@ final class SecretsIT {
         task lost: core.fail after shipping
         on failure { compensate }
       }
+      workflow poll {
+        task ask: http.get { connection: "payments", path: "/busy" }
+          with { retry: { attempts: 10000, backoff: fixed(200ms), on: ["http_5xx"] } }
+      }
       workflow leak {
         task fine: http.post { url: "SERVER/200/REQUEST }
         task broken: http.post { url: "SERVER/500/REQUEST } with { optional: true }
@@ -124,6 +128,7 @@ final class SecretsIT {
   void shouldRefundWithANewTokenAfterACrashAndWriteNoSecret() throws Exception {
     // given
     List<String> orders = new ArrayList<>();
+    String poll;
     try (NodeProcess node = start(false)) {
       leak(node);
       for (int i = 0; i < ORDERS; i++) {
@@ -133,6 +138,8 @@ final class SecretsIT {
         LocalCluster.await("the order waits", () -> isWaiting(node, order));
       }
       awaitSpans(1);
+      // Its next attempt is due while the restarted node loads its catalog.
+      poll = run(node, "poll", "{}");
       node.kill();
     }
 
@@ -143,6 +150,7 @@ final class SecretsIT {
         call(node, "/instances/" + order + "/signals", "{\"name\":\"shipped\"}");
         awaitStatus(node, order, "compensated");
       }
+      awaitStatus(node, poll, "completed");
       leak(node);
       awaitSpans(2);
       List.of("/instances", "/workflows/leak", "/secrets", "/dead-letters")
@@ -213,7 +221,9 @@ final class SecretsIT {
       byte[] body =
           (request + Base64.getEncoder().encodeToString(request.getBytes(UTF_8))).getBytes(UTF_8);
       exchange.getResponseHeaders().add("Link", "<" + uri + ">; rel=self");
-      exchange.sendResponseHeaders(request.startsWith("/500") ? 500 : 200, body.length);
+      exchange.sendResponseHeaders(
+          request.startsWith("/500") || request.matches("/v1/busy.*old-.*") ? 500 : 200,
+          body.length);
       exchange.getResponseBody().write(body);
     }
   }
