@@ -194,9 +194,14 @@ final class EngineState {
 
   /** Returns which workers can run a task. */
   TaskDemand demand(InstanceHeader instance, int ordinal, TaskState task) {
-    return has(EngineFeature.TASK_LOCALITY)
-        ? demand(instance, ordinal, task, has(EngineFeature.TASK_AFFINITY))
-        : new TaskDemand(type(instance, ordinal), null);
+    if (!has(EngineFeature.TASK_LOCALITY)) {
+      return new TaskDemand(type(instance, ordinal), null);
+    }
+    TaskDemand demand = demand(instance, ordinal, task, has(EngineFeature.TASK_AFFINITY));
+    // Older releases accept a parameter named connection, and give the task to any worker.
+    return has(EngineFeature.CONNECTIONS) || demand.needs().isEmpty()
+        ? demand
+        : new TaskDemand(demand.type(), demand.locality(), demand.failedOn(), demand.affinity());
   }
 
   /** Returns which workers can run a task with {@link EngineFeature#TASK_LOCALITY}. */

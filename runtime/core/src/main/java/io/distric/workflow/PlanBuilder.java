@@ -260,8 +260,8 @@ final class PlanBuilder {
     List<Expr.Entry> params = TaskSettings.addTo(given, type, options);
     List<Expr.Entry> hidden = SecretCalls.replace(params, _ -> SecretCalls.HIDDEN);
     Supplier<Binding> input = bind(draft, hidden);
-    @Nullable Supplier<UrlTemplate> url = UrlTemplate.add(type, hidden, expressions, level);
-    Supplier<ReferencePlan> references = ReferencePlan.add(type, params, expressions, level);
+    @Nullable Supplier<UrlTemplate> url = UrlTemplate.add(type, hidden, expressions);
+    Supplier<ReferencePlan> references = ReferencePlan.add(type, params, expressions);
     @Nullable Supplier<CompiledExpression> key = compile(draft, options.idempotencyKey());
     @Nullable Supplier<CompiledExpression> affinity = affinity(options);
     List<Supplier<CompiledExpression>> needed = reads.stream().map(expressions::add).toList();

@@ -39,11 +39,10 @@ record ReferencePlan(
 
   /** Adds the expressions of a task. Call the supplier only after {@link Expressions#compile}. */
   static Supplier<ReferencePlan> add(
-      String type, List<Expr.Entry> params, Expressions expressions, int level) {
+      String type, List<Expr.Entry> params, Expressions expressions) {
     List<String> names = SecretCalls.names(params);
     Optional<Supplier<CompiledExpression>> connection =
-        expressions.add(
-            TaskConnection.of(type, params).filter(_ -> EngineFeature.CONNECTIONS.isIn(level)));
+        expressions.add(TaskConnection.of(type, params));
     // Workers of older releases would send the settings as a part of the body.
     boolean settings = TaskConnection.find(params, TaskSettings.KEY).isPresent();
     if (names.isEmpty() && connection.isEmpty() && !settings) {
@@ -59,7 +58,7 @@ record ReferencePlan(
     List<Expr.Entry> markers = SecretCalls.replace(params, name -> SecretText.marker(names, name));
     @Nullable Supplier<Binding> marked = names.isEmpty() ? null : expressions.addParams(markers);
     @Nullable Supplier<UrlTemplate> url =
-        names.isEmpty() ? null : UrlTemplate.add(type, markers, expressions, level);
+        names.isEmpty() ? null : UrlTemplate.add(type, markers, expressions);
     return () ->
         new ReferencePlan(
             names,
@@ -81,7 +80,9 @@ record ReferencePlan(
                 input, UrlTemplate.input(type, marked, markedUrl, context).bind(scope), secrets);
     return new TaskReferences(
         texts,
-        connection != null && connection.evaluate(scope) instanceof Value.Text(String name)
+        connection != null
+                && context.has(EngineFeature.CONNECTIONS)
+                && connection.evaluate(scope) instanceof Value.Text(String name)
             ? new TaskReferences.Connection(name)
             : null);
   }

@@ -97,8 +97,8 @@ final class StateHeader implements StatePart<StateHeader.Change> {
   }
 
   private void raise(LevelRaised raised) {
-    // Client shares are the last feature that changes the ready queue.
-    boolean keepsQueue = state.has(EngineFeature.CLIENT_SHARES);
+    // Connections are the last feature that changes the ready queue.
+    boolean keepsQueue = state.has(EngineFeature.CONNECTIONS);
     state.level = raised.level;
     state.definitions.level(raised.level, raised.definitions);
     for (InstanceState next : raised.instances) {

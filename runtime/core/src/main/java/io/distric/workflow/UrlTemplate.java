@@ -98,9 +98,8 @@ record UrlTemplate(String parameter, List<CompiledExpression> parts, List<Kind> 
 
   /** Adds the expressions of a task's url. Returns null if no values are inserted into it. */
   static @Nullable Supplier<UrlTemplate> add(
-      String type, List<Expr.Entry> params, Expressions expressions, int level) {
-    boolean connected =
-        EngineFeature.CONNECTIONS.isIn(level) && TaskConnection.of(type, params).isPresent();
+      String type, List<Expr.Entry> params, Expressions expressions) {
+    boolean connected = TaskConnection.of(type, params).isPresent();
     String parameter = connected ? TaskConnection.PATH : PARAMETER;
     if (connected || isHttp(type)) {
       for (Expr.Entry param : params) {

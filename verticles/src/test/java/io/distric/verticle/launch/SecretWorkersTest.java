@@ -46,7 +46,7 @@ final class SecretWorkersTest {
             - id: charge
               task: http.post
               params: {connection: bank, path: /charges, body: {expr: 'secret("token")'}}
-              retry: {attempts: 1000, backoff: fixed(100ms)}
+              retry: {attempts: 1000, backoff: fixed(500ms)}
       """;
 
   @TempDir private Path dir;
@@ -76,6 +76,10 @@ final class SecretWorkersTest {
       assertTrue(
           cli(node, "doctor").contains("tasks of type http.post use secrets, but no worker"));
 
+      assertEquals(Set.of(), old.attempts());
+      // Beside a worker without failures, the next one would be paused for its missing secret.
+      old.disconnect(List.of(node));
+
       // when
       try (LocalWorker _ =
           LocalWorker.start("w1", "127.0.0.1:" + port, "secrets.dir", secrets.toString())) {
@@ -93,7 +97,6 @@ final class SecretWorkersTest {
             findings);
         assertFalse(findings.contains("shop.pem") || findings.contains("no worker"), findings);
         assertEquals(List.of("CN=shop /new/charges Bearer t0ken-of-w1 t0ken-of-w1"), requests);
-        assertEquals(Set.of(), old.attempts());
         JsonObject first = node.json("/api/v1/secrets").getJsonArray("secrets").getJsonObject(0);
         assertEquals(List.of("w1"), first.getJsonArray("found_on").getList());
         failWithoutConnection(node, secrets);
@@ -109,6 +112,7 @@ final class SecretWorkersTest {
     node.replaceCatalog(
         "rules: [{id: other, when: {expr: 'a > 0'}, actions: [{workflow: w}]}]\n"
             + "workflows: [{id: w, tasks: [{id: t, task: core.noop}]}]");
+    Files.writeString(secrets.resolve("token"), "t0ken-of-w1");
     LocalCluster.await(
         "a failure", () -> node.instance(id).encode().contains("has no connection 'bank'"));
   }
