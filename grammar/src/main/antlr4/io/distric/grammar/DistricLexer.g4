@@ -89,9 +89,10 @@ NO: 'no';
 MATCH: 'match';
 FAULT: 'error';
 
-/* Keywords that are also valid wherever a name is. The first three begin a declaration. */
+/* Keywords that are also valid wherever a name is. The first four begin a declaration. */
 ENDPOINT: 'endpoint';
 CONNECTION: 'connection';
+DECISION: 'decision';
 WINDOW: 'window';
 LIVE: 'live';
 SIGNAL: 'signal';

@@ -20,6 +20,7 @@ oneChainClause: chainClause EOF;
 oneWorkflowClause: workflowClause EOF;
 oneTestClause: testClause EOF;
 oneSetting: setting EOF;
+oneDecisionClause: decisionClause EOF;
 oneField: fieldDeclaration EOF;
 
 declaration
@@ -35,7 +36,20 @@ declaration
   | SCHEDULE id plainText plainText? (ZONE plainText)? RUN qualified map? with? # schedule
   | TEST plainText LEFT_BRACE testClause* RIGHT_BRACE                       # test_
   | (ENDPOINT | CONNECTION | WINDOW) id plainText? LEFT_BRACE setting* RIGHT_BRACE # configured
+  | DECISION id plainText? (FROM origin=plainText)? LEFT_BRACE decisionClause* RIGHT_BRACE # decisionTable
   ;
+
+decisionClause
+  : (WHEN | NAME) LEFT_BRACE fieldDeclaration* RIGHT_BRACE                  # decisionColumns
+  | NAME cells ANSWER cells                                                 # decisionRow
+  | NAME (NAME | plainText)                                                 # decisionSetting
+  ;
+
+cells: cell (COMMA cell)*;
+cell: (NOT | NOT_EQUAL)? (cellPart | LEFT_BRACKET cellPart (COMMA cellPart)* RIGHT_BRACKET);
+cellPart: NAME | MISSING | cellBound (AND cellBound)? | cellValue (RANGE LESS? cellValue)?;
+cellBound: (LESS | LESS_OR_EQUAL | GREATER | GREATER_OR_EQUAL) cellValue;
+cellValue: MINUS? (NUMBER | DURATION | PERCENT) | DATE | TRUE | FALSE | plainText;
 
 setting: (word | clauseWord) (name COLON)? expr (COMMA expr)*;
 
@@ -211,7 +225,7 @@ reference
 /** A name after a dot, or a key. It can be any keyword. */
 name: reference | AND | OR | NOT | IN | IS | NULL | TRUE | FALSE;
 
-word: NAME | ENDPOINT | CONNECTION | WINDOW | LIVE | SIGNAL | REPLY | ADD | FAIL;
+word: NAME | ENDPOINT | CONNECTION | DECISION | WINDOW | LIVE | SIGNAL | REPLY | ADD | FAIL;
 
 declarationWord
   : PACKAGE | SCHEMA | CONST | LIST | TABLE | MACRO | RULE | CHAIN | WORKFLOW | SCHEDULE | TEST

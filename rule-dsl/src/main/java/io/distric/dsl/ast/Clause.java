@@ -40,6 +40,11 @@ public enum Clause {
       "window",
       "windows",
       "Counts and sums recent messages by a key: `per_card.count`."),
+  DECISION(
+      Parent.FILE,
+      "decision",
+      "decisions",
+      "Finds results in rows with conditions, from a block, CSV or xlsx: `fee.points`."),
 
   ON(Parent.RULE, "on", "on", "Evaluates the rule only for messages of this schema."),
   PRIORITY(
@@ -177,7 +182,7 @@ public enum Clause {
 
   /** Keywords that are also valid wherever a name is. */
   public static final Set<String> ALSO_NAMES =
-      Set.of("endpoint connection window live signal reply add fail".split(" "));
+      Set.of("endpoint connection decision window live signal reply add fail".split(" "));
 
   /** The clauses of a rule that have a default value. */
   public static final List<Clause> WITH_DEFAULT =

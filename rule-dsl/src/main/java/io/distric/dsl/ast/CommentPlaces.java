@@ -35,6 +35,11 @@ public final class CommentPlaces {
         each("expect/", test.expectations(), places);
       }
       case Configured configured -> configured.settings().forEach(it -> places.add(it.place()));
+      case Decision decision -> {
+        decision.sheet().ifPresent(_ -> places.add("sheet"));
+        places.addAll(List.of("when", "then", "hit"));
+        each("rows/", decision.rows(), places);
+      }
       case Table _, Macro _, Schedule _ -> {}
     }
     return places;

@@ -9,6 +9,7 @@ public final class FactNames {
 
   private static final char WINDOW = '\ud800';
   private static final char TABLE = '\ud801';
+  private static final char DECISION = '\ud802';
 
   private FactNames() {}
 
@@ -19,6 +20,15 @@ public final class FactNames {
 
   public static String ofTable(String table) {
     return TABLE + table;
+  }
+
+  /** Returns the name of the function that evaluates a decision table. */
+  public static String ofDecision(String decision) {
+    return DECISION + decision;
+  }
+
+  public static boolean isDecision(String function) {
+    return !function.isEmpty() && function.charAt(0) == DECISION;
   }
 
   public static boolean isFact(String name) {

@@ -21,6 +21,7 @@ import java.util.function.Function;
  * @param schedules times at which workflows start
  * @param tests tests of rules and workflows
  * @param configured endpoints, connections and windows
+ * @param decisions decision tables
  */
 public record Model(
     Header header,
@@ -34,7 +35,8 @@ public record Model(
     List<Workflow> workflows,
     List<Schedule> schedules,
     List<Test> tests,
-    List<Configured> configured) {
+    List<Configured> configured,
+    List<Decision> decisions) {
 
   /** A model without declarations. */
   public static final Model EMPTY =
@@ -63,10 +65,11 @@ public record Model(
     workflows = List.copyOf(workflows);
     schedules = List.copyOf(schedules);
     tests = List.copyOf(tests);
+    decisions = List.copyOf(decisions);
     configured = configured.stream().sorted(Comparator.comparing(Configured::kind)).toList();
   }
 
-  /** A model without endpoints, connections and windows. */
+  /** A model without endpoints, connections, windows and decisions. */
   public Model(
       Header header,
       List<Schema> schemas,
@@ -81,7 +84,7 @@ public record Model(
       List<Test> tests) {
     this(
         header, schemas, constants, lists, tables, macros, rules, chains, workflows, schedules,
-        tests, List.of());
+        tests, List.of(), List.of());
   }
 
   public List<Configured> configured(Configured.Kind kind) {
@@ -103,7 +106,24 @@ public record Model(
   public Model withConfigured(List<Configured> others) {
     return new Model(
         header, schemas, constants, lists, tables, macros, rules, chains, workflows, schedules,
-        tests, others);
+        tests, others, decisions);
+  }
+
+  public Model withDecisions(List<Decision> others) {
+    return new Model(
+        header,
+        schemas,
+        constants,
+        lists,
+        tables,
+        macros,
+        rules,
+        chains,
+        workflows,
+        schedules,
+        tests,
+        configured,
+        others);
   }
 
   public Model withHeader(Header others) {
@@ -119,7 +139,8 @@ public record Model(
         workflows,
         schedules,
         tests,
-        configured);
+        configured,
+        decisions);
   }
 
   public Model withSchemas(List<Schema> others) {
@@ -135,7 +156,8 @@ public record Model(
         workflows,
         schedules,
         tests,
-        configured);
+        configured,
+        decisions);
   }
 
   /**
@@ -159,7 +181,8 @@ public record Model(
         workflows,
         schedules,
         tests,
-        configured);
+        configured,
+        decisions);
   }
 
   public Model withLists(List<Expr.Entry> others) {
@@ -175,7 +198,8 @@ public record Model(
         workflows,
         schedules,
         tests,
-        configured);
+        configured,
+        decisions);
   }
 
   public Model withTables(List<Table> others) {
@@ -191,7 +215,8 @@ public record Model(
         workflows,
         schedules,
         tests,
-        configured);
+        configured,
+        decisions);
   }
 
   public Model withMacros(List<Macro> others) {
@@ -207,7 +232,8 @@ public record Model(
         workflows,
         schedules,
         tests,
-        configured);
+        configured,
+        decisions);
   }
 
   public Model withRules(List<Rule> others) {
@@ -223,7 +249,8 @@ public record Model(
         workflows,
         schedules,
         tests,
-        configured);
+        configured,
+        decisions);
   }
 
   public Model withChains(List<Chain> others) {
@@ -239,7 +266,8 @@ public record Model(
         workflows,
         schedules,
         tests,
-        configured);
+        configured,
+        decisions);
   }
 
   public Model withWorkflows(List<Workflow> others) {
@@ -255,7 +283,8 @@ public record Model(
         others,
         schedules,
         tests,
-        configured);
+        configured,
+        decisions);
   }
 
   public Model withSchedules(List<Schedule> others) {
@@ -271,7 +300,8 @@ public record Model(
         workflows,
         others,
         tests,
-        configured);
+        configured,
+        decisions);
   }
 
   public Model withTests(List<Test> others) {
@@ -287,7 +317,8 @@ public record Model(
         workflows,
         schedules,
         others,
-        configured);
+        configured,
+        decisions);
   }
 
   /**
@@ -312,7 +343,8 @@ public record Model(
         all(declared, Workflow.class),
         all(declared, Schedule.class),
         all(declared, Test.class),
-        all(declared, Configured.class));
+        all(declared, Configured.class),
+        all(declared, Decision.class));
   }
 
   private static <T> List<T> all(List<? extends Commented<?>> declared, Class<T> type) {
@@ -334,7 +366,8 @@ public record Model(
         .withWorkflows(all(models, Model::workflows))
         .withSchedules(all(models, Model::schedules))
         .withTests(all(models, Model::tests))
-        .withConfigured(all(models, Model::configured));
+        .withConfigured(all(models, Model::configured))
+        .withDecisions(all(models, Model::decisions));
   }
 
   private static <T> List<T> all(List<Model> models, Function<Model, List<T>> part) {

@@ -72,6 +72,7 @@ public final class Checker {
     for (Configured endpoint : model.endpoints()) {
       new EndpointChecker(endpoint, diagnosticsOf(Sources.Part.ENDPOINT, endpoint.name())).check();
     }
+    DecisionUses.check(model, fresh.rules(), declared, this::diagnosticsOf);
     RuleChecker rules = new RuleChecker(declared);
     fresh.rules().forEach(rule -> rules.check(rule, diagnosticsOf(rule)));
     MistakenNames.check(fresh.rules(), declared, this::diagnosticsOf);

@@ -1,6 +1,7 @@
 package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Chain;
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Model;
@@ -29,6 +30,7 @@ record Declaration(Part part, String name, Span span) {
     add(all, Part.CONSTANT, model.constants(), Expr.Entry::key, value);
     add(all, Part.LIST, model.lists(), Expr.Entry::key, value);
     add(all, Part.TABLE, model.tables(), Table::name, Table::span);
+    add(all, Part.DECISION, model.decisions(), Decision::name, Decision::span);
     add(all, Part.SCHEMA, model.schemas(), Schema::name, Schema::span);
     add(all, Part.MACRO, model.macros(), Macro::name, Macro::span);
     add(all, Part.RULE, model.rules(), Rule::id, Rule::span);

@@ -41,6 +41,7 @@ final class DeclaredNames {
 
   private final Set<String> compensated = new HashSet<>();
   private final Set<String> connections = new TreeSet<>();
+  private final Set<String> decisions = new HashSet<>();
   private final Dialects dialects;
   private Set<String> scores = Set.of();
 
@@ -56,6 +57,8 @@ final class DeclaredNames {
     model.tables().forEach(table -> tables.put(table.name(), columns(table)));
     tables.keySet().forEach(name -> constants.put(name, Kind.MAP));
     model.tables().forEach(table -> tableKeys.put(table.name(), table.keys()));
+    model.decisions().forEach(decision -> decisions.add(decision.name()));
+    decisions.forEach(name -> constants.put(name, Kind.MAP));
     model.connections().forEach(connection -> connections.add(connection.name()));
     model.windows().forEach(it -> windows.put(it.name(), WindowDefinition.of(it)));
     windows.keySet().forEach(name -> constants.put(name, Kind.MAP));
@@ -97,6 +100,10 @@ final class DeclaredNames {
 
   void setScores(Set<String> names) {
     scores = names;
+  }
+
+  boolean isDecision(String name) {
+    return decisions.contains(name);
   }
 
   boolean isScore(String name) {

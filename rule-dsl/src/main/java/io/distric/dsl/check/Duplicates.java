@@ -26,7 +26,7 @@ final class Duplicates {
     for (Declaration next : Declaration.of(rulesDiffer ? model.withRules(List.of()) : model)) {
       Part namespace =
           switch (next.part()) {
-            case CONSTANT, LIST, TABLE, WINDOW -> Part.CONSTANT;
+            case CONSTANT, LIST, TABLE, WINDOW, DECISION -> Part.CONSTANT;
             case SCHEMA, MACRO, RULE, CHAIN, WORKFLOW, SCHEDULE, TEST, ENDPOINT, CONNECTION ->
                 next.part();
           };

@@ -77,6 +77,7 @@ public final class RepeatedChecker {
         && one.tables().equals(other.tables())
         && one.macros().equals(other.macros())
         && one.configured().equals(other.configured())
+        && one.decisions().equals(other.decisions())
         && one.workflows().equals(other.workflows());
   }
 }

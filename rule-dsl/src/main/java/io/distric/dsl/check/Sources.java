@@ -40,7 +40,8 @@ public interface Sources {
     TEST,
     ENDPOINT,
     CONNECTION,
-    WINDOW;
+    WINDOW,
+    DECISION;
 
     public static Part of(Configured.Kind kind) {
       return valueOf(kind.name());

@@ -125,13 +125,14 @@ final class WorkflowScope implements Scope {
     if (FIXED_NAMES.contains(head)) {
       return type(path).map(Kind::of).orElse(Kind.ANY);
     }
-    if (declared.table(head).isPresent() || declared.isWindow(head)) {
+    if (declared.table(head).isPresent() || declared.isWindow(head) || declared.isDecision(head)) {
+      String kind = declared.isWindow(head) ? "window" : "table";
       // A version of a workflow keeps its constants. Tables are too large for this.
       diagnostics.error(
           DiagnosticCode.NOT_IN_WORKFLOW,
           path.span(),
           "workflow '%s' cannot use %s '%s'"
-              .formatted(workflow.id(), declared.isWindow(head) ? "window" : "table", head),
+              .formatted(workflow.id(), declared.isDecision(head) ? "decision" : kind, head),
           "look the value up in the rule, and pass it as a parameter");
     } else if (declared.constant(head).isPresent()) {
       return path.segments().size() == 1 ? declared.constant(head).orElseThrow() : Kind.ANY;

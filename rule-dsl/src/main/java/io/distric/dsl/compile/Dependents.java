@@ -45,6 +45,7 @@ final class Dependents {
 
   private static Map<String, Object> values(Model model) {
     Map<String, Object> values = named(model.tables(), Table::name);
+    model.decisions().forEach(decision -> values.put(decision.name(), decision));
     model.constants().forEach(entry -> values.put(entry.key(), entry.value()));
     model.lists().forEach(entry -> values.put(entry.key(), entry.value()));
     return values;
@@ -73,6 +74,9 @@ final class Dependents {
       before = names.size() + macros.size();
       model.constants().forEach(entry -> addUser(entry.key(), entry.value(), names));
       model.lists().forEach(entry -> addUser(entry.key(), entry.value(), names));
+      model
+          .decisions()
+          .forEach(it -> it.inputs().forEach(input -> addUser(it.name(), input, names)));
       model.macros().forEach(macro -> addUser(macro.name(), macro.body(), macros));
     } while (names.size() + macros.size() > before);
   }

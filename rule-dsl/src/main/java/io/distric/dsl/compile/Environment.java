@@ -1,13 +1,16 @@
 package io.distric.dsl.compile;
 
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.FactNames;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.expand.FieldPaths;
 import io.distric.dsl.expand.TableRows;
 import io.distric.dsl.match.message.ConstantSet;
+import io.distric.dsl.match.rule.CompiledDecision;
 import io.distric.dsl.value.ElementSet;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
@@ -16,6 +19,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The constants, lists, tables and schemas of a model, which all its rules share. */
@@ -26,6 +30,7 @@ final class Environment {
   private final Dialects dialects;
   private final boolean validates;
   private final Map<String, Value> values = new HashMap<>();
+  private final Map<String, CompiledDecision> decisions = new ConcurrentHashMap<>();
   private final IdentityHashMap<Value.Items, ConstantSet> sets = new IdentityHashMap<>();
   private final Map<Value.Items, ElementSet> elementSets =
       Collections.synchronizedMap(new IdentityHashMap<>());
@@ -64,6 +69,7 @@ final class Environment {
         .withConstants(model.constants())
         .withLists(model.lists())
         .withTables(model.tables())
+        .withDecisions(model.decisions())
         .withSchemas(model.schemas())
         .withMacros(model.macros());
   }
@@ -94,6 +100,17 @@ final class Environment {
   /** Returns a constant, list or table, or null. */
   @Nullable Value constant(String name) {
     return values.get(name);
+  }
+
+  /** Returns the decision table of a call. Its index is built when the first rule reads it. */
+  CompiledDecision decision(String function) {
+    return decisions.computeIfAbsent(FactNames.written(function), this::compiled);
+  }
+
+  private CompiledDecision compiled(String name) {
+    Decision decision =
+        shared.decisions().stream().filter(it -> it.name().equals(name)).findFirst().orElseThrow();
+    return new CompiledDecision(decision);
   }
 
   /** Prepares a list for {@code in}. Rules share the result for declared lists. */

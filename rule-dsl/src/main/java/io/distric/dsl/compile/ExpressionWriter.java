@@ -5,6 +5,7 @@ import static io.distric.dsl.compile.ClassDescriptors.VALUE;
 import static io.distric.dsl.compile.ClassDescriptors.VALUES;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.FactNames;
 import io.distric.dsl.expand.ListExpression;
 import io.distric.dsl.mvel.MvelExpression;
 import io.distric.dsl.value.Builtin;
@@ -231,6 +232,10 @@ final class ExpressionWriter {
   private void function(Expr.Call call) {
     if (call.function().equals(MvelExpression.FUNCTION)) {
       mvel(call);
+      return;
+    }
+    if (FactNames.isDecision(call.function())) {
+      names.decide(this, call);
       return;
     }
     if (ListExpression.isOne(call)) {

@@ -52,4 +52,9 @@ interface NameWriter {
   default void valid(ExpressionWriter code) {
     code.constant(Value.Missing.MISSING, VALUE);
   }
+
+  /** Pushes the result of a decision table. Only rules can read one. */
+  default void decide(ExpressionWriter code, Expr.Call call) {
+    code.constant(Value.Missing.MISSING, VALUE);
+  }
 }

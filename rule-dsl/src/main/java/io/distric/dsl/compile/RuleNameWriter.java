@@ -9,9 +9,11 @@ import io.distric.dsl.ast.Schema;
 import io.distric.dsl.expand.Constants;
 import io.distric.dsl.expand.FieldPaths;
 import io.distric.dsl.match.message.SlotTable;
+import io.distric.dsl.match.rule.CompiledDecision;
 import io.distric.dsl.plan.FieldResolver;
 import io.distric.dsl.value.ElementSet;
 import io.distric.dsl.value.Value;
+import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.BitSet;
 import java.util.List;
@@ -109,6 +111,14 @@ record RuleNameWriter(
   @Override
   public @Nullable ElementSet set(Expr expr) {
     return known(expr) instanceof Value.Items items ? environment.elementSet(items) : null;
+  }
+
+  @Override
+  public void decide(ExpressionWriter code, Expr.Call call) {
+    ClassDesc type = ClassDesc.of(CompiledDecision.class.getName());
+    code.constant(environment.decision(call.function()), type);
+    code.values(call.arguments());
+    code.builder().invokevirtual(type, "decide", MethodTypeDesc.of(VALUE, ClassDescriptors.VALUES));
   }
 
   @Override

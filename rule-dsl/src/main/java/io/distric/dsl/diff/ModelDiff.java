@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Chain;
 import io.distric.dsl.ast.Commented;
 import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Configured;
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Model;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -58,6 +60,8 @@ public final class ModelDiff {
           ModelDiff::printed);
     }
     diff.addEmptiedWindows(before, after);
+    diff.compareWith(
+        "decision", before, after, Model::decisions, Decision::name, ModelDiff::decision);
     diff.compare("rule", before, after, Model::rules, Rule::id, ModelDiff::rule);
     diff.compare("chain", before, after, Model::chains, Chain::id, ModelDiff::printed);
     diff.compare("workflow", before, after, Model::workflows, Workflow::id, ModelDiff::printed);
@@ -74,6 +78,22 @@ public final class ModelDiff {
       Function<Model, List<T>> items,
       Function<T, String> id,
       Function<T, Map<String, String>> clauses) {
+    compareWith(
+        kind,
+        before,
+        after,
+        items,
+        id,
+        (old, now) -> differing(clauses.apply(old), clauses.apply(now)));
+  }
+
+  private <T> void compareWith(
+      String kind,
+      Model before,
+      Model after,
+      Function<Model, List<T>> items,
+      Function<T, String> id,
+      BiFunction<T, T, List<Change.Clause>> differences) {
     Map<String, T> first = byId(items.apply(before), id);
     Map<String, T> second = byId(items.apply(after), id);
     for (Map.Entry<String, T> old : first.entrySet()) {
@@ -83,9 +103,7 @@ public final class ModelDiff {
         continue;
       }
       List<Change.Clause> differing =
-          old.getValue().equals(now)
-              ? List.of()
-              : differing(clauses.apply(old.getValue()), clauses.apply(now));
+          old.getValue().equals(now) ? List.of() : differences.apply(old.getValue(), now);
       if (!differing.isEmpty()) {
         changes.add(new Change(Change.How.CHANGED, kind, old.getKey(), differing));
       }
@@ -132,6 +150,21 @@ public final class ModelDiff {
       }
     }
     return differing;
+  }
+
+  private static List<Change.Clause> decision(Decision before, Decision after) {
+    List<Change.Clause> clauses = differing(head(before), head(after));
+    clauses.addAll(DecisionClauses.rows(before, after));
+    return clauses;
+  }
+
+  /** The same rows are the same decision, whether a file or the declaration contains them. */
+  private static Map<String, String> head(Decision decision) {
+    Map<String, String> clauses = printed(decision.withRows(List.of()));
+    if (!decision.rows().isEmpty()) {
+      clauses.keySet().removeAll(Set.of("from", "sheet"));
+    }
+    return clauses;
   }
 
   private static Map<String, String> rule(Rule rule) {

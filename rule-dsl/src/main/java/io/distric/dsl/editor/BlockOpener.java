@@ -38,7 +38,11 @@ record BlockOpener(DocumentScanner scan) {
               block.subject.isEmpty() ? "" : block.subject + "." + block.clause,
               block.fieldOrNode(),
               null);
-      case CHAIN, SETTINGS, PARAMS, PARENTHESES, MACRO_PARAMETERS, ENUMERATION, BRACKETS, PART ->
+      case SETTINGS ->
+          block.subject.equals("decision")
+              ? columns(block)
+              : new OpenBlock(OpenBlock.Kind.MAP, "", node, null);
+      case CHAIN, PARAMS, PARENTHESES, MACRO_PARAMETERS, ENUMERATION, BRACKETS, PART ->
           new OpenBlock(OpenBlock.Kind.MAP, "", node, null);
     };
   }
@@ -54,7 +58,7 @@ record BlockOpener(DocumentScanner scan) {
       case CHAIN -> new OpenBlock(OpenBlock.Kind.CHAIN, "", node, null);
       case WORKFLOW -> new OpenBlock(OpenBlock.Kind.STEPS, "workflow", node, null);
       case TEST -> new OpenBlock(OpenBlock.Kind.TEST, "", node, null);
-      case ENDPOINT, CONNECTION, WINDOW ->
+      case ENDPOINT, CONNECTION, WINDOW, DECISION ->
           new OpenBlock(OpenBlock.Kind.SETTINGS, node.kind().word(), node, null);
       case SCHEDULE ->
           block.clause.equals("with")
@@ -63,6 +67,13 @@ record BlockOpener(DocumentScanner scan) {
       case CONSTANT, LIST, TABLE, MACRO, FIELD, PARAMETER, LET, INPUT, STEP, ELEMENT ->
           new OpenBlock(OpenBlock.Kind.MAP, "", node, null);
     };
+  }
+
+  /** Only the results are parts of a decision, because rules cannot read its other columns. */
+  private static OpenBlock columns(OpenBlock block) {
+    SymbolBuilder owner =
+        block.clause.equals("then") ? block.node : new SymbolBuilder(Symbol.Kind.DECISION, 0);
+    return new OpenBlock(OpenBlock.Kind.FIELDS, block.clause, owner, null);
   }
 
   private OpenBlock stepBody(OpenBlock block) {

@@ -1,5 +1,6 @@
 package io.distric.dsl.editor;
 
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.editor.Proposal.Kind;
 import io.distric.dsl.value.Builtin;
 import java.util.Comparator;
@@ -174,11 +175,25 @@ public final class Completer {
     if (proposeName()) {
       return;
     }
+    if (context.subject().equals("decision")) {
+      inDecision();
+      return;
+    }
     if (!context.clause().isEmpty()) {
       expression();
     }
     if (context.clause().isEmpty() || context.operand() || isFirstOfLine()) {
       proposals.words(Vocabulary.settings(context.subject()), Kind.KEYWORD, 0);
+    }
+  }
+
+  private void inDecision() {
+    if (context.clause().isEmpty() || isFirstOfLine()) {
+      proposals.words(Vocabulary.DECISION, Kind.KEYWORD, 0);
+    } else if (context.clause().equals("hit")) {
+      proposals.keywords(0, Decision.Hit.WORDS.toArray(String[]::new));
+    } else if (context.clause().equals("row")) {
+      proposals.keywords(0, "any", "missing", "not");
     }
   }
 

@@ -143,7 +143,8 @@ public final class Hovers {
           RULE,
           ENDPOINT,
           CONNECTION,
-          WINDOW ->
+          WINDOW,
+          DECISION ->
           title(symbol) + code(source(workspace, definition));
       case STEP ->
           symbol.detail() + " `" + symbol.name() + "`" + code(source(workspace, definition));

@@ -1,5 +1,6 @@
 package io.distric.dsl.editor;
 
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Workflow;
@@ -46,6 +47,14 @@ public final class ModelSymbols {
     model
         .configured()
         .forEach(c -> all.add(Kind.valueOf(c.kind().name()), c.name(), c.title(), c.span()));
+    for (Decision decision : model.decisions()) {
+      List<Schema.Field> results =
+          decision.then().stream()
+              .map(it -> new Schema.Field(it.name(), it.type(), it.optional(), it.value()))
+              .toList();
+      List<Symbol> fields = all.fields(Kind.FIELD, results, decision.span());
+      all.add(Kind.DECISION, decision.name(), decision.title(), decision.span(), fields);
+    }
     model.tests().forEach(t -> all.add(Kind.TEST, t.name(), "", t.span()));
     return all.symbols;
   }

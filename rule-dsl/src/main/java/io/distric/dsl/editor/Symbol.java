@@ -49,7 +49,8 @@ public record Symbol(
     TEST,
     ENDPOINT,
     CONNECTION,
-    WINDOW;
+    WINDOW,
+    DECISION;
 
     /** The name of this kind in messages. */
     public String word() {

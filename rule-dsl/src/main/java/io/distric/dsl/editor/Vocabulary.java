@@ -137,6 +137,14 @@ public final class Vocabulary {
           new Word(
               "keep", "How long the signal waits for an instance that has not started: `1h`."));
 
+  static final List<Word> DECISION =
+      List.of(
+          new Word("when", "The columns with conditions: `when { country: string }`."),
+          new Word("then", "The columns with results: `then { points: int }`."),
+          new Word("hit", "What the matching rows give: `first`, `unique`, `all` or `sum`."),
+          new Word("row", "Conditions and results: `row \"DE\", 10..<100 => 5`."),
+          new Word("sheet", "The sheet of an xlsx file."));
+
   static final List<Word> LIMITS =
       List.of(
           new Word("memory", "Has no effect in this release."),
@@ -166,6 +174,9 @@ public final class Vocabulary {
 
   /** The settings of the declaration with a keyword; none if it has no settings. */
   static List<Word> settings(String declaration) {
+    if (declaration.equals("decision")) {
+      return DECISION;
+    }
     return Stream.of(Configured.Kind.values())
         .filter(kind -> kind.word().equals(declaration))
         .flatMap(kind -> SettingWord.of(kind).stream())

@@ -147,6 +147,7 @@ record WordInterpreter(DocumentScanner scan) {
       case ENDPOINT,
           CONNECTION,
           WINDOW,
+          DECISION,
           TABLE,
           RULE,
           CHAIN,
@@ -192,6 +193,9 @@ record WordInterpreter(DocumentScanner scan) {
         && isClause(block, lexeme)
         && Vocabulary.has(Vocabulary.settings(block.subject), lexeme.text())) {
       block.begin(lexeme.text());
+    } else if (block.subject.equals("decision")) {
+      // Cells and policies contain no names.
+      scan.endPath();
     } else if (block.clause.equals("on")) {
       scan.reference(Reference.Kind.SCHEMA, lexeme);
     } else {

@@ -19,7 +19,8 @@ import java.util.TreeMap;
 public record Workspace(Map<String, Document> documents, Map<String, StructuredFile> others) {
 
   /** Kinds that share one set of names, because expressions refer to them in the same way. */
-  static final Set<Kind> VALUES = Set.of(Kind.CONSTANT, Kind.LIST, Kind.TABLE, Kind.WINDOW);
+  static final Set<Kind> VALUES =
+      Set.of(Kind.CONSTANT, Kind.LIST, Kind.TABLE, Kind.WINDOW, Kind.DECISION);
 
   /** Variables of all workflows, with the kind of the names that can follow after a dot. */
   static final Map<String, Kind> WORKFLOW_VARIABLES =

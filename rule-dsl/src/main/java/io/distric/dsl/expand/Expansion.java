@@ -1,6 +1,8 @@
 package io.distric.dsl.expand;
 
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.FactNames;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
@@ -17,7 +19,8 @@ import java.util.Set;
 
 /**
  * Expands macros, so that other classes need not support them. Also converts table rows such as
- * {@code fx[978]}, where the number is a key and not a position.
+ * {@code fx[978]}, where the number is a key and not a position. The name of a decision table
+ * becomes a call with the values of its columns, see {@link FactNames#ofDecision}.
  *
  * <p>Names in a macro refer to the declarations around the macro, not to those of its caller. To
  * ensure this, variables of the caller with the same names are renamed, and so are all parameters.
@@ -34,10 +37,13 @@ public final class Expansion {
   private final Map<String, Macro> macros = new HashMap<>();
   private final Set<String> tables = new HashSet<>();
   private final Set<String> tablesWithSeveralKeys = new HashSet<>();
+  private final Map<String, Decision> decisions = new HashMap<>();
   private final Map<String, Expr> bodies = new HashMap<>();
   private final Map<String, Set<String>> freeNames = new HashMap<>();
 
   private Expansion(Model model) {
+    DecisionReads reads = new DecisionReads(model);
+    model.decisions().stream().filter(reads::canExpand).forEach(it -> decisions.put(it.name(), it));
     model.macros().forEach(macro -> macros.put(macro.name(), macro));
     model.tables().stream().map(Table::name).forEach(tables::add);
     model.tables().stream()
@@ -53,7 +59,7 @@ public final class Expansion {
    * @param model a checked model, whose macros do not call each other in a cycle
    */
   public static Model of(Model model) {
-    if (model.macros().isEmpty() && model.tables().isEmpty()) {
+    if (model.macros().isEmpty() && model.tables().isEmpty() && model.decisions().isEmpty()) {
       return model;
     }
     Expansion expansion = new Expansion(model);
@@ -95,6 +101,10 @@ public final class Expansion {
     Set<String> lets = new HashSet<>(rule.lets().stream().map(Expr.Entry::key).toList());
     Set<String> captured = new HashSet<>();
     called.forEach(name -> captured.addAll(freeNames(name)));
+    ReadPaths.of(rule).stream()
+        .map(Expr.Path::head)
+        .filter(name -> !lets.contains(name))
+        .forEach(name -> captured.addAll(namesInColumns(name)));
     captured.retainAll(lets);
     Rule renamed = captured.isEmpty() ? rule : renamed(rule, captured);
     // After the renaming, these variables hide no tables.
@@ -103,7 +113,8 @@ public final class Expansion {
   }
 
   private boolean readsTableRow(Rule rule) {
-    return ReadPaths.of(rule).stream().anyMatch(path -> tables.contains(path.head()));
+    return ReadPaths.of(rule).stream()
+        .anyMatch(path -> tables.contains(path.head()) || decisions.containsKey(path.head()));
   }
 
   private static Rule renamed(Rule rule, Set<String> names) {
@@ -137,7 +148,8 @@ public final class Expansion {
    */
   private Expr expand(Expr expr, Set<String> hidden) {
     if (expr instanceof Expr.Path path) {
-      return tableRow(path, hidden);
+      Decision decision = hidden.contains(path.head()) ? null : decisions.get(path.head());
+      return decision == null ? tableRow(path, hidden) : decided(decision, path);
     }
     Expr inside = ExpressionRewriter.parts(expr, part -> expand(part, hidden));
     if (!(inside instanceof Expr.Call(var function, var arguments, var span))) {
@@ -153,6 +165,26 @@ public final class Expansion {
     }
     Set<String> elements = ElementNames.free(inside);
     return substituted(ElementNames.avoiding(body(macro), elements), bound, span, hidden);
+  }
+
+  /** Replaces a path that begins with a decision. Its columns get the position of the path. */
+  private Expr decided(Decision decision, Expr.Path path) {
+    List<Expr> inputs =
+        decision.inputs().stream()
+            .map(input -> substituted(expand(input, Set.of()), Map.of(), path.span(), Set.of()))
+            .toList();
+    Expr call = new Expr.Call(FactNames.ofDecision(decision.name()), inputs, path.span());
+    return access(call, path.segments().subList(1, path.segments().size()), path.span());
+  }
+
+  /** Returns the names that the columns of a decision use; none for other names. */
+  private Set<String> namesInColumns(String name) {
+    Decision decision = decisions.get(name);
+    Set<String> names = new HashSet<>();
+    for (Expr input : decision == null ? List.<Expr>of() : decision.inputs()) {
+      ReadPaths.of(expand(input, Set.of())).forEach(path -> names.add(path.head()));
+    }
+    return names;
   }
 
   /** Returns the body of a macro with renamed parameters, and with other macros expanded. */
@@ -237,6 +269,7 @@ public final class Expansion {
     Set<String> names = new HashSet<>();
     ReadPaths.of(macro.body()).forEach(path -> names.add(path.head()));
     names.removeAll(macro.parameters());
+    List.copyOf(names).forEach(read -> names.addAll(namesInColumns(read)));
     Calls.in(macro.body()).forEach(call -> names.addAll(freeNames(call.function())));
     freeNames.put(name, names);
     return names;

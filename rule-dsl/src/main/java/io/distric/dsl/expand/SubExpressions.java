@@ -18,7 +18,7 @@ public final class SubExpressions {
    *
    * @param option selects the {@link Options#more other options} by name
    */
-  static List<Expr> of(Rule rule, Predicate<String> option) {
+  public static List<Expr> of(Rule rule, Predicate<String> option) {
     List<Expr> all = new ArrayList<>(values(rule.lets()));
     rule.when().ifPresent(all::add);
     rule.excepts().forEach(except -> all.add(except.when()));

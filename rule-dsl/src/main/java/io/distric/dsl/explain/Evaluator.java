@@ -2,6 +2,7 @@ package io.distric.dsl.explain;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
+import io.distric.dsl.ast.FactNames;
 import io.distric.dsl.expand.ListExpression;
 import io.distric.dsl.mvel.MvelExpression;
 import io.distric.dsl.value.Arithmetic;
@@ -125,6 +126,9 @@ record Evaluator(RuleVariables names) {
       return expression == null
           ? Value.Missing.MISSING
           : expression.evaluate(values(List.copyOf(expression.inputs())));
+    }
+    if (FactNames.isDecision(call.function())) {
+      return DecisionRows.of(call, this).map(DecisionRows::result).orElse(Value.Missing.MISSING);
     }
     if (ListExpression.isOne(call)) {
       return withinLimit(call).orElse(Value.Missing.MISSING);

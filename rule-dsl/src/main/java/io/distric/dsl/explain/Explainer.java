@@ -1,5 +1,6 @@
 package io.distric.dsl.explain;
 
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
@@ -53,6 +54,7 @@ public final class Explainer {
   private final ChainProgress chains;
   private final boolean mvel;
   private final FactReads reads;
+  private final Map<String, Decision> decisions = new HashMap<>();
   private final Map<String, Value> shared = new HashMap<>();
   private @Nullable String endpoint;
 
@@ -71,6 +73,7 @@ public final class Explainer {
     this.reads = new FactReads(model);
     this.order = expanded.rules().stream().map(reads::resolved).sorted(Rule.ORDER).toList();
     order.forEach(rule -> rules.put(rule.id(), rule));
+    model.decisions().forEach(it -> decisions.put(FactNames.ofDecision(it.name()), it));
     model.schemas().forEach(schema -> schemas.put(schema.name(), schema));
     this.conditional = expanded.schemas().stream().filter(s -> s.match().isPresent()).toList();
     Fields nothing = new Fields(new LinkedHashMap<>());
@@ -147,7 +150,9 @@ public final class Explainer {
     Fields message = withFacts((Fields) Json.trusted(json, 0, json.length), facts);
     Value time = new Value.Time(Instant.ofEpochMilli(now));
     RuleVariables names =
-        new RuleVariables(shared, message, time, view.violations().isEmpty(), mvel).from(endpoint);
+        new RuleVariables(shared, message, time, view.violations().isEmpty(), mvel)
+            .from(endpoint)
+            .withDecisions(decisions);
     String schema = schema(names, type);
     for (String score : matches.scores().keySet()) {
       names = names.withScore(score, Scores.START);
@@ -240,6 +245,7 @@ public final class Explainer {
       String reason = held == 0 ? "the rule has no condition" : "all conditions hold";
       FactValues facts = new FactValues(rule, evaluator);
       reason += facts.text();
+      reason += DecisionRows.text(rule, inRule(rule, names), !rule.shadow());
       reason += rule.shadow() ? "" : results(rule, inRule(rule, names));
       List<Explanation.Seen> values =
           facts.after(rule.when().map(wording::values).orElse(List.of()));
@@ -255,7 +261,8 @@ public final class Explainer {
         rule.id(),
         isExcept ? Outcome.EXCEPT : Outcome.CONDITION,
         ReasonText.shown(decisive),
-        isExcept ? holds(hit.getFirst()) : wording.whyNot(decisive),
+        (isExcept ? holds(hit.getFirst()) : wording.whyNot(decisive))
+            + DecisionRows.text(rule, evaluator.names(), false),
         new FactValues(rule, evaluator).after(wording.values(decisive)),
         held,
         failed.size() + hit.size(),

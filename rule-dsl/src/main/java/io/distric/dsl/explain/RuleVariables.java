@@ -1,5 +1,6 @@
 package io.distric.dsl.explain;
 
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.Segment;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param endpoint the endpoint that has received the message, or null
  * @param mvel whether MVEL expressions are allowed; otherwise they are missing
  * @param scores the totals of the scores so far
+ * @param decisions the decision tables, by the names of their functions
  */
 record RuleVariables(
     Map<String, Value> shared,
@@ -40,7 +42,8 @@ record RuleVariables(
     Value valid,
     @Nullable String endpoint,
     boolean mvel,
-    Map<String, Value> scores) {
+    Map<String, Value> scores,
+    Map<String, Decision> decisions) {
 
   /** The names outside of rules. */
   RuleVariables(Map<String, Value> shared, Fields message, Value now, boolean valid, boolean mvel) {
@@ -53,19 +56,22 @@ record RuleVariables(
         Value.Bool.of(valid),
         null,
         mvel,
+        Map.of(),
         Map.of());
   }
 
   /** Returns the names for a message of an endpoint. */
   RuleVariables from(@Nullable String name) {
-    return new RuleVariables(shared, lets, message, fields, now, valid, name, mvel, scores);
+    return new RuleVariables(
+        shared, lets, message, fields, now, valid, name, mvel, scores, decisions);
   }
 
   /** Returns the names in a rule. Each of its variables can use those above it. */
   RuleVariables with(List<Expr.Entry> added, Optional<Schema> schema) {
     Map<String, Value> computed = new HashMap<>();
     RuleVariables names =
-        new RuleVariables(shared, computed, message, schema, now, valid, endpoint, mvel, scores);
+        new RuleVariables(
+            shared, computed, message, schema, now, valid, endpoint, mvel, scores, decisions);
     added.forEach(let -> computed.put(let.key(), new Evaluator(names).value(let.value())));
     return names;
   }
@@ -92,7 +98,13 @@ record RuleVariables(
   RuleVariables withScore(String score, Value total) {
     Map<String, Value> totals = new HashMap<>(scores);
     totals.put(score, total);
-    return new RuleVariables(shared, lets, message, fields, now, valid, endpoint, mvel, totals);
+    return new RuleVariables(
+        shared, lets, message, fields, now, valid, endpoint, mvel, totals, decisions);
+  }
+
+  RuleVariables withDecisions(Map<String, Decision> all) {
+    return new RuleVariables(
+        shared, lets, message, fields, now, valid, endpoint, mvel, scores, all);
   }
 
   Value score(String name) {
@@ -101,7 +113,8 @@ record RuleVariables(
 
   private RuleVariables edited(Expr.Path path, Value value) {
     Fields changed = MessageEdits.applied(message, Effect.target(path), value);
-    return new RuleVariables(shared, lets, changed, fields, now, valid, endpoint, mvel, scores);
+    return new RuleVariables(
+        shared, lets, changed, fields, now, valid, endpoint, mvel, scores, decisions);
   }
 
   /** The value of a path without {@code [*]}. */

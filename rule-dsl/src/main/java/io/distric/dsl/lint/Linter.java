@@ -28,6 +28,7 @@ public final class Linter {
     expanded.rules().forEach(conditions::check);
     new OrderLint(expanded, atoms, budget, findings).check();
     new UseLint(model, findings).check();
+    DecisionLint.check(model.decisions(), budget, findings);
     EndpointLint.check(model, findings);
     new ValidityLint(expanded, findings).check();
     new SignalLint(model, findings).check();

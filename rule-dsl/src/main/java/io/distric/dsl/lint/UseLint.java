@@ -58,12 +58,14 @@ final class UseLint {
     model.constants().forEach(e -> collect(e.value()));
     model.lists().forEach(e -> collect(e.value()));
     model.schemas().forEach(s -> s.match().ifPresent(this::collect));
+    model.decisions().forEach(decision -> decision.inputs().forEach(this::collect));
     model.workflows().forEach(workflow -> used.addAll(WorkflowConstants.names(workflow)));
     model.connections().forEach(it -> it.settings().forEach(setting -> collect(setting.value())));
     model.constants().forEach(e -> checkUsed(Part.CONSTANT, e.key(), e.value().span()));
     model.lists().forEach(e -> checkUsed(Part.LIST, e.key(), e.value().span()));
     model.tables().forEach(t -> checkUsed(Part.TABLE, t.name(), t.span()));
     model.windows().forEach(w -> checkUsed(Part.WINDOW, w.name(), w.span()));
+    model.decisions().forEach(d -> checkUsed(Part.DECISION, d.name(), d.span()));
     model.macros().forEach(m -> checkUsed(Part.MACRO, m.name(), m.span()));
   }
 

@@ -28,6 +28,7 @@ record CommentsByPath(Map<String, List<String>> lines) {
     for (Configured.Kind kind : Configured.Kind.values()) {
       each(kind.section(), model.configured(kind), all);
     }
+    each("decisions", model.decisions(), all);
     each("rules", model.rules(), all);
     each("chains", model.chains(), all);
     each("workflows", model.workflows(), all);

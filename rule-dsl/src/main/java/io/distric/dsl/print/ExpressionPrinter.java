@@ -1,6 +1,7 @@
 package io.distric.dsl.print;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.FactNames;
 import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
 import java.math.BigDecimal;
@@ -37,6 +38,8 @@ public final class ExpressionPrinter {
               + (is.negated() ? " is not " : " is ")
               + is.state().name().toLowerCase(java.util.Locale.ROOT);
       case Expr.Conditional conditional -> conditional(conditional);
+      case Expr.Call(var function, _, _) when FactNames.isDecision(function) ->
+          PrintedNames.head(FactNames.written(function));
       case Expr.Call call -> PrintedNames.head(call.function()) + "(" + arguments(call) + ")";
       case Expr.Lambda lambda -> PrintedNames.head(lambda.name()) + " => " + print(lambda.body());
       case Expr.Element element -> PrintedNames.head(element.name());

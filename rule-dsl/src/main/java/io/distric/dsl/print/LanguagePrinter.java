@@ -86,6 +86,7 @@ public final class LanguagePrinter {
     add(model.tables(), this::table, all);
     add(model.macros(), this::macro, all);
     add(model.configured(), it -> ConfiguredPrinter.print(it, lines), all);
+    add(model.decisions(), it -> DecisionPrinter.print(it, lines), all);
     add(model.rules(), rule -> RuleText.print(rule, lines), all);
     add(model.chains(), chain -> ChainText.chain(chain, lines), all);
     add(model.workflows(), new WorkflowText(lines)::print, all);

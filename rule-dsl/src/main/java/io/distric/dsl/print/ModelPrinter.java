@@ -3,6 +3,7 @@ package io.distric.dsl.print;
 import io.distric.dsl.ast.Chain;
 import io.distric.dsl.ast.Commented;
 import io.distric.dsl.ast.Configured;
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Model;
@@ -40,6 +41,7 @@ public final class ModelPrinter {
           case Chain chain -> ChainPrinter.chain(chain);
           case Schedule schedule -> ChainPrinter.schedule(schedule);
           case Configured configured -> ConfiguredPrinter.fields(configured);
+          case Decision decision -> DecisionPrinter.fields(decision);
           case Test test -> TestPrinter.test(test);
         };
     return CommentsByPath.commented(printed, declared.comments());
@@ -68,6 +70,7 @@ public final class ModelPrinter {
         .putUnlessEmpty("endpoints", each(model.endpoints(), ConfiguredPrinter::fields))
         .putUnlessEmpty("connections", each(model.connections(), ConfiguredPrinter::fields))
         .putUnlessEmpty("windows", each(model.windows(), ConfiguredPrinter::fields))
+        .putUnlessEmpty("decisions", each(model.decisions(), DecisionPrinter::fields))
         .putUnlessEmpty("rules", each(model.rules(), RulePrinter::brief))
         .putUnlessEmpty("chains", each(model.chains(), ChainPrinter::chain))
         .putUnlessEmpty("workflows", each(model.workflows(), WorkflowPrinter::written))

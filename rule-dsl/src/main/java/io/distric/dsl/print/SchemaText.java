@@ -18,7 +18,7 @@ final class SchemaText {
     }
   }
 
-  private static String field(Schema.Field field) {
+  static String field(Schema.Field field) {
     return PrintedNames.field(field.name())
         + (field.optional() ? "?" : "")
         + ": "

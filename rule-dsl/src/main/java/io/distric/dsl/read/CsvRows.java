@@ -34,6 +34,8 @@ final class CsvRows implements AutoCloseable {
   private final char separator;
   private List<String> columns = List.of();
   private int line;
+  private int breaks;
+  private int breaksBefore;
   private final BitSet quoted = new BitSet();
 
   private CsvRows(String csv, char separator) throws IOException {
@@ -62,6 +64,11 @@ final class CsvRows implements AutoCloseable {
     CsvRows rows = new CsvRows(text, likelySeparator(text));
     rows.columns = rows.header();
     return rows;
+  }
+
+  /** Opens a file whose header the caller reads as a row. */
+  static CsvRows withoutHeader(String csv, char separator) throws IOException {
+    return new CsvRows(csv.startsWith("\uFEFF") ? csv.substring(1) : csv, separator);
   }
 
   /** Returns the separator that the first line has most often, or a comma. */
@@ -122,6 +129,11 @@ final class CsvRows implements AutoCloseable {
     return line;
   }
 
+  /** Like {@link #line}, but without the line breaks inside cells, as spreadsheets count. */
+  int row() {
+    return line - breaksBefore;
+  }
+
   /** Whether a cell of the last line that was read is in double quotes. */
   boolean isQuoted(int column) {
     return quoted.get(column);
@@ -147,9 +159,13 @@ final class CsvRows implements AutoCloseable {
       while (parser.nextToken() != JsonToken.END_ARRAY) {
         if (cells.isEmpty()) {
           line = parser.currentTokenLocation().getLineNr();
+          breaksBefore = breaks;
         }
         quoted.set(cells.size(), isAtQuote());
         cells.add(parser.getText());
+        if (quoted.get(cells.size() - 1)) {
+          breaks += (int) cells.getLast().chars().filter(c -> c == '\n').count();
+        }
       }
     }
     return cells;

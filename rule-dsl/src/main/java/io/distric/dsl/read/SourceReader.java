@@ -45,7 +45,7 @@ public final class SourceReader {
   public ReadResult read(SourceText source) {
     Diagnostics diagnostics = new Diagnostics(source.name(), limits.diagnosticsMax());
     Model model = new CsvTables(diagnostics).fill(read(source, diagnostics), source);
-    return new ReadResult(model, diagnostics.list());
+    return new ReadResult(DecisionFile.fill(model, source, diagnostics), diagnostics.list());
   }
 
   /** Reads a source that declares one rule and nothing else. */

@@ -85,6 +85,11 @@ public enum DiagnosticCode {
   UNKNOWN_SIGNAL("R341", "the workflow never waits for this signal"),
   RECEIVER_WITHOUT_KEY("R342", "the instances of the workflow have no business key"),
   SIGNAL_PER_PARTITION("R343", "a signal reaches only the instances of its partition"),
+  BAD_DECISION("R365", "invalid columns or rows of a decision"),
+  BAD_CELL("R366", "a cell of a decision is invalid or in doubt"),
+  DECISION_FILE("R367", "the file of a decision cannot be used"),
+  NOT_UNIQUE("R368", "rows of a decision with hit unique overlap"),
+  DECISION_READ("R369", "a decision cannot be read in this way"),
   DUPLICATE_STEP("R401", "two tasks have the same id"),
   UNKNOWN_AFTER("R402", "'after' names an unknown task"),
   WORKFLOW_CYCLE("R403", "tasks wait for each other in a cycle"),
@@ -149,7 +154,11 @@ public enum DiagnosticCode {
   UNUSED("R708", "the declaration is not used"),
   MIXED_TYPES("R709", "rules compare the same field with values of different types"),
   LINT_BUDGET("R710", "not all rules were compared"),
-  VALIDITY_UNTESTED("R711", "no rule uses is_valid()");
+  VALIDITY_UNTESTED("R711", "no rule uses is_valid()"),
+  DECISION_GAP("R712", "a decision has no row for some messages"),
+  ROWS_OVERLAP("R713", "two rows of a decision match the same messages"),
+  ROW_UNREACHED("R714", "a row of a decision is never used"),
+  DECISION_LINT_LIMIT("R715", "not all gaps and overlaps of a decision are shown");
 
   private final String code;
   private final String title;

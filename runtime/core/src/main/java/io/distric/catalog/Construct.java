@@ -30,6 +30,7 @@ record Construct(
       List.of(
           kind(EngineFeature.ALL_STEPS, ItemKind.DESCRIPTOR),
           kind(EngineFeature.SCHEDULES, ItemKind.SCHEDULE),
+          kind(EngineFeature.DECISION_TABLES, ItemKind.DECISION),
           kind(EngineFeature.CONNECTIONS, ItemKind.CONNECTION),
           step(EngineFeature.SECRETS, "secret()", step -> !SecretUses.of(step).isEmpty()),
           // from_endpoint needs no entry, because it must name an endpoint of the catalog.

@@ -3,6 +3,7 @@ package io.distric.catalog;
 import io.distric.dsl.ast.Chain;
 import io.distric.dsl.ast.Commented;
 import io.distric.dsl.ast.Configured;
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Header;
 import io.distric.dsl.ast.Macro;
@@ -56,6 +57,7 @@ sealed interface Declaration {
     eachItem(ItemKind.ENDPOINT, model.endpoints(), Configured::name, taker);
     eachItem(ItemKind.CONNECTION, model.connections(), Configured::name, taker);
     eachItem(ItemKind.WINDOW, model.windows(), Configured::name, taker);
+    eachItem(ItemKind.DECISION, model.decisions(), Decision::name, taker);
   }
 
   private static <T extends Commented<T>> void eachItem(

@@ -159,7 +159,8 @@ final class DslLanguage implements CatalogLanguage {
           DESCRIPTOR,
           ENDPOINT,
           CONNECTION,
-          WINDOW ->
+          WINDOW,
+          DECISION ->
           false;
     };
   }

@@ -30,7 +30,9 @@ public enum ItemKind {
   /** Address and authentication of a server. */
   CONNECTION,
   /** Counts and sums of recent messages. */
-  WINDOW;
+  WINDOW,
+  /** Rows with conditions and results. */
+  DECISION;
 
   private static final List<ItemKind> ALL = List.of(values());
 

@@ -34,7 +34,8 @@ final class References {
           DESCRIPTOR,
           ENDPOINT,
           CONNECTION,
-          WINDOW ->
+          WINDOW,
+          DECISION ->
           List.of();
     };
   }

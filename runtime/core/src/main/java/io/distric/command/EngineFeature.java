@@ -206,6 +206,9 @@ public enum EngineFeature {
   /** Each step can have a condition, and a step can fail its workflow. */
   CONDITIONS_AND_FAIL(6),
 
+  /** The catalog can contain decision tables. */
+  DECISION_TABLES(6),
+
   /** A version of a workflow contains the constants that it reads. */
   WORKFLOW_CONSTANTS(6),
 

@@ -37,7 +37,10 @@ public final class TokenTypes {
         || (type >= DistricLexer.ENDPOINT && type <= DistricLexer.FAIL);
   }
 
-  /** Whether an endpoint, a connection or a window begins with the token, unless it is a name. */
+  /**
+   * Whether an endpoint, a connection, a decision or a window begins with the token, unless it is a
+   * name.
+   */
   public static boolean beginsConfigured(int type) {
     return type >= DistricLexer.ENDPOINT && type <= DistricLexer.WINDOW;
   }

@@ -113,6 +113,7 @@ final class ClauseErrors implements SyntaxErrors.Phrases {
           DistricLexer.MACRO,
           DistricLexer.ENDPOINT,
           DistricLexer.CONNECTION,
+          DistricLexer.DECISION,
           DistricLexer.WINDOW,
           DistricLexer.SCHEDULE ->
           sentence(

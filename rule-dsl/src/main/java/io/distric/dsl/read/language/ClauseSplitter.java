@@ -181,6 +181,7 @@ final class ClauseSplitter {
     ENDPOINT(Configured.Kind.ENDPOINT),
     CONNECTION(Configured.Kind.CONNECTION),
     WINDOW(Configured.Kind.WINDOW),
+    DECISION(DistricParser::oneDecisionClause, Keys.of("when", "then", "hit", "row", "sheet")),
     WITHOUT_BODY(DistricParser::oneDeclaration, Set.of());
 
     @SuppressWarnings("ImmutableEnumChecker") // a reference to a method
@@ -208,6 +209,7 @@ final class ClauseSplitter {
         case DistricLexer.ENDPOINT -> ENDPOINT;
         case DistricLexer.CONNECTION -> CONNECTION;
         case DistricLexer.WINDOW -> WINDOW;
+        case DistricLexer.DECISION -> DECISION;
         default -> WITHOUT_BODY;
       };
     }
@@ -229,7 +231,7 @@ final class ClauseSplitter {
       int type = token.getType();
       return switch (this) {
         case RULE, WORKFLOW, TEST -> words.contains(literal(type));
-        case ENDPOINT, CONNECTION, WINDOW ->
+        case ENDPOINT, CONNECTION, WINDOW, DECISION ->
             TokenTypes.isName(type) && words.contains(token.getText());
         case CHAIN, SCHEMA -> TokenTypes.isName(type) || TokenTypes.isOperatorWord(type);
         case WITHOUT_BODY -> false;

@@ -59,6 +59,8 @@ record DeclarationBuilder(ClauseParts parts, ClauseComments comments) {
           placed(new WorkflowBuilder(parts, comments).workflow(it));
       case DistricParser.ScheduleContext it -> new ChainBuilder(parts, comments).schedule(it);
       case DistricParser.Test_Context it -> new TestBuilder(parts, comments).test(it);
+      case DistricParser.DecisionTableContext it ->
+          placed(new DecisionBuilder(parts, comments).decision(it));
       case DistricParser.ConfiguredContext it ->
           placed(new ConfiguredBuilder(parts, comments).configured(it));
       default -> throw ExpressionBuilder.unknown("declaration", tree);

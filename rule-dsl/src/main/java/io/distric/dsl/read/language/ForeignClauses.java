@@ -12,7 +12,7 @@ final class ForeignClauses {
     return switch (kind) {
       case RULE -> ofRule(word.toLowerCase(Locale.ROOT));
       case WORKFLOW -> ofWorkflow(word.toLowerCase(Locale.ROOT));
-      case CHAIN, TEST, SCHEMA, ENDPOINT, CONNECTION, WINDOW, WITHOUT_BODY -> "";
+      case CHAIN, TEST, SCHEMA, ENDPOINT, CONNECTION, WINDOW, DECISION, WITHOUT_BODY -> "";
     };
   }
 

@@ -101,6 +101,11 @@ public final class ModelReader {
           ConfiguredReader.keys(kind),
           new ConfiguredReader(kind, context, parameters)::configured);
     }
+    declare(
+        "decisions",
+        "a decision",
+        DecisionReader.KEYS,
+        new DecisionReader(context, parameters)::decision);
     TestReader test = new TestReader(context, parameters, conditions);
     declare("tests", "a test", TestReader.KEYS, test::test);
   }

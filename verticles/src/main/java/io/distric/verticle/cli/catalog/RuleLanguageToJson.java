@@ -4,6 +4,7 @@ import io.distric.api.ProblemCode;
 import io.distric.dsl.ast.Chain;
 import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Configured;
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Model;
@@ -159,6 +160,7 @@ final class RuleLanguageToJson {
       case "endpoints" -> each(model.endpoints(), Configured::span);
       case "connections" -> each(model.connections(), Configured::span);
       case "windows" -> each(model.windows(), Configured::span);
+      case "decisions" -> each(model.decisions(), Decision::span);
       case "rules" -> each(model.rules(), Rule::span);
       case "chains" -> each(model.chains(), Chain::span);
       case "workflows" -> each(model.workflows(), Workflow::span);

@@ -1,0 +1,226 @@
+package io.distric.dsl.ast;
+
+import io.distric.dsl.source.Span;
+import io.distric.dsl.value.Functions;
+import io.distric.dsl.value.Value;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A decision table. Rules read its results by its name: {@code fee.points}.
+ *
+ * @param name unique among constants, lists, tables, windows and decisions
+ * @param title for people, may be empty
+ * @param from CSV or xlsx file with the rows, relative to the source
+ * @param sheet the sheet of an xlsx file
+ * @param when the columns with conditions
+ * @param then the columns with results
+ * @param rows in order; empty until the file has been read
+ */
+public record Decision(
+    String name,
+    String title,
+    Optional<String> from,
+    Optional<String> sheet,
+    List<Column> when,
+    List<Column> then,
+    Hit hit,
+    List<Row> rows,
+    Comments comments,
+    Span span)
+    implements Commented<Decision> {
+
+  /** Maximum number of rows. */
+  public static final int ROWS_MAX = 50_000;
+
+  /** Maximum number of columns in {@code when}, and in {@code then}. */
+  public static final int COLUMNS_MAX = 32;
+
+  /** The key of {@link Row#line} in YAML and JSON. */
+  public static final String LINE_KEY = "$line";
+
+  public Decision {
+    when = List.copyOf(when);
+    then = List.copyOf(then);
+    rows = List.copyOf(rows);
+  }
+
+  @Override
+  public Decision withComments(Comments others) {
+    return new Decision(name, title, from, sheet, when, then, hit, rows, others, span);
+  }
+
+  public Decision withRows(List<Row> others) {
+    return new Decision(name, title, from, sheet, when, then, hit, others, comments, span);
+  }
+
+  /** The columns of {@code when}, and then those of {@code then}. */
+  public List<Column> columns() {
+    return Stream.concat(when.stream(), then.stream()).toList();
+  }
+
+  /** The expressions that give the columns of {@code when} their values. */
+  public List<Expr> inputs() {
+    return when.stream().map(column -> column.value().orElseGet(() -> field(column))).toList();
+  }
+
+  private Expr field(Column column) {
+    Stream<String> names =
+        column.name().equals(name) ? Stream.of("msg", name) : Stream.of(column.name());
+    return new Expr.Path(names.<Expr.Segment>map(Expr.Segment.Name::new).toList(), span);
+  }
+
+  /** Names the row at a position from 0, with the number that its author sees. */
+  public String rowName(int position) {
+    int line = rows.get(position).line();
+    return line > 0 && from.isPresent()
+        ? "row %s of %s".formatted(line, from.get())
+        : "row " + (position + 1);
+  }
+
+  /**
+   * Returns the value that rules read.
+   *
+   * @param hits positions of all matching rows, in ascending order
+   */
+  public Value result(int[] hits) {
+    boolean single = hit == Hit.FIRST ? hits.length > 0 : hits.length == 1;
+    if (!single && !hit.takesAll()) {
+      return Value.Missing.MISSING;
+    }
+    LinkedHashMap<String, Value> fields = LinkedHashMap.newLinkedHashMap(then.size());
+    for (int column = 0; column < then.size(); column++) {
+      Value value =
+          switch (hit) {
+            case FIRST, UNIQUE -> rows.get(hits[0]).then().get(column);
+            case ALL -> new Value.Items(results(hits, column).toList());
+            case SUM -> results(hits, column).reduce(Scores.START, Scores::plus);
+          };
+      if (!(value instanceof Value.Missing)) {
+        fields.put(then.get(column).name(), value);
+      }
+    }
+    return new Value.Fields(fields);
+  }
+
+  private Stream<Value> results(int[] hits, int column) {
+    return IntStream.of(hits)
+        .mapToObj(row -> rows.get(row).then().get(column))
+        .filter(value -> !(value instanceof Value.Missing));
+  }
+
+  /** What the decision gives for the rows that match. */
+  public enum Hit {
+    /** The results of the first row. */
+    FIRST,
+    /** The results of the only row. The checker refuses rows that overlap. */
+    UNIQUE,
+    /** For each column the list of the results. */
+    ALL,
+    /** For each column the sum of the results. */
+    SUM;
+
+    /** The words of all policies. */
+    public static final List<String> WORDS = Stream.of(values()).map(Hit::word).toList();
+
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether all matching rows are a part of the result. */
+    public boolean takesAll() {
+      return this == ALL || this == SUM;
+    }
+  }
+
+  /**
+   * A column.
+   *
+   * @param optional in {@code when}, whether messages can lack the value; in {@code then}, whether
+   *     cells can be empty
+   * @param value the value of a column of {@code when}; if empty, that of its name
+   */
+  public record Column(String name, Schema.Type type, boolean optional, Optional<Expr> value) {
+
+    /** Whether cells can have the type of this column. */
+    public boolean hasCellType() {
+      return type instanceof Schema.Type.Enumeration
+          || (type instanceof Schema.Type.Scalar && type != Schema.Type.Scalar.ANY);
+    }
+
+    public boolean isText() {
+      return type == Schema.Type.Scalar.STRING || type instanceof Schema.Type.Enumeration;
+    }
+
+    public boolean isNumber() {
+      return type == Schema.Type.Scalar.INT || type == Schema.Type.Scalar.DECIMAL;
+    }
+
+    /** Whether cells can have ranges and comparisons. */
+    public boolean isOrdered() {
+      return !isText() && type != Schema.Type.Scalar.BOOLEAN;
+    }
+
+    /** Returns a value in the type of this column; missing for null and for other types. */
+    public Value typed(Value given) {
+      if (type instanceof Schema.Type.Scalar scalar) {
+        return typed(given, scalar);
+      }
+      boolean listed =
+          given instanceof Value.Text(var text)
+              && type instanceof Schema.Type.Enumeration(var texts)
+              && texts.contains(text);
+      return listed ? given : Value.Missing.MISSING;
+    }
+
+    private static Value typed(Value given, Schema.Type.Scalar scalar) {
+      Value converted =
+          switch (scalar) {
+            case TIMESTAMP -> Functions.timestampOrSame(given);
+            case DURATION -> Functions.durationOrSame(given);
+            case STRING, INT, DECIMAL, BOOLEAN, ANY -> given;
+          };
+      boolean fits =
+          switch (scalar) {
+            case STRING -> converted instanceof Value.Text;
+            case INT -> converted instanceof Value.Num(BigDecimal number) && number.scale() <= 0;
+            case DECIMAL -> converted instanceof Value.Num;
+            case BOOLEAN -> converted instanceof Value.Bool;
+            case TIMESTAMP -> converted instanceof Value.Time;
+            case DURATION -> converted instanceof Value.Length;
+            case ANY -> false;
+          };
+      return fits ? converted : Value.Missing.MISSING;
+    }
+  }
+
+  /**
+   * A row. Equality ignores where it is written.
+   *
+   * @param when a cell for each column of {@code when}
+   * @param then a value for each column of {@code then}; missing for an empty cell
+   * @param line number of the row in its file, from 1; 0 if the source contains the row
+   */
+  public record Row(List<Cell> when, List<Value> then, int line, Span span) {
+    public Row {
+      when = List.copyOf(when);
+      then = List.copyOf(then);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Row row && when.equals(row.when) && then.equals(row.then);
+    }
+
+    @Override
+    public int hashCode() {
+      return Objects.hash(when, then);
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package io.distric.dsl.check;
+
+import io.distric.dsl.ast.Configured;
+import io.distric.dsl.ast.Decision;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Macro;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Schema;
+import io.distric.dsl.check.Sources.Part;
+import io.distric.dsl.expand.Calls;
+import io.distric.dsl.expand.DecisionReads;
+import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.expand.SubExpressions;
+import io.distric.dsl.mvel.MvelExpression;
+import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Suggestion;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+
+/** Checks the decision tables of a model, and the places that read them. */
+final class DecisionUses {
+  private final Map<String, Decision> decisions = new HashMap<>();
+  private final DecisionReads reads;
+  private final BiFunction<Part, String, ItemDiagnostics> diagnostics;
+
+  private DecisionUses(Model model, BiFunction<Part, String, ItemDiagnostics> diagnostics) {
+    model.decisions().forEach(decision -> decisions.put(decision.name(), decision));
+    this.reads = new DecisionReads(model);
+    this.diagnostics = diagnostics;
+  }
+
+  /**
+   * Checks a model.
+   *
+   * @param rules the rules to check; if these are not all, the rest of the model has been checked
+   */
+  static void check(
+      Model model,
+      List<Rule> rules,
+      DeclaredNames declared,
+      BiFunction<Part, String, ItemDiagnostics> diagnostics) {
+    if (model.decisions().isEmpty()) {
+      return;
+    }
+    DecisionUses uses = new DecisionUses(model, diagnostics);
+    if (rules.size() == model.rules().size()) {
+      uses.checkDeclarations(model, declared);
+    }
+    for (Rule rule : rules) {
+      List<String> lets = rule.lets().stream().map(Expr.Entry::key).toList();
+      SubExpressions.of(rule, _ -> true)
+          .forEach(expr -> uses.checkReads(expr, lets, Part.RULE, rule.id()));
+    }
+  }
+
+  private void checkDeclarations(Model model, DeclaredNames declared) {
+    for (Decision decision : model.decisions()) {
+      String name = decision.name();
+      new DecisionChecker(decision, declared, diagnostics.apply(Part.DECISION, name)).check(reads);
+      decision.inputs().forEach(input -> checkReads(input, List.of(), Part.DECISION, name));
+    }
+    for (Macro macro : model.macros()) {
+      checkReads(macro.body(), macro.parameters(), Part.MACRO, macro.name());
+    }
+    for (Schema schema : model.schemas()) {
+      schema.match().ifPresent(match -> refuse(match, Part.SCHEMA, schema.name()));
+    }
+    model.constants().forEach(it -> refuse(it.value(), Part.CONSTANT, it.key()));
+    model.lists().forEach(it -> refuse(it.value(), Part.LIST, it.key()));
+    for (Configured window : model.windows()) {
+      window.settings().forEach(it -> refuse(it.value(), Part.WINDOW, window.name()));
+    }
+  }
+
+  private void checkReads(Expr expr, List<String> hidden, Part part, String id) {
+    for (Expr.Path path : ReadPaths.of(expr)) {
+      Decision decision = hidden.contains(path.head()) ? null : decisions.get(path.head());
+      if (decision != null && path.segments().size() > 1) {
+        checkColumn(path, decision, diagnostics.apply(part, id));
+      }
+    }
+    for (Expr.Call call : Calls.in(expr)) {
+      if (call.function().equals(MvelExpression.FUNCTION)) {
+        ReadPaths.of(call).stream()
+            .filter(path -> decisions.containsKey(path.head()) && !hidden.contains(path.head()))
+            .forEach(path -> error(path, "mvel(…)", path.head(), "read it in a let", part, id));
+      }
+    }
+  }
+
+  private static void checkColumn(Expr.Path path, Decision decision, ItemDiagnostics diagnostics) {
+    List<String> results = decision.then().stream().map(Decision.Column::name).toList();
+    String column = path.segments().get(1) instanceof Expr.Segment.Name(var name) ? name : "[…]";
+    if (!results.contains(column)) {
+      diagnostics.error(
+          DiagnosticCode.DECISION_READ,
+          path.span(),
+          "decision '%s' has no result '%s'".formatted(decision.name(), column),
+          Suggestion.hint(column, results));
+    } else if (path.segments().contains(Expr.Segment.Any.ANY)) {
+      diagnostics.error(
+          DiagnosticCode.DECISION_READ,
+          path.span(),
+          "[*] cannot follow the result of a decision",
+          "test a list of results with contains, any(…) or all(…)");
+    }
+  }
+
+  private void refuse(Expr expr, Part part, String id) {
+    String hint = "only rules, their macros, tests and other decisions can read it";
+    reads.firstIn(expr).ifPresent(name -> error(expr, "a " + part.word(), name, hint, part, id));
+  }
+
+  private void error(Expr at, String reader, String decision, String hint, Part part, String id) {
+    diagnostics
+        .apply(part, id)
+        .error(
+            DiagnosticCode.DECISION_READ,
+            at.span(),
+            "%s cannot read decision '%s'".formatted(reader, decision),
+            hint);
+  }
+}

@@ -1,0 +1,134 @@
+package io.distric.dsl.match.rule;
+
+import io.distric.dsl.ast.Cell;
+import io.distric.dsl.ast.Decision;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.expand.ColumnScale;
+import io.distric.dsl.match.index.IndexScratch;
+import io.distric.dsl.match.index.RuleIndex;
+import io.distric.dsl.match.message.MessageSlots;
+import io.distric.dsl.match.message.SlotTable;
+import io.distric.dsl.plan.Choice;
+import io.distric.dsl.plan.IndexCondition;
+import io.distric.dsl.plan.Literal;
+import io.distric.dsl.value.Value;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the rows of a decision table with a {@link RuleIndex} of its own, in which each row is a
+ * rule and each column a slot. Any thread.
+ */
+public final class CompiledDecision {
+  private static final int FIRST_SLOT = SlotTable.VALID + 1;
+  private static final byte[] NO_MESSAGE = {};
+
+  private final Decision decision;
+  private final RuleIndex index;
+
+  @SuppressWarnings("ThreadLocalUsage") // its size depends on the table
+  private final ThreadLocal<Memory> memory;
+
+  /** The working memory of one thread, with the last result, which many rules can read. */
+  private static final class Memory {
+    final MessageSlots slots;
+    final IndexScratch scratch;
+    Value[] inputs = {};
+    Value result = Value.Missing.MISSING;
+
+    Memory(RuleIndex index, int size) {
+      slots = new MessageSlots(size);
+      scratch = index.newScratch(size);
+    }
+  }
+
+  /** Builds the index of a checked decision. */
+  public CompiledDecision(Decision decision) {
+    this.decision = decision;
+    // All conditions are exact, so the index never needs the test.
+    this.index =
+        RuleIndex.of(
+            decision.rows().stream().map(CompiledDecision::condition).toList(), (_, _) -> true);
+    this.memory =
+        ThreadLocal.withInitial(() -> new Memory(index, FIRST_SLOT + decision.when().size()));
+  }
+
+  /** Returns the result for the values of the columns of {@code when}. */
+  public Value decide(Value[] inputs) {
+    Memory own = memory.get();
+    if (Arrays.equals(inputs, own.inputs)) {
+      return own.result;
+    }
+    own.slots.begin(NO_MESSAGE, 0);
+    for (int i = 0; i < inputs.length; i++) {
+      own.slots.set(FIRST_SLOT + i, ColumnScale.key(decision.when().get(i).typed(inputs[i])));
+    }
+    index.find(own.slots, own.scratch);
+    own.result = decision.result(hits(own.scratch));
+    own.inputs = inputs;
+    return own.result;
+  }
+
+  private int[] hits(IndexScratch scratch) {
+    int first = scratch.candidates.next(0);
+    if (first >= 0 && decision.hit() == Decision.Hit.FIRST) {
+      return new int[] {first};
+    }
+    return IntStream.iterate(first, row -> row >= 0, row -> scratch.candidates.next(row + 1))
+        .toArray();
+  }
+
+  private static IndexCondition condition(Decision.Row row) {
+    List<Literal> literals = new ArrayList<>();
+    List<Choice> choices = new ArrayList<>();
+    for (int i = 0; i < row.when().size(); i++) {
+      Cell cell = row.when().get(i);
+      List<Literal> tests = cell.equals(Cell.ANY) ? List.of() : tests(cell, FIRST_SLOT + i);
+      if (cell.negated() || tests.size() == 1) {
+        literals.addAll(tests);
+      } else {
+        choices.add(new Choice(tests.stream().map(List::of).toList()));
+      }
+    }
+    return new IndexCondition(literals, choices, true);
+  }
+
+  /** All of the tests must hold for a negated cell, and one of them for other cells. */
+  private static List<Literal> tests(Cell cell, int slot) {
+    List<Literal.Test> tests = new ArrayList<>();
+    List<Value> singles =
+        cell.ranges().stream()
+            .map(Cell.Range::single)
+            .filter(Objects::nonNull)
+            .map(ColumnScale::key)
+            .distinct()
+            .toList();
+    if (!singles.isEmpty()) {
+      tests.add(
+          singles.size() == 1
+              ? new Literal.Test.Equal(singles.getFirst())
+              : new Literal.Test.In(singles));
+    }
+    cell.ranges().stream()
+        .filter(range -> range.single() == null)
+        .map(
+            it ->
+                new Literal.Test.Range(
+                    bound(it.low()), it.lowOpen(), bound(it.high()), it.highOpen()))
+        .forEach(tests::add);
+    if (cell.negated() ? tests.isEmpty() : cell.missing()) {
+      tests.add(new Literal.Test.Is(Expr.Presence.MISSING));
+    }
+    int wanted = cell.negated() ? Literal.FALSE : Literal.TRUE;
+    return tests.stream().distinct().map(test -> new Literal(slot, test, wanted)).toList();
+  }
+
+  private static @Nullable BigDecimal bound(@Nullable Value value) {
+    return value != null && ColumnScale.key(value) instanceof Value.Num(var number) ? number : null;
+  }
+}

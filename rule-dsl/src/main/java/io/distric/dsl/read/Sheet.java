@@ -1,0 +1,89 @@
+package io.distric.dsl.read;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.distric.dsl.read.mapping.BadCell;
+import io.distric.dsl.read.mapping.CellValues.Points;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The cells of a CSV file, or of one sheet of a workbook.
+ *
+ * @param name empty for a CSV file
+ * @param lines the rows that have cells
+ */
+record Sheet(String name, List<Line> lines) {
+
+  /** A row with its number from 1. */
+  record Line(int number, List<Entry> cells) {
+    Entry cell(int column) {
+      return column < cells.size() ? cells.get(column) : Entry.EMPTY;
+    }
+  }
+
+  /** How a file stores a cell. */
+  enum Kind {
+    /** Characters in a file whose numbers probably have decimal points. */
+    PLAIN,
+    /** Characters in any other file. */
+    TEXT,
+    NUMBER,
+    /** A number that is shown in another form, such as 007 or 5 %. */
+    FORMATTED,
+    DATE,
+    /** The cell has no usable value, and its text gives the reason. */
+    ERROR;
+
+    Points points() {
+      return switch (this) {
+        case PLAIN -> Points.MOSTLY_DECIMAL;
+        case TEXT -> Points.UNKNOWN;
+        case NUMBER, FORMATTED, DATE, ERROR -> Points.DECIMAL;
+      };
+    }
+  }
+
+  /** A cell, without spaces around its text. */
+  record Entry(Kind kind, String text) {
+    static final Entry EMPTY = new Entry(Kind.TEXT, "");
+
+    Entry {
+      text = text.replace('\u00A0', ' ').replace('\u202F', ' ').strip();
+    }
+  }
+
+  /** Reads a CSV file with a separator. */
+  static Sheet ofCsv(String csv, char separator, int linesMax) throws BadCell {
+    List<Line> lines = new ArrayList<>();
+    try (CsvRows file = CsvRows.withoutHeader(csv, separator)) {
+      for (List<String> cells = file.next();
+          !cells.isEmpty() && lines.size() < linesMax;
+          cells = file.next()) {
+        List<Entry> entries = new ArrayList<>();
+        for (String cell : cells) {
+          boolean plain = separator == ',' && !file.isQuoted(entries.size());
+          entries.add(new Entry(plain ? Kind.PLAIN : Kind.TEXT, cell));
+        }
+        lines.add(new Line(file.row(), entries));
+      }
+    } catch (JsonProcessingException e) {
+      int last = lines.isEmpty() ? 0 : lines.getLast().number();
+      throw new BadCell(
+          "after row %s: %s".formatted(last, e.getOriginalMessage()),
+          "close every double quote; to write one inside a cell, double it");
+    } catch (IOException e) {
+      throw new BadCell(String.valueOf(e.getMessage()), "");
+    }
+    return new Sheet("", lines);
+  }
+
+  /** Returns an address such as B7. Columns count from 0. */
+  static String address(int column, int row) {
+    StringBuilder letters = new StringBuilder();
+    for (int rest = column + 1; rest > 0; rest = (rest - 1) / 26) {
+      letters.insert(0, (char) ('A' + (rest - 1) % 26));
+    }
+    return letters.toString() + row;
+  }
+}

@@ -1,0 +1,124 @@
+package io.distric.dsl.read.mapping;
+
+import io.distric.dsl.ast.Decision;
+import io.distric.dsl.ast.Schema;
+import io.distric.dsl.print.ExpressionPrinter;
+import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.value.Arithmetic;
+import io.distric.dsl.value.Times;
+import io.distric.dsl.value.Value;
+import java.math.BigDecimal;
+import java.util.regex.Pattern;
+
+/**
+ * Reads single values in the cells of a decision table, by the type of their column. The locale has
+ * no effect: a text whose meaning depends on it is an error.
+ *
+ * @param points which numbers with a point are in doubt
+ */
+public record CellValues(Decision.Column column, Points points) {
+  private static final int SHOWN_MAX = 60;
+  private static final int NUMBER_LENGTH_MAX = 600;
+  private static final Pattern NUMBER =
+      Pattern.compile("[-+]?[0-9]+(?:\\.[0-9]+)?(?:[eE][-+]?[0-9]{1,3})?");
+  private static final Pattern LEADING_ZERO = Pattern.compile("[-+]?0[0-9].*");
+  private static final Pattern THOUSANDS = Pattern.compile("[-+]?[1-9][0-9]{0,2}\\.[0-9]{3}");
+
+  /** Whether the point in a number such as 1.250 can separate thousands. */
+  public enum Points {
+    /** Never: the number is in a rule file, or a spreadsheet has stored it as a number. */
+    DECIMAL,
+    /** Only before a last zero, which programs leave out of a fraction. */
+    MOSTLY_DECIMAL,
+    /** Always. */
+    UNKNOWN
+  }
+
+  /** Reads a cell of {@code then} that is not empty. */
+  public Value value(String text) throws BadCell {
+    if (column.type() instanceof Schema.Type.Enumeration(var texts) && !texts.contains(text)) {
+      throw new BadCell(shown(text) + " is not in the enum", Suggestion.hint(text, texts));
+    }
+    return column.type() instanceof Schema.Type.Scalar scalar
+        ? value(text, scalar)
+        : new Value.Text(text);
+  }
+
+  private Value value(String text, Schema.Type.Scalar scalar) throws BadCell {
+    return switch (scalar) {
+      case STRING, ANY -> new Value.Text(text);
+      case INT, DECIMAL -> number(text);
+      case BOOLEAN -> bool(text);
+      case TIMESTAMP ->
+          new Value.Time(
+              Times.instant(text.startsWith("@") ? text.substring(1) : text)
+                  .orElseThrow(
+                      () -> isNot(text, "a time", "write 2026-01-31, or 2026-01-31T12:00:00Z")));
+      case DURATION ->
+          new Value.Length(
+              Times.length(text)
+                  .orElseThrow(() -> isNot(text, "a duration", "write 30s, 5m, 1h30m or 7d")));
+    };
+  }
+
+  /** Returns the value of an empty cell of {@code then}. */
+  public Value empty() throws BadCell {
+    if (!column.optional()) {
+      throw new BadCell(
+          "the result is missing",
+          "write a value, or declare the column with a question mark: " + column.name() + "?");
+    }
+    return Value.Missing.MISSING;
+  }
+
+  private static Value bool(String text) throws BadCell {
+    if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
+      throw isNot(text, "a boolean", "write true or false, in English");
+    }
+    return Value.Bool.of(text.equalsIgnoreCase("true"));
+  }
+
+  private Value number(String text) throws BadCell {
+    boolean percent = text.endsWith("%");
+    String digits = (percent ? text.substring(0, text.length() - 1) : text).strip();
+    if (digits.length() > NUMBER_LENGTH_MAX || !NUMBER.matcher(digits).matches()) {
+      throw isNot(
+          text,
+          "a number",
+          "write it as in 1500 or -0.5: with a decimal point, and without separators or units");
+    }
+    if (LEADING_ZERO.matcher(digits).matches()) {
+      throw new BadCell(
+          shown(text) + " begins with a zero",
+          "remove the zero from a number; for a code, declare the column as string");
+    }
+    if (isInDoubt(digits) && !percent) {
+      throw new BadCell(
+          "the point in " + shown(text) + " can be a decimal point or separate thousands",
+          "write %s for thousands, or %s0 for a decimal point"
+              .formatted(digits.replace(".", ""), digits));
+    }
+    Value number = Arithmetic.number(new BigDecimal(digits).movePointLeft(percent ? 2 : 0));
+    if (!(number instanceof Value.Num)) {
+      throw new BadCell(shown(text) + " has too many digits", "write a shorter number");
+    }
+    if (column.typed(number) instanceof Value.Missing) {
+      throw isNot(text, "a whole number", "correct it, or declare the column as decimal");
+    }
+    return number;
+  }
+
+  private boolean isInDoubt(String digits) {
+    return points != Points.DECIMAL
+        && THOUSANDS.matcher(digits).matches()
+        && (points == Points.UNKNOWN || digits.endsWith("0"));
+  }
+
+  private static BadCell isNot(String text, String expected, String hint) {
+    return new BadCell(shown(text) + " is not " + expected, hint);
+  }
+
+  static String shown(String text) {
+    return "'" + ExpressionPrinter.shortened(text, SHOWN_MAX) + "'";
+  }
+}

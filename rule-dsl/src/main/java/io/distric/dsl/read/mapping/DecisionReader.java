@@ -1,0 +1,145 @@
+package io.distric.dsl.read.mapping;
+
+import io.distric.dsl.ast.Cell;
+import io.distric.dsl.ast.Comments;
+import io.distric.dsl.ast.Decision;
+import io.distric.dsl.ast.Decision.Column;
+import io.distric.dsl.ast.Schema;
+import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Value;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads a decision table from YAML or JSON. */
+record DecisionReader(ReadContext context, ParameterReader parameters) {
+  static final Set<String> KEYS =
+      Keys.of("name", "title", "from", "sheet", "when", "then", "hit", "rows");
+
+  private static final Set<String> COLUMN = Keys.of("type", "expr");
+  private static final String WHAT = "the decision";
+
+  Decision decision(CheckedMap section) {
+    Decision head =
+        new Decision(
+            section.requiredName("name", WHAT),
+            section.text("title"),
+            section.get("from").map(node -> context.text(node, "from")),
+            section.get("sheet").map(node -> context.text(node, "sheet")),
+            columns(section, "when"),
+            columns(section, "then"),
+            section
+                .require("hit", WHAT)
+                .flatMap(node -> context.word(node, "hit", Decision.Hit.WORDS))
+                .map(word -> Decision.Hit.valueOf(word.toUpperCase(Locale.ROOT)))
+                .orElse(Decision.Hit.FIRST),
+            List.of(),
+            Comments.NONE,
+            section.node().span());
+    return head.withRows(section.get("rows").map(node -> rows(head, node)).orElse(List.of()));
+  }
+
+  private List<Column> columns(CheckedMap section, String key) {
+    Optional<Node> node = section.require(key, WHAT);
+    if (node.orElse(null) instanceof Node.Fields fields) {
+      return fields.members().stream()
+          .filter(member -> !context.takeComment(member))
+          .map(this::column)
+          .toList();
+    }
+    node.ifPresent(other -> context.wrongShape(other, key, "a map of columns and their types"));
+    return List.of();
+  }
+
+  private Column column(Node.Member member) {
+    boolean optional = member.key().endsWith("?");
+    String name = member.key().substring(0, member.key().length() - (optional ? 1 : 0));
+    if (!(member.value() instanceof Node.Fields fields)) {
+      return new Column(name, type(member.value()), optional, Optional.empty());
+    }
+    CheckedMap column = CheckedMap.check(fields, "a column", COLUMN, context);
+    return new Column(
+        name,
+        column.require("type", "the column").map(this::type).orElse(Schema.Type.Scalar.ANY),
+        optional,
+        column.get("expr").map(parameters::expression));
+  }
+
+  private Schema.Type type(Node node) {
+    if (node instanceof Node.Scalar scalar && scalar.value() instanceof Value.Text) {
+      return context.type(scalar);
+    }
+    context.wrongShape(node, "a type", "a word such as string");
+    return Schema.Type.Scalar.ANY;
+  }
+
+  private List<Decision.Row> rows(Decision head, Node node) {
+    Set<String> keys = new LinkedHashSet<>(head.columns().stream().map(Column::name).toList());
+    keys.add(Decision.LINE_KEY);
+    List<Decision.Row> rows = new ArrayList<>();
+    int line = 0;
+    for (CheckedMap row :
+        context.list(
+            node, "rows", "a list of maps", it -> CheckedMap.of(it, "a row", keys, context))) {
+      line = row.count(Decision.LINE_KEY).orElse(line == 0 ? 0 : line + 1);
+      rows.add(row(head, row, rows.size() + 1, line));
+    }
+    return rows;
+  }
+
+  private Decision.Row row(Decision head, CheckedMap row, int number, int line) {
+    List<Cell> when = new ArrayList<>();
+    List<Value> then = new ArrayList<>();
+    for (Column column : head.columns()) {
+      boolean isCondition = when.size() < head.when().size();
+      CellValues values = new CellValues(column, CellValues.Points.DECIMAL);
+      Optional<Node> node =
+          row.get(column.name()).filter(it -> !(it instanceof Node.Scalar(Value.Null _, _, _)));
+      Cell cell = Cell.ANY;
+      Value result = Value.Missing.MISSING;
+      try {
+        if (!isCondition) {
+          result = node.isEmpty() ? values.empty() : values.value(text(node.get(), column));
+        } else if (node.isPresent()) {
+          cell = new CellParser(values).cell(condition(node.get(), column));
+        }
+      } catch (BadCell e) {
+        context.error(
+            DiagnosticCode.BAD_CELL,
+            node.orElse(row.node()),
+            "row %s of decision '%s', column '%s': %s"
+                .formatted(number, head.name(), column.name(), e.getMessage()),
+            e.hint());
+      }
+      var _ = isCondition ? when.add(cell) : then.add(result);
+    }
+    return new Decision.Row(when, then, line, row.node().span());
+  }
+
+  /** The texts of a list are plain values. */
+  private static String condition(Node node, Column column) throws BadCell {
+    if (!(node instanceof Node.Items items)) {
+      return text(node, column);
+    }
+    List<String> texts = new ArrayList<>();
+    for (Node element : items.elements()) {
+      String text = text(element, column);
+      texts.add(column.isText() ? CellParser.quoted(text) : text);
+    }
+    return "[" + String.join(", ", texts) + "]";
+  }
+
+  private static String text(Node node, Column column) throws BadCell {
+    if (node instanceof Node.Scalar(Value.Text(var text), _, _)) {
+      return text;
+    }
+    if (node instanceof Node.Scalar scalar && !column.isText()) {
+      return Json.text(scalar.value());
+    }
+    throw new BadCell("the cell is " + node.kind(), "write a text in quotes");
+  }
+}
