@@ -2,6 +2,7 @@ package io.distric.dsl.match.index;
 
 import io.distric.dsl.match.message.MessageSlots;
 import io.distric.dsl.match.text.SubstringFinder;
+import io.distric.dsl.value.Value;
 
 /**
  * Determines which conditions on one message field are true. The result for each condition is
@@ -19,6 +20,7 @@ import io.distric.dsl.match.text.SubstringFinder;
  * @param heads lengths of the prefixes in bytes, ascending
  * @param tails lengths of the suffixes in bytes, ascending
  * @param parts finders of facts that depend on substrings
+ * @param lists facts that depend on the elements of a list
  * @param tests the test of each fact
  * @param wanted accepted results of each test, as in {@code Literal.wanted}
  */
@@ -33,6 +35,7 @@ record SlotFacts(
     int[] heads,
     int[] tails,
     SubstringFinder[] parts,
+    ListFacts lists,
     SlotPredicate[] tests,
     int[] wanted) {
 
@@ -54,12 +57,18 @@ record SlotFacts(
       for (int i = 0; i < flipped.length; i++) {
         into[(firstFact >>> 6) + i] ^= flipped[i];
       }
+    } else if (slots.value(slot) instanceof Value.Items(var elements)
+        && ListFacts.isPlain(elements)) {
+      lists.flip(elements, firstFact, wanted, into);
     } else {
       test(slots, into);
     }
   }
 
-  /** Lists, objects and very precise numbers are rare, so their facts are evaluated one by one. */
+  /**
+   * Other lists, objects and very precise numbers are rare, so their facts are evaluated one by
+   * one.
+   */
   private void test(MessageSlots slots, long[] into) {
     for (int i = 0; i < tests.length; i++) {
       int fact = firstFact + i;

@@ -14,6 +14,8 @@ import io.distric.dsl.value.TextFactors;
 import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -142,8 +144,24 @@ final class SlotFactsBuilder {
         lengths(heads),
         lengths(tails),
         finders(),
+        lists(tests, base),
         tests,
         wanted);
+  }
+
+  private ListFacts lists(SlotPredicate[] tests, long[] missing) {
+    MessageSlots sample = new MessageSlots(slot + 1);
+    sample.set(slot, new Value.Items(List.of()));
+    long[] empty = new long[words];
+    Map<String, List<Integer>> byElement = new HashMap<>();
+    for (int fact = 0; fact < tests.length; fact++) {
+      set(empty, shift + fact, isWanted(literals.get(fact), tests[fact].truth(sample)));
+      if (literals.get(fact).test() instanceof Test.Contains(var part)) {
+        byElement.computeIfAbsent(part, _ -> new ArrayList<>(1)).add(fact);
+      }
+    }
+    Arrays.setAll(empty, word -> empty[word] ^ missing[word]);
+    return new ListFacts(empty, byElement);
   }
 
   private SubstringFinder[] finders() {

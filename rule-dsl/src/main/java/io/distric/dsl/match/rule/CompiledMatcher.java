@@ -10,7 +10,6 @@ import io.distric.dsl.match.message.PathTrie;
 import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
@@ -35,7 +34,7 @@ public final class CompiledMatcher implements Matcher {
   private final ChainMembers chains;
   private final Object basis;
   private final WindowPlan windows;
-  private final BitSet reads = new BitSet();
+  private final SlotReaders reads = new SlotReaders();
   private final int size;
 
   private CompiledMatcher(
@@ -57,7 +56,7 @@ public final class CompiledMatcher implements Matcher {
     this.basis = basis;
     int living = 0;
     for (Layer layer : layers) {
-      reads.or(layer.segment().reads());
+      reads.addAll(layer.segment().reads());
       living += layer.size();
     }
     this.size = living;
@@ -253,15 +252,24 @@ public final class CompiledMatcher implements Matcher {
       next[layer] = view.scratches()[layer].candidates.next(number + 1);
       if (noChains && layers[layer].segment().isPlain(number)) {
         found.add(rule);
-        continue;
-      }
-      if (found.chains().admits(rule.id()) && !applyMatch(rule, view, found)) {
+      } else if (found.chains().admits(rule.id()) && !applyMatch(rule, view, found)) {
         return;
       }
-      if (view.isStale()) {
+      if (view.stalePriority() != SlotReaders.NONE && reachesStale(view)) {
         findCandidatesAgain(rule, layer, number, view);
       }
     }
+  }
+
+  /**
+   * Whether a rule that reads a changed value can be the next one to match. Until then the
+   * candidates stay valid, so that many rules can add to a score before the index is searched
+   * again.
+   */
+  private boolean reachesStale(SlotView view) {
+    int layer = nextLayer(view.next());
+    return layer < 0
+        || layers[layer].segment().rule(view.next()[layer]).priority() <= view.stalePriority();
   }
 
   /** Finds the rules in each layer whose condition is true. */

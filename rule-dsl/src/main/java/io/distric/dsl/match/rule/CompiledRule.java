@@ -4,7 +4,6 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.match.message.MessageSlots;
 import io.distric.dsl.value.Comparison;
 import io.distric.dsl.value.Value;
-import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -95,9 +94,13 @@ public final class CompiledRule implements Comparable<CompiledRule> {
     return startsOrEmits;
   }
 
-  void collectSlots(BitSet used) {
+  int priority() {
+    return priority;
+  }
+
+  void collectSlots(SlotReaders readers) {
     for (int slot : slots) {
-      used.set(slot);
+      readers.add(slot, priority);
     }
   }
 

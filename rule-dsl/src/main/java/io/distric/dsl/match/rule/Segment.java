@@ -4,7 +4,6 @@ import io.distric.dsl.match.index.IndexScratch;
 import io.distric.dsl.match.index.RuleIndex;
 import io.distric.dsl.match.message.MessageSlots;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 
@@ -16,7 +15,7 @@ final class Segment {
   private final SharedValue[] shared;
 
   /** Slots that conditions read. */
-  private final BitSet reads = new BitSet();
+  private final SlotReaders reads = new SlotReaders();
 
   /** A hash table from ids to rule numbers plus one; 0 is a free entry. */
   private final int[] byId;
@@ -90,7 +89,7 @@ final class Segment {
     return index;
   }
 
-  BitSet reads() {
+  SlotReaders reads() {
     return reads;
   }
 

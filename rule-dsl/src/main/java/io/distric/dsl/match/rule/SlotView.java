@@ -14,7 +14,6 @@ import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,18 +33,22 @@ final class SlotView implements MessageView {
   private final JsonDecoder decoder;
 
   /** Slots that conditions read. */
-  private final BitSet reads;
+  private final SlotReaders reads;
 
   private final IndexScratch[] scratches;
   private final int[] next;
   private final int[] scoreSlots;
-  private boolean stale;
+  private long stalePriority = SlotReaders.NONE;
   private final MessageEdits edits = new MessageEdits();
   private @Nullable String type;
   private List<Violation> violations = List.of();
 
   SlotView(
-      Matcher owner, DecoderLimits limits, PathTrie trie, BitSet reads, IndexScratch[] scratches) {
+      Matcher owner,
+      DecoderLimits limits,
+      PathTrie trie,
+      SlotReaders reads,
+      IndexScratch[] scratches) {
     this.owner = owner;
     this.limits = limits;
     this.trie = trie;
@@ -70,7 +73,7 @@ final class SlotView implements MessageView {
     type = declaredType;
     slots.begin(source, now);
     edits.begin(source, from, count);
-    stale = false;
+    stalePriority = SlotReaders.NONE;
     decoder.read(source, from, count);
   }
 
@@ -128,15 +131,15 @@ final class SlotView implements MessageView {
   }
 
   /**
-   * Whether a rule has changed a field that conditions read, so that the matching rules must be
-   * found again.
+   * The highest priority of the rules that read a value that has changed since the matching rules
+   * were found, or {@link SlotReaders#NONE}.
    */
-  boolean isStale() {
-    return stale;
+  long stalePriority() {
+    return stalePriority;
   }
 
   void markFound() {
-    stale = false;
+    stalePriority = SlotReaders.NONE;
   }
 
   @Nullable String type() {
@@ -159,7 +162,7 @@ final class SlotView implements MessageView {
     Value root = path.size() == 1 ? json : Paths.field(edits.tree(), first);
     for (int slot : related) {
       slots.set(slot, below(root, trie.steps(slot)));
-      stale |= reads.get(slot);
+      stalePriority = Math.max(stalePriority, reads.priority(slot));
     }
   }
 
@@ -173,7 +176,7 @@ final class SlotView implements MessageView {
   void add(String score, Value points) {
     int slot = Objects.requireNonNull(trie.scores().get(score));
     slots.set(slot, Scores.plus(slots.value(slot), points));
-    stale |= reads.get(slot);
+    stalePriority = Math.max(stalePriority, reads.priority(slot));
   }
 
   /** The totals of all scores, by their names. */
