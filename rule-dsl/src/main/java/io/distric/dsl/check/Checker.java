@@ -77,6 +77,7 @@ public final class Checker {
     fresh.rules().forEach(rule -> rules.check(rule, diagnosticsOf(rule)));
     MistakenNames.check(fresh.rules(), declared, this::diagnosticsOf);
     checkFieldNames(model, fresh);
+    FactChecker.check(model, fresh, declared, this::diagnosticsOf);
     ChainChecker.check(
         model.chains(), model.rules(), chain -> diagnosticsOf(Sources.Part.CHAIN, chain.id()));
     checkConnections(model);

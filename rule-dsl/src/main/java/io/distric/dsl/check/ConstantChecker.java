@@ -40,6 +40,8 @@ final class ConstantChecker {
       Model model, DeclaredNames declared, BiFunction<Sources.Part, String, ItemDiagnostics> to) {
     ConstantChecker checker = new ConstantChecker(declared, to);
     model.tables().stream().map(Table::name).forEach(checker.before::add);
+    // FactChecker reports the use of windows.
+    model.windows().forEach(window -> checker.before.add(window.name()));
     checker.checkKinds(Sources.Part.CONSTANT, model.constants());
     checker.checkKinds(Sources.Part.LIST, model.lists());
     if (declared.macros().areSound()) {

@@ -27,7 +27,11 @@ final class UndeclaredFieldChecker {
 
   private final Set<List<Expr.Segment>> objectsWithSetFields = new HashSet<>();
 
-  private UndeclaredFieldChecker(DeclaredNames declared) {
+  /** The kind of the readers, for messages. */
+  private final Sources.Part part;
+
+  private UndeclaredFieldChecker(DeclaredNames declared, Sources.Part part) {
+    this.part = part;
     this.declared = declared;
   }
 
@@ -42,10 +46,20 @@ final class UndeclaredFieldChecker {
       List<Rule> setters,
       DeclaredNames declared,
       Function<Rule, ItemDiagnostics> diagnostics) {
+    check(Sources.Part.RULE, readers, setters, declared, diagnostics);
+  }
+
+  /** Checks other declarations that were converted to rules. */
+  static void check(
+      Sources.Part part,
+      List<Rule> readers,
+      List<Rule> setters,
+      DeclaredNames declared,
+      Function<Rule, ItemDiagnostics> diagnostics) {
     if (declared.schemaNames().isEmpty()) {
       return;
     }
-    UndeclaredFieldChecker checker = new UndeclaredFieldChecker(declared);
+    UndeclaredFieldChecker checker = new UndeclaredFieldChecker(declared, part);
     for (Rule rule : setters) {
       for (Effect effect : rule.effects()) {
         if (effect instanceof Effect.SetField setter) {
@@ -125,8 +139,9 @@ final class UndeclaredFieldChecker {
     diagnostics.warning(
         DiagnosticCode.UNKNOWN_FIELD,
         path.span(),
-        "rule '%s' reads '%s', but schema '%s' has no %s there"
+        "%s '%s' reads '%s', but schema '%s' has no %s there"
             .formatted(
+                part.word(),
                 rule.id(),
                 ExpressionPrinter.path(path),
                 schema.name(),

@@ -18,6 +18,10 @@ enum CatalogFault {
   UNREACHABLE(DiagnosticCode.UNREACHABLE_ID, Severity.ERROR),
   /** A file declares other content than a rollback restored. */
   ROLLED_BACK(DiagnosticCode.ROLLED_BACK, Severity.WARNING),
+  /** A change empties or removes a window. */
+  WINDOW_EMPTIED(DiagnosticCode.WINDOW_EMPTIED, Severity.WARNING),
+  /** A change removes a window or live table that a rule reads. */
+  STILL_READ(DiagnosticCode.STILL_READ, Severity.ERROR),
   /** A file of a watched folder is empty. */
   EMPTY_FILE(DiagnosticCode.EMPTY_FILE, Severity.WARNING),
   /** A rule sends a signal in a cluster with several partitions. */

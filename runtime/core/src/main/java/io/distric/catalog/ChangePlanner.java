@@ -63,6 +63,9 @@ final class ChangePlanner {
     add(change);
     RefusedException.ifErrors(diagnostics);
     Model model = edits.isEmpty() ? baseModel : checked();
+    if (!edits.isEmpty()) {
+      checkWindows(change, model);
+    }
     WorkflowDefinitions.renewIfConstantsDiffer(baseModel, model, edits);
     return new ChangePlan(
         edits.byKey(), edits.changes(), model, diagnostics, files, notes.toStore(!edits.isEmpty()));
@@ -367,6 +370,15 @@ final class ChangePlanner {
             });
     RefusedException.ifErrors(diagnostics);
     return model;
+  }
+
+  private void checkWindows(CatalogChange change, Model model) throws RefusedException {
+    diagnostics.addAll(WindowEdits.emptied(baseModel, model, files));
+    // In a whole earlier version, such a name had the meaning that its rules expect.
+    if (!(change instanceof CatalogChange.Rollback)) {
+      diagnostics.addAll(WindowEdits.stillRead(baseModel, model, files));
+      RefusedException.ifErrors(diagnostics);
+    }
   }
 
   private void checkTasks(ItemKey key, Workflow workflow) {
