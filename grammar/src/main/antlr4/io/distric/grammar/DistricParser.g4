@@ -120,6 +120,7 @@ testClause
   | EXPECT RUN plainName map?                                               # expectRun
   | EXPECT EMIT plainText map?                                              # expectEmit
   | EXPECT SIGNAL plainName (DOT (name | plainText))? map? with?            # expectSignal
+  | EXPECT REPLY map                                                        # expectReply
   | EXPECT WORKFLOW plainName NAME with?                                    # expectEnded
   | EXPECT expr                                                             # expectHolds
   ;

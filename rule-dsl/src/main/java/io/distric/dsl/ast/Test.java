@@ -191,6 +191,17 @@ public record Test(
     }
 
     /**
+     * The last message got a reply.
+     *
+     * @param fields expected fields; the reply may have others too
+     */
+    record Reply(List<Expr.Entry> fields, Span span) implements Expectation {
+      public Reply {
+        fields = List.copyOf(fields);
+      }
+    }
+
+    /**
      * A rule sent a signal.
      *
      * @param payload expected payload; the signal may have other fields too

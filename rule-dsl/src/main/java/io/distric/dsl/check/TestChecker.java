@@ -44,6 +44,7 @@ record TestChecker(DeclaredNames declared, Set<String> rules, ItemDiagnostics di
           expressions.entries(run.params());
         }
         case Test.Expectation.Emit emit -> expressions.entries(emit.data());
+        case Test.Expectation.Reply reply -> expressions.entries(reply.fields());
         case Test.Expectation.Signal signal -> {
           new SignalChecker(declared, expressions, diagnostics)
               .checkReceiver(signal.workflow(), signal.name(), signal.span());

@@ -64,6 +64,8 @@ final class TestPrinter {
               .put("emit", emit.topic())
               .putUnlessEmpty("data", Parameters.entries(emit.data()))
               .done();
+      case Test.Expectation.Reply reply ->
+          MapBuilder.single("reply", Parameters.entries(reply.fields()));
       case Test.Expectation.Signal signal ->
           new MapBuilder()
               .put("signal", signal.name())

@@ -60,6 +60,8 @@ final class TestText {
       case Test.Expectation.Emit emit ->
           lines.clause(
               "expect emit " + TextLiterals.literal(emit.topic()), MapText.entries(emit.data()));
+      case Test.Expectation.Reply reply ->
+          lines.clause("expect reply", List.of(MapText.map("", MapText.pairs(reply.fields()))));
       case Test.Expectation.Signal signal ->
           lines.clause(
               "expect signal "

@@ -62,6 +62,7 @@ final class ExpectationChecker {
       case Test.Expectation.Emit emit ->
           checkSent(
               emit, "event '%s' to be published", emit.topic(), emit.data(), Observation::emits);
+      case Test.Expectation.Reply reply -> checkReply(reply);
       case Test.Expectation.Signal signal -> checkSignal(signal);
       case Test.Expectation.Ended ended -> endings.check(ended).ifPresent(failures::add);
       case Test.Expectation.Holds holds -> checkCondition(holds);
@@ -107,12 +108,12 @@ final class ExpectationChecker {
     List<String> nearest = null;
     List<String> others = new ArrayList<>();
     for (Observation one : seen) {
-      Value.Fields wanted = expressions.expected(expectation, one);
       for (Sent candidate : sent.apply(one)) {
         if (!candidate.name().equals(name)) {
           others.add(candidate.name());
           continue;
         }
+        Value.Fields wanted = expressions.expected(expectation, one);
         List<String> differences = differences(data, wanted, candidate.data());
         if (differences.isEmpty()) {
           return;
@@ -121,6 +122,23 @@ final class ExpectationChecker {
       }
     }
     failSent(expectation.span(), "expected " + expected.formatted(name), nearest, others);
+  }
+
+  private void checkReply(Test.Expectation.Reply expected) throws MalformedMessage {
+    if (seen.isEmpty()) {
+      fail(expected.span(), "no message to check the reply", List.of("add a given message"));
+      return;
+    }
+    Observation last = seen.getLast();
+    if (last.reply().isEmpty()) {
+      fail(expected.span(), "expected a reply to the last message, but no rule replied", List.of());
+      return;
+    }
+    List<String> differences =
+        differences(expected.fields(), expressions.expected(expected, last), last.reply().get());
+    if (!differences.isEmpty()) {
+      fail(expected.span(), "expected a reply, but some of its values differ", differences);
+    }
   }
 
   private void checkSignal(Test.Expectation.Signal expected) throws MalformedMessage {

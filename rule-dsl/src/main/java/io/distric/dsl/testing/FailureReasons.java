@@ -38,7 +38,7 @@ final class FailureReasons {
    */
   List<String> ofCondition(
       TestExpressions expressions, Test.Expectation.Holds holds, Observation one) {
-    Explainer explainer = new Explainer(expressions.model(), expressions.matcher(), dialects);
+    Explainer explainer = new Explainer(expressions.model(one), expressions.matcher(one), dialects);
     return explained(explainer, expressions.id(holds), one.after(), one);
   }
 

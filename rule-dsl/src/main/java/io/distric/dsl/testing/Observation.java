@@ -10,6 +10,7 @@ import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -26,6 +27,8 @@ import java.util.stream.IntStream;
  * @param runs the workflows that were started
  * @param emits the events that were published
  * @param signals the signals that were sent
+ * @param reply the reply, if a rule has given one
+ * @param scores the totals of all scores
  * @param after the message with all changes that rules made
  */
 record Observation(
@@ -39,6 +42,8 @@ record Observation(
     List<Sent> runs,
     List<Sent> emits,
     List<Matches.Signal> signals,
+    Optional<Value.Fields> reply,
+    Map<String, Value> scores,
     byte[] after) {
 
   /**
@@ -87,6 +92,8 @@ record Observation(
         runs,
         emits,
         matches.signals(),
+        Optional.ofNullable(matches.reply()).map(Observation::fields),
+        Map.copyOf(matches.scores()),
         matches.payload().clone());
   }
 

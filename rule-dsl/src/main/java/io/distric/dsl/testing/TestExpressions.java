@@ -13,9 +13,11 @@ import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -31,6 +33,8 @@ final class TestExpressions {
 
   private final List<Rule> rules = new ArrayList<>();
   private final IdentityHashMap<Object, String> ids = new IdentityHashMap<>();
+  private final Map<Map<String, Value>, Matcher> matchersByScores = new HashMap<>();
+  private final MatcherCompiler compiler;
   private final Model model;
   private final Matcher matcher;
 
@@ -47,13 +51,45 @@ final class TestExpressions {
     test.givens().forEach(given -> add(given, given.message().entries()));
     test.mocks().forEach(this::add);
     test.expectations().forEach(expectation -> add(expectation, type));
+    this.compiler = compiler;
     this.model = declared.withRules(rules).withChains(List.of());
     this.matcher = compiler.compile(model, /* catalogVersion= */ 0);
   }
 
-  /** The compiled rules, for explanations. */
-  Model model() {
-    return model;
+  /** The rules of the expressions, after a rule that restores the scores of a message. */
+  Model model(Observation one) {
+    if (one.scores().isEmpty()) {
+      return model;
+    }
+    List<Effect> totals = new ArrayList<>();
+    one.scores()
+        .forEach(
+            (name, total) ->
+                totals.add(new Effect.Add(name, new Expr.Literal(total, Span.NONE), Span.NONE)));
+    List<Rule> all = new ArrayList<>(rules);
+    all.add(
+        new Rule(
+            "scores",
+            "",
+            Optional.empty(),
+            1,
+            true,
+            false,
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            List.of(),
+            totals,
+            Span.NONE));
+    return model.withRules(all);
+  }
+
+  /** The compiled form of {@link #model}. */
+  Matcher matcher(Observation one) {
+    return one.scores().isEmpty()
+        ? matcher
+        : matchersByScores.computeIfAbsent(
+            one.scores(), _ -> compiler.compile(model(one), /* catalogVersion= */ 0));
   }
 
   Matcher matcher() {
@@ -93,7 +129,8 @@ final class TestExpressions {
 
   /** Evaluates the message with the changes of all rules. */
   private Observation result(Observation one) throws MalformedMessage {
-    return Observation.of(matcher, one.after(), one.type(), one.endpoint(), one.now(), one.facts());
+    return Observation.of(
+        matcher(one), one.after(), one.type(), one.endpoint(), one.now(), one.facts());
   }
 
   private Value.Fields data(Object part, Observation result) {
@@ -115,6 +152,7 @@ final class TestExpressions {
       case Test.Expectation.Match _, Test.Expectation.NoMatch _ -> {}
       case Test.Expectation.Run run -> add(run, run.params());
       case Test.Expectation.Emit emit -> add(emit, emit.data());
+      case Test.Expectation.Reply reply -> add(reply, reply.fields());
       case Test.Expectation.Signal signal -> {
         add(signal, signal.payload());
         signal.key().ifPresent(key -> add(key, List.of(new Expr.Entry(ANSWER, key))));

@@ -119,7 +119,8 @@ final class RandomModels {
   }
 
   private Test.Expectation expectation() {
-    return switch (random.nextInt(7)) {
+    return switch (random.nextInt(8)) {
+      case 7 -> new Test.Expectation.Reply(exprs.entries(2), Span.NONE);
       case 6 ->
           new Test.Expectation.Signal(
               exprs.name(),

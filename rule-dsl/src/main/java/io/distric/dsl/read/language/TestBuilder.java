@@ -150,6 +150,8 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
           new Expectation.Run(parts.name(it.plainName()), parts.entries(it.map()), parts.span(it));
       case DistricParser.ExpectEmitContext it ->
           new Expectation.Emit(parts.name(it.plainText()), parts.entries(it.map()), parts.span(it));
+      case DistricParser.ExpectReplyContext it ->
+          new Expectation.Reply(parts.entries(it.map()), parts.span(it));
       case DistricParser.ExpectSignalContext it -> signal(it);
       case DistricParser.ExpectEndedContext it -> ended(it);
       case DistricParser.ExpectHoldsContext it ->

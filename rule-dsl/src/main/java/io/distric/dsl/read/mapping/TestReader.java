@@ -24,7 +24,7 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
   private static final Set<String> ROWS = Keys.of("table", "rows");
   private static final Set<String> MOCK = Keys.of("task", "result", "error");
   private static final List<String> KINDS =
-      List.of("match", "no_match", "run", "emit", "signal", "workflow");
+      List.of("match", "no_match", "run", "emit", "reply", "signal", "workflow");
 
   Test test(CheckedMap section) {
     return new Test(
@@ -131,6 +131,8 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
       case "emit" ->
           only(node, "emit", "data")
               .map(s -> new Expectation.Emit(s.name("emit"), parameters.entries(s, "data"), span));
+      case "reply" ->
+          only(node, "reply").map(s -> new Expectation.Reply(parameters.entries(s, "reply"), span));
       case "signal" -> only(node, "signal", "to", "payload", "key").map(this::signal);
       case "workflow" ->
           only(node, "workflow", "status", "output", "error", "ran", "not_run").map(this::ended);
