@@ -121,7 +121,7 @@ evaluate:
   # replaced longer ago than this.
   stalenessMax: 1s
 
-# Time windows, and messages that are kept for explanations. The memory limits of the leader of the log `facts` apply to all coordinators.
+# Time windows, live tables, and messages that are kept for explanations. The memory limits of the leader of the log `facts` apply to all coordinators.
 facts:
   # Memory for the keys of all windows. If it is full, the keys of the largest window that were
   # counted least recently are dropped.
@@ -133,6 +133,9 @@ facts:
   # Memory for the latest messages that used a window or got a reply; 0 keeps none. They are kept
   # for at most `journal.retention`.
   keptBytesMax: 5%
+  # Memory for the rows of all live tables, including loads that are not finished. If it is full,
+  # new rows are refused.
+  tableBytesMax: 20%
   # Windows count a record of Kafka at its own time if it is at most this old. An older record is
   # not counted, and its windows contain only itself.
   latenessMax: 24h

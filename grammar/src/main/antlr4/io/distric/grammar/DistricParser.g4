@@ -210,11 +210,11 @@ plainText: text | RAW_TEXT;
 id: word | QUOTED_NAME | plainText | clauseWord;
 
 /** A task type or the id of a workflow: names joined by dots, or any text in quotes. */
-qualified: (word | QUOTED_NAME | clauseWord) (DOT name)* | plainText;
+qualified: (word | QUOTED_NAME | clauseWord) (DOT name)* | TABLE (DOT name)+ | plainText;
 
 // For places where the next clause can follow. Names that are keywords need quotes there.
 plainId: word | QUOTED_NAME | CONFIGURATION | plainText;
-plainName: (word | QUOTED_NAME | CONFIGURATION) (DOT name)* | plainText;
+plainName: (word | QUOTED_NAME | CONFIGURATION) (DOT name)* | TABLE (DOT name)+ | plainText;
 
 /** The first name of a path. Excludes keywords with a meaning at the beginning of an expression. */
 reference

@@ -41,7 +41,7 @@ final class PrintedNames {
   /** Prints the name of a workflow, a package or a task type. It may contain dots. */
   static String qualified(String name) {
     String[] parts = name.split("\\.", -1);
-    boolean bare = !isKeyword(parts[0]);
+    boolean bare = !isKeyword(parts[0]) || name.startsWith("table.");
     for (String part : parts) {
       bare &= isWord(part);
     }

@@ -24,7 +24,12 @@ public final class TaskDescriptions {
 
   /** All descriptions, ordered by type. */
   public static final List<TaskDescription> ALL =
-      Stream.of(core(), HttpDescriptions.all(), MessageDescriptions.all(), SqlDescriptions.all())
+      Stream.of(
+              core(),
+              HttpDescriptions.all(),
+              MessageDescriptions.all(),
+              SqlDescriptions.all(),
+              TableDescriptions.all())
           .flatMap(List::stream)
           .sorted(Comparator.comparing(TaskDescription::type))
           .toList();

@@ -22,6 +22,8 @@ public enum Role {
   AUTHOR,
   /** Approves changes of other authors. Reads like a viewer. */
   APPROVER,
+  /** Reads and changes the rows of live tables. */
+  DATA,
   /** Runs tasks. May only connect to the service for workers. */
   WORKER,
   /** May do everything. */
@@ -37,7 +39,8 @@ public enum Role {
   public static final Set<Role> WORKERS = Set.of(WORKER, ADMIN);
 
   /** Roles that may use at least a part of the API for clients. */
-  public static final Set<Role> CLIENTS = Set.of(CLIENT, VIEWER, OPERATOR, AUTHOR, APPROVER, ADMIN);
+  public static final Set<Role> CLIENTS =
+      Set.of(CLIENT, VIEWER, OPERATOR, AUTHOR, APPROVER, DATA, ADMIN);
 
   /** Returns the role as users write it. */
   public String word() {

@@ -343,7 +343,7 @@ public enum ProblemCode implements ProblemKind {
   FACTS_UNAVAILABLE(
       5020,
       503,
-      "Windows cannot be reached",
+      "Windows or live tables cannot be reached",
       "The replicated log facts, which holds windows and live tables, has no leader, or the clock"
           + " of the coordinator is wrong. Nothing was counted or decided. See distric doctor."),
   WINDOW_NOT_FOUND(
@@ -351,6 +351,22 @@ public enum ProblemCode implements ProblemKind {
       404,
       "No such window",
       "The active catalog has no window with this name. The detail lists its windows."),
+  TABLE_NOT_FOUND(
+      5030, 404, "No such live table", "The active catalog declares no live table with this name."),
+  ROW_NOT_FOUND(
+      5031, 404, "No such row", "The live table has no row with this key, or the row has expired."),
+  TABLES_FULL(
+      5032,
+      409,
+      "Live tables are full",
+      "The rows would exceed facts.tableBytesMax. A load needs room beside the rows that it"
+          + " replaces, and has to begin again."),
+  BAD_LOAD(
+      5033,
+      409,
+      "Load cannot be finished",
+      "The load is finished already, or does not have the expected number of rows. A load without a"
+          + " new part for 10 minutes is dropped."),
   USAGE(
       7001,
       400,

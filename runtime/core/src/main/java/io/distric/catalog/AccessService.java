@@ -3,6 +3,7 @@ package io.distric.catalog;
 import io.distric.access.AccessState;
 import io.distric.access.Client;
 import io.distric.access.ReviewStep;
+import io.distric.access.Role;
 import io.distric.access.Sha256;
 import io.distric.access.Token;
 import io.distric.access.TokenChange;
@@ -88,9 +89,9 @@ public final class AccessService {
       return Optional.of(upgradeUnfinished("access keys"));
     }
     if (change instanceof TokenChange.Create(Token token)
-        && !token.namedRoles().isEmpty()
+        && (!token.namedRoles().isEmpty() || token.roles().contains(Role.DATA))
         && !upgrade.allowsNamedRoles()) {
-      return Optional.of(upgradeUnfinished("keys with named roles"));
+      return Optional.of(upgradeUnfinished("keys with named roles or the role data"));
     }
     return write(author, what, change);
   }

@@ -3,8 +3,8 @@ package io.distric.config;
 import java.time.Duration;
 
 /**
- * Time windows, and messages that are kept for explanations. The memory limits of the leader of the
- * log {@code facts} apply to all coordinators. Section {@code facts}.
+ * Time windows, live tables, and messages that are kept for explanations. The memory limits of the
+ * leader of the log {@code facts} apply to all coordinators. Section {@code facts}.
  *
  * @param windowBytesMax memory for the keys of all windows. If it is full, the keys of the largest
  *     window that were counted least recently are dropped
@@ -13,6 +13,8 @@ import java.time.Duration;
  *     most {@code coordinate.dedupWindow}
  * @param keptBytesMax memory for the latest messages that used a window or got a reply; 0 keeps
  *     none. They are kept for at most {@code journal.retention}
+ * @param tableBytesMax memory for the rows of all live tables, including loads that are not
+ *     finished. If it is full, new rows are refused
  * @param latenessMax windows count a record of Kafka at its own time if it is at most this old. An
  *     older record is not counted, and its windows contain only itself
  */
@@ -20,6 +22,7 @@ public record FactsConfig(
     @Default("30%") MemorySize windowBytesMax,
     @Default("5%") MemorySize idBytesMax,
     @Default("5%") MemorySize keptBytesMax,
+    @Default("20%") MemorySize tableBytesMax,
     @Default("24h") Duration latenessMax) {
 
   public FactsConfig {
@@ -27,6 +30,7 @@ public record FactsConfig(
         .positive("windowBytesMax", windowBytesMax.bytes())
         .require(idBytesMax.bytes() >= 1 << 20, "idBytesMax", "must be at least 1Mi")
         .notNegative("keptBytesMax", keptBytesMax.bytes())
+        .positive("tableBytesMax", tableBytesMax.bytes())
         .positive("latenessMax", latenessMax)
         .verify();
   }

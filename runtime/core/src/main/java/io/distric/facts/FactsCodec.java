@@ -17,6 +17,7 @@ public final class FactsCodec {
   private static final int MAINTAIN = 1;
   private static final int COUNT = 2;
   private static final int KEEP = 3;
+  private static final int TABLE = 4;
 
   /** Bytes of a message, and of an access, without their texts and inputs. */
   private static final int FIXED_BYTES = 40;
@@ -34,6 +35,10 @@ public final class FactsCodec {
         case Maintain maintain -> write(out, maintain);
         case Count count -> write(out, count);
         case Keep keep -> write(out, keep);
+        case TableCommand change -> {
+          out.u8(TABLE);
+          change.write(out);
+        }
       }
     }
     return out.toByteArray();
@@ -123,6 +128,7 @@ public final class FactsCodec {
         yield new Count(in.varint(), in.list(1, () -> message(in, shapes)));
       }
       case KEEP -> new Keep(in.i64(), in.signed(), in.bytes());
+      case TABLE -> TableCommand.read(in);
       default -> throw in.unknown("command " + tag);
     };
   }

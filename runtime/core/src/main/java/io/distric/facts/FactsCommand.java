@@ -4,7 +4,8 @@ import java.util.List;
 
 /** A command of the log {@code facts}. An entry has one or more. */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public sealed interface FactsCommand {
+public sealed interface FactsCommand
+    permits FactsCommand.Maintain, FactsCommand.Count, FactsCommand.Keep, TableCommand {
 
   /**
    * The regular command of the leader: sets the limits, and frees expired data. Only this command

@@ -12,6 +12,7 @@ package io.distric.facts;
  * @param idBytes memory of the ids of counted messages
  * @param droppedIds ids of clients that were forgotten early because their memory was full
  * @param keptBytes memory of kept messages
+ * @param tableBytes memory of live tables and their loads
  */
 public record FactsGauges(
     long index,
@@ -23,4 +24,5 @@ public record FactsGauges(
     long evictedAt,
     long idBytes,
     long droppedIds,
-    long keptBytes) {}
+    long keptBytes,
+    long tableBytes) {}

@@ -15,6 +15,7 @@ import java.util.stream.LongStream;
  * @param latenessMillis how long a key stays after the end of its window, for late messages
  * @param idMillis how long an id is remembered
  * @param keptMillis how long a message is kept
+ * @param tableBytes memory for the rows of live tables
  */
 public record FactsLimits(
     long windowBytes,
@@ -22,10 +23,11 @@ public record FactsLimits(
     long keptBytes,
     long latenessMillis,
     long idMillis,
-    long keptMillis) {
+    long keptMillis,
+    long tableBytes) {
 
   /** The limits before the first leader has set its own. */
-  static final FactsLimits NONE = new FactsLimits(0, 0, 0, 0, 0, 0);
+  static final FactsLimits NONE = new FactsLimits(0, 0, 0, 0, 0, 0, 0);
 
   /** Covers the wait for a leader, and the difference between the clocks of coordinators. */
   private static final Duration DELAY_MAX = Duration.ofMinutes(2);
@@ -39,16 +41,17 @@ public record FactsLimits(
         config.journal().messages() ? config.facts().keptBytesMax().bytes() : 0,
         late.plus(DELAY_MAX).toMillis(),
         config.coordinate().dedupWindow().toMillis(),
-        config.journal().retention().toMillis());
+        config.journal().retention().toMillis(),
+        config.facts().tableBytesMax().bytes());
   }
 
   void write(WireWriter out) {
-    LongStream.of(windowBytes, idBytes, keptBytes, latenessMillis, idMillis, keptMillis)
+    LongStream.of(windowBytes, idBytes, keptBytes, latenessMillis, idMillis, keptMillis, tableBytes)
         .forEach(out::varint);
   }
 
   static FactsLimits read(WireReader in) {
     return new FactsLimits(
-        in.varint(), in.varint(), in.varint(), in.varint(), in.varint(), in.varint());
+        in.varint(), in.varint(), in.varint(), in.varint(), in.varint(), in.varint(), in.varint());
   }
 }

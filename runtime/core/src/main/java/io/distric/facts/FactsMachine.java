@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * The state machine of the log {@code facts}. Thread-safe: a reader waits while an entry is
- * applied, except for {@link #gauges} and {@link #secret}.
+ * applied, except for {@link #gauges}, {@link #tables} and {@link #secret}.
  */
 public final class FactsMachine implements LogMachine {
 
@@ -19,6 +19,10 @@ public final class FactsMachine implements LogMachine {
   private FactsState state = new FactsState();
   private volatile FactsGauges gauges = state.gauges(0);
   private volatile byte[] secret = {};
+  private volatile LiveTables tables = LiveTables.EMPTY;
+
+  /** The index of the entry after which {@link #tables} were taken. */
+  private long tablesIndex;
 
   /**
    * The result of an entry.
@@ -61,6 +65,11 @@ public final class FactsMachine implements LogMachine {
     state = next;
     secret = next.secret();
     gauges = next.gauges(index);
+    // While the log is opened again, rules must not see earlier rows, or none.
+    if (index >= tablesIndex) {
+      tablesIndex = index;
+      tables = next.tables.tables();
+    }
   }
 
   @Override
@@ -71,6 +80,11 @@ public final class FactsMachine implements LogMachine {
   @Override
   public boolean followersWait() {
     return true;
+  }
+
+  /** The latest rows that this replica has had. */
+  public LiveTables tables() {
+    return tables;
   }
 
   public FactsGauges gauges() {

@@ -9,6 +9,22 @@ public sealed interface FactsOutcome {
   record Done() implements FactsOutcome {}
 
   /**
+   * A {@link TableCommand} was applied.
+   *
+   * @param rows the number of rows in the table, or in the load
+   */
+  record Rows(int rows) implements FactsOutcome {}
+
+  /** Rows were refused, because they exceed {@link FactsLimits#tableBytes}. */
+  record TablesFull() implements FactsOutcome {}
+
+  /** A load was not finished, because it has another number of rows than expected. */
+  record LoadDiffers(int rows) implements FactsOutcome {}
+
+  /** A command was refused, because its load is finished. */
+  record LoadFinished() implements FactsOutcome {}
+
+  /**
    * The result of {@link FactsCommand.Maintain}.
    *
    * @param complete false if more data has expired than one command frees

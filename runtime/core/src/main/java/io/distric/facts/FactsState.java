@@ -22,11 +22,13 @@ final class FactsState {
   private static final int SETTINGS = 1;
   private static final int WINDOWS = 2;
   private static final int KEPT = 3;
+  private static final int TABLES = 4;
   private static final int BUFFER_BYTES = 1 << 16;
   private static final FactsOutcome DONE = new FactsOutcome.Done();
 
   final Windows windows = new Windows();
   final KeptStore kept = new KeptStore();
+  final TableStore tables = new TableStore();
   private byte[] secret = {};
   private FactsLimits limits = FactsLimits.NONE;
 
@@ -39,6 +41,7 @@ final class FactsState {
     return switch (command) {
       case FactsCommand.Maintain maintain -> maintain(maintain);
       case FactsCommand.Count count -> windows.apply(count, limits);
+      case TableCommand change -> tables.apply(change, limits.tableBytes());
       case FactsCommand.Keep keep -> {
         kept.apply(keep, windows.sequence(), limits);
         yield DONE;
@@ -49,6 +52,7 @@ final class FactsState {
   private FactsOutcome maintain(FactsCommand.Maintain maintain) {
     secret = secret.length == 0 ? maintain.secret() : secret;
     limits = maintain.limits();
+    tables.maintain(maintain.now());
     kept.drop(limits.keptBytes(), maintain.now() - limits.keptMillis());
     return new FactsOutcome.Maintained(windows.apply(maintain));
   }
@@ -60,7 +64,7 @@ final class FactsState {
         ((windows.hash() * 31 + windows.state().checksum()) * 31 + idBytes) * 31 + kept.bytes();
     return new FactsGauges(
         index,
-        hash,
+        hash * 31 + tables.checksum(),
         limits,
         windows.state().keys(),
         windowBytes,
@@ -68,7 +72,8 @@ final class FactsState {
         windows.evictedAt(),
         idBytes,
         windows.ids().dropped(),
-        kept.bytes());
+        kept.bytes(),
+        tables.bytes());
   }
 
   LogMachine.Snapshot copy() {
@@ -76,6 +81,7 @@ final class FactsState {
     sections.put(SETTINGS, copySettings());
     sections.put(WINDOWS, windows.copy());
     sections.put(KEPT, kept.copy());
+    sections.put(TABLES, tables.copy());
     return stream -> {
       BufferedOutputStream out = new BufferedOutputStream(stream, BUFFER_BYTES);
       for (Map.Entry<Integer, LogMachine.Snapshot> section : sections.entrySet()) {
@@ -105,6 +111,7 @@ final class FactsState {
         case SETTINGS -> state.restoreSettings(new WireReader(in.readNBytes(in.readInt())));
         case WINDOWS -> state.windows.restore(in);
         case KEPT -> state.kept.restore(in);
+        case TABLES -> state.tables.restore(in);
         default ->
             throw new IOException(
                 "the snapshot of replicated log 'facts' has the unknown section "

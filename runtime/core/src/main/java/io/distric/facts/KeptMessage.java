@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An evaluated message that used a window or got a reply.
+ * An evaluated message that used a window or a live row, or got a reply.
  *
  * @param sequence see {@link WindowValues#sequence}
  * @param type declared type of the message, or null
@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param changes the fields that the rules have changed
  * @param windows the values of the windows that the rules saw
  * @param reply the reply as a JSON object; null if the message got none
+ * @param rows the rows of live tables that the rules found, see {@link UsedRows}
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record KeptMessage(
@@ -35,7 +36,8 @@ public record KeptMessage(
     byte[] payload,
     FieldChanges changes,
     Value.Fields windows,
-    byte @Nullable [] reply) {
+    byte @Nullable [] reply,
+    Value.Fields rows) {
 
   /** Appends the message with its length. A search reads only the first fields. */
   public void write(WireWriter out) {
@@ -54,6 +56,7 @@ public record KeptMessage(
     write(out, changes.lost());
     out.bytes(ValueBytes.write(windows));
     out.bytesOrNull(reply);
+    out.bytes(ValueBytes.write(rows));
     out.patchI32(start, out.size() - start - Integer.BYTES);
   }
 
@@ -76,6 +79,7 @@ public record KeptMessage(
         in.bytes(),
         new FieldChanges(in.list(1, in::text), in.list(1, in::text)),
         (Value.Fields) ValueBytes.read(in.bytes()),
-        in.bytesOrNull());
+        in.bytesOrNull(),
+        (Value.Fields) ValueBytes.read(in.bytes()));
   }
 }

@@ -54,6 +54,12 @@ public final class Metrics {
   /** Counter: matches of rules. */
   public static final String RULE_MATCHES = "distric.rule.matches";
 
+  /** Gauge: memory of live tables and their loads. */
+  public static final String TABLE_BYTES = "distric.table.bytes";
+
+  /** Gauge: limit for the memory of live tables; 0 until the cluster uses them. */
+  public static final String TABLE_BYTES_LIMIT = "distric.table.limit.bytes";
+
   /** Gauge: keys in all time windows. */
   public static final String WINDOW_KEYS = "distric.window.keys";
 

@@ -33,7 +33,7 @@ final class FactsMachineTest {
   private static final long NOW = 500_000 * HOUR;
   private static final byte[] SECRET = {1, 2, 3};
   private static final FactsLimits LIMITS =
-      new FactsLimits(20_000, 20_000, 2000, 0, 24 * HOUR, 48 * HOUR);
+      new FactsLimits(20_000, 20_000, 2000, 0, 24 * HOUR, 48 * HOUR, 20_000);
   private static final WindowCodec CARDS = window(1);
   private static final WindowCodec USERS = window(2);
 
@@ -255,7 +255,8 @@ final class FactsMachineTest {
         new byte[] {'{', '}'},
         FieldChanges.NONE,
         Facts.NONE.windows(),
-        null);
+        null,
+        UsedRows.NONE);
   }
 
   private static WindowedMessage message(

@@ -12,7 +12,6 @@ import io.distric.dsl.explain.ExplanationJson;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.window.Facts;
-import io.distric.dsl.window.LiveRows;
 import io.distric.facts.KeptMessage;
 import io.distric.protocol.Refusals;
 import io.distric.storage.HistoryStore;
@@ -146,7 +145,7 @@ public final class MessageRoutes implements Routes {
     Event.KeptMessage kept = Objects.requireNonNull(accepted.message(), "history keeps messages");
     try {
       Optional<KeptMessage> decision = decision(accepted);
-      Optional<Facts> used = decision.map(it -> new Facts(it.windows(), LiveRows.NONE));
+      Optional<Facts> used = decision.map(facts::used);
       Explained explained = explainer.explain(accepted, kept, used, rule);
       if (explained.rules().isEmpty() && rule.isPresent()) {
         throw new RefusedException(
@@ -203,7 +202,7 @@ public final class MessageRoutes implements Routes {
         config.ingest().journal().equals("all")
             ? ""
             : ", or it had no effect (see ingest.journal, ingest.unmatchedBytesMax and"
-                  + " facts.keptBytesMax)";
+                + " facts.keptBytesMax)";
     return ProblemCode.MESSAGE_NOT_KEPT.problem(
         ("message '%s' is not stored: it was not accepted, or it was deleted (see journal.retention"
                 + " and journal.retentionBytes)%s")

@@ -33,6 +33,7 @@ import io.distric.verticle.cli.doctor.DoctorCommand;
 import io.distric.verticle.cli.evaluate.BenchCommand;
 import io.distric.verticle.cli.evaluate.EvalCommand;
 import io.distric.verticle.cli.evaluate.ExplainCommand;
+import io.distric.verticle.cli.evaluate.TableCommand;
 import io.distric.verticle.cli.load.EchoCommand;
 import io.distric.verticle.cli.load.LoadCommand;
 import io.distric.verticle.cli.local.LocalClusterCommand;
@@ -82,6 +83,7 @@ enum CommandName {
   APPROVAL("Catalog", "let a second person approve each change", ApprovalCommand::new),
   EMERGENCY("Catalog", "disable rules or roll back without approval", EmergencyCommand::new),
   MESSAGE("Messages", "send messages and print events", MessageCommand::new),
+  TABLE("Messages", "read and change the rows of live tables", TableCommand::new),
   WINDOW("Messages", "show the values of a time window", WindowCommand::new),
   SOURCE("Messages", "show sources such as Kafka, and refused records", SourceCommand::new),
   WORKFLOW("Work", "start, show and watch workflows", WorkflowCommand::new),

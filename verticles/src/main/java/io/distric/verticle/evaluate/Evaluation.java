@@ -13,12 +13,16 @@ import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.command.Command;
 import io.distric.command.TaggedFields;
 import io.distric.config.IngestConfig;
+import io.distric.dsl.ast.Table;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
+import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
 import io.distric.dsl.window.LiveRows;
+import io.distric.dsl.window.RecordedRows;
 import io.distric.facts.KeptMessage;
+import io.distric.facts.UsedRows;
 import io.distric.message.JsonHash;
 import io.distric.message.MessageIds;
 import io.distric.message.PartitionSlots;
@@ -34,7 +38,9 @@ import io.opentelemetry.api.trace.SpanKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +66,9 @@ final class Evaluation {
   private final JsonHash hash = new JsonHash();
   private final MessageReader reader;
   private final FactsSender sender;
+
+  /** The key columns of each live table. */
+  private final Map<String, List<String>> liveKeys;
 
   /** The values of windows for the current batch; null if the rules have no windows. */
   private @Nullable BatchFacts facts;
@@ -96,6 +105,10 @@ final class Evaluation {
     this.sender = sender;
     this.catalog = catalog;
     this.settings = settings;
+    this.liveKeys =
+        catalog.model().tables().stream()
+            .filter(Table::live)
+            .collect(Collectors.toMap(Table::name, Table::keys));
     this.ids = ids;
     this.view = catalog.matcher().newView(previous == null ? null : previous.view);
     this.matches = catalog.matcher().newMatches();
@@ -295,9 +308,11 @@ final class Evaluation {
   }
 
   private void match(InboundMessage sent, InboundMessage message, long now) {
-    Facts used = known == null ? Facts.NONE : new Facts(known.windows(), LiveRows.NONE);
-    if (known != null) {
-      view.setFacts(used);
+    RecordedRows rows =
+        liveKeys.isEmpty() ? null : new RecordedRows(sender.machine().tables().at(now));
+    Value.Fields windows = known == null ? Facts.NONE.windows() : known.windows();
+    if (known != null || rows != null) {
+      view.setFacts(new Facts(windows, rows == null ? LiveRows.NONE : rows));
     }
     catalog.matcher().match(view, matches);
     if (settings.strict() && !view.violations().isEmpty()) {
@@ -315,10 +330,8 @@ final class Evaluation {
     }
     String sentId = sentId(message, view);
     String id = id(sentId);
-    byte[] reply = matches.reply();
-    if (sender.keeps()
-        && (reply != null || (known != null && !known.request.accesses().isEmpty()))) {
-      sender.keep(forReplay(message, id, now, used, reply));
+    if (sender.keeps()) {
+      keepForReplay(message, id, now, windows, rows);
     }
     if (hasEffect(matches)
         || settings.keepAll()
@@ -359,21 +372,37 @@ final class Evaluation {
     return matches.runs() > 0 || matches.emits() > 0 || !matches.signals().isEmpty();
   }
 
-  private KeptMessage forReplay(
-      InboundMessage message, String id, long now, Facts used, byte @Nullable [] reply) {
-    return new KeptMessage(
-        known == null ? 0 : known.sequence(),
-        id,
-        message.client(),
-        message.type(),
-        now,
-        known == null ? now : known.windowed.time(),
-        catalog.version(),
-        results.ruleIds(),
-        results.payload(message),
-        results.changes(message),
-        used.windows(),
-        reply);
+  /** Keeps a message that got a reply, or for which rules used a window or found a live row. */
+  private void keepForReplay(
+      InboundMessage message,
+      String id,
+      long now,
+      Value.Fields windows,
+      @Nullable RecordedRows rows) {
+    byte[] reply = matches.reply();
+    Value.Fields found =
+        rows == null
+            ? UsedRows.NONE
+            : UsedRows.of(rows.reads(), liveKeys, sender.machine().secret());
+    boolean counted = known != null && !known.request.accesses().isEmpty();
+    if (reply == null && !counted && found.fields().isEmpty()) {
+      return;
+    }
+    sender.keep(
+        new KeptMessage(
+            known == null ? 0 : known.sequence(),
+            id,
+            message.client(),
+            message.type(),
+            now,
+            known == null ? now : known.windowed.time(),
+            catalog.version(),
+            results.ruleIds(),
+            results.payload(message),
+            results.changes(message),
+            windows,
+            reply,
+            found));
   }
 
   private void start(InboundMessage message, String workflow, long now) {

@@ -7,6 +7,7 @@ import io.distric.facts.FactsCodec;
 import io.distric.facts.FactsCommand;
 import io.distric.facts.FactsLimits;
 import io.distric.facts.FactsLog;
+import io.distric.facts.FactsMachine;
 import io.distric.facts.FactsOutcome;
 import io.distric.facts.KeptMessage;
 import io.distric.facts.WindowValues;
@@ -77,6 +78,11 @@ final class FactsSender {
   /** Adds a message to the next entry. {@link #send} must follow. */
   void count(MessageFacts message) {
     waiting.add(message);
+  }
+
+  /** The state of the log on this node. */
+  FactsMachine machine() {
+    return log.machine();
   }
 
   /** Whether the configuration allows {@link #keep}. */

@@ -10,7 +10,6 @@ import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.match.WindowRequest;
 import io.distric.dsl.window.Facts;
-import io.distric.dsl.window.LiveRows;
 import io.distric.dsl.window.WindowHasher;
 import io.distric.dsl.window.WindowState;
 import io.distric.facts.WindowValues;
@@ -177,7 +176,10 @@ final class WindowInputs {
       return false;
     }
     matches = matches == null ? catalog.matcher().newMatches() : matches;
-    view.setFacts(new Facts(facts.request.values(values.results()), LiveRows.NONE));
+    view.setFacts(
+        new Facts(
+            facts.request.values(values.results()),
+            parts.access().log().machine().tables().at(facts.windowed.receivedAt())));
     catalog.matcher().match(view, matches);
     return settings.keepAll() || Evaluation.hasEffect(matches);
   }

@@ -29,7 +29,10 @@ final class WindowStage {
   private static final Problem NOT_CREATED =
       FactsLog.unreachable(
           "the cluster has not created it yet, which needs a majority of the coordinators");
-  private static final long CREATION_POLL_MILLIS = 10;
+  private static final Problem NO_LEADER =
+      FactsLog.unreachable(
+          "no leader has confirmed that this node has the current rows of live tables");
+  private static final long POLL_MILLIS = 2;
 
   /** Check the time after this many messages. */
   private static final int CLOCK_EVERY = 16;
@@ -40,7 +43,11 @@ final class WindowStage {
   private final Deque<Job> preparing = new ArrayDeque<>();
   private final Deque<Job> sent = new ArrayDeque<>();
   private @Nullable WindowInputs inputs;
+  private final TableFreshness tables;
   private boolean running;
+
+  /** Whether the first batch waits for the log. */
+  private boolean waits;
 
   /**
    * The parts of a stage that do not depend on the rules.
@@ -79,14 +86,23 @@ final class WindowStage {
     this.context = context;
     this.parts = parts;
     this.sender = sender;
+    this.tables = new TableFreshness(parts.access().log());
     sender.onAnswers(this::release);
   }
 
   /**
-   * Whether a batch has to pass this stage: the rules have windows, or it would overtake others.
+   * Whether a batch has to pass this stage: the rules have windows, this node may lack changes of
+   * their live tables, or it would overtake others.
    */
   boolean takes(ActiveCatalog catalog) {
-    return !catalog.matcher().windows().isEmpty() || !preparing.isEmpty() || !sent.isEmpty();
+    return !catalog.matcher().windows().isEmpty()
+        || !preparing.isEmpty()
+        || !sent.isEmpty()
+        || lacksRows(catalog);
+  }
+
+  private boolean lacksRows(ActiveCatalog catalog) {
+    return !catalog.matcher().windows().liveTables().isEmpty() && !tables.isCurrent();
   }
 
   /**
@@ -111,8 +127,8 @@ final class WindowStage {
     }
     if (preparing.isEmpty()) {
       running = false;
-    } else if (parts.access().log().machine().secret().length == 0) {
-      context.owner().setTimer(CREATION_POLL_MILLIS, _ -> run());
+    } else if (waits) {
+      context.owner().setTimer(POLL_MILLIS, _ -> run());
     } else {
       context.runOnContext(_ -> run());
     }
@@ -122,13 +138,18 @@ final class WindowStage {
 
   /** Prepares messages until the time is over. Returns whether the batch is done. */
   private boolean advance(Job job, long end) {
+    waits = job.position == 0 && lacksRows(job.facts.catalog);
+    if (waits) {
+      return refuseIfLate(job, NO_LEADER);
+    }
     if (job.facts.catalog.matcher().windows().isEmpty()) {
       return true;
     }
     List<InboundMessage> messages = job.batch.messages();
     byte[] secret = parts.access().log().machine().secret();
-    if (secret.length == 0) {
-      return refuseIfLate(job);
+    waits = secret.length == 0;
+    if (waits) {
+      return refuseIfLate(job, NOT_CREATED);
     }
     if (inputs == null || !inputs.uses(job.facts.catalog)) {
       inputs = new WindowInputs(job.facts.catalog, parts, secret, inputs);
@@ -142,15 +163,15 @@ final class WindowStage {
     return job.position == messages.size();
   }
 
-  /** Waits for the key of the hashes, which the first leader of the log sets. */
-  private boolean refuseIfLate(Job job) {
+  /** Waits for the log until the time of a batch is over. */
+  private boolean refuseIfLate(Job job, Problem problem) {
     if (System.nanoTime() - job.deadline < 0) {
       return false;
     }
     job.batch.messages().stream()
         .skip(job.position)
         .filter(message -> message.workflow() == null)
-        .forEach(message -> job.facts.refuse(message, NOT_CREATED));
+        .forEach(message -> job.facts.refuse(message, problem));
     return true;
   }
 

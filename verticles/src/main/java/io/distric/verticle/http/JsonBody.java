@@ -40,6 +40,11 @@ public record JsonBody(Value.Fields fields) {
    */
   public static void read(
       Call call, int bytesMax, Set<String> known, BlockingReads threads, Action action) {
+    readAny(call, bytesMax, threads, body -> action.run(body.withOnly(known)));
+  }
+
+  /** Does the same for an object with any keys. */
+  public static void readAny(Call call, int bytesMax, BlockingReads threads, Action action) {
     HttpServerRequest request = call.request();
     BodyPieces bytes = new BodyPieces(bytesMax);
     request.handler(
@@ -49,10 +54,10 @@ public record JsonBody(Value.Fields fields) {
             bytes.add(chunk);
           }
         });
-    request.endHandler(end -> threads.json(call, () -> action.run(parse(bytes, bytesMax, known))));
+    request.endHandler(end -> threads.json(call, () -> action.run(parse(bytes, bytesMax))));
   }
 
-  private static JsonBody parse(BodyPieces bytes, int bytesMax, Set<String> known) {
+  private static JsonBody parse(BodyPieces bytes, int bytesMax) {
     if (bytes.size() > bytesMax) {
       throw new RefusedException(
           ProblemCode.BODY_TOO_LARGE.problem("the body has more than " + bytesMax + " bytes"));
@@ -61,18 +66,22 @@ public record JsonBody(Value.Fields fields) {
       if (!(Json.parse(bytes.join()) instanceof Value.Fields object)) {
         throw RefusedException.badParameter("the body must be a JSON object", "");
       }
-      for (String key : object.fields().keySet()) {
-        if (!known.contains(key)) {
-          throw RefusedException.badParameter(
-              "unknown key '" + key + "'; " + Suggestion.hint(key, known), key);
-        }
-      }
       return new JsonBody(object);
     } catch (MalformedJson e) {
       throw new RefusedException(
           ProblemCode.MALFORMED_JSON.problem(
               "the body is not valid JSON: " + e.getMessage() + ", at byte " + e.position()));
     }
+  }
+
+  private JsonBody withOnly(Set<String> known) {
+    for (String key : fields.fields().keySet()) {
+      if (!known.contains(key)) {
+        throw RefusedException.badParameter(
+            "unknown key '" + key + "'; " + Suggestion.hint(key, known), key);
+      }
+    }
+    return this;
   }
 
   /** Returns a text that must exist. */

@@ -126,7 +126,8 @@ final class Explanations {
             ? Arrays.copyOf(read.bytes(), read.length())
             : context.addTo(read.bytes(), 0, read.length());
     Facts seen = Facts.NONE;
-    if (!catalog.matcher().windows().isEmpty()) {
+    if (!catalog.matcher().windows().isEmpty()
+        || !catalog.matcher().windows().liveTables().isEmpty()) {
       MessageView view = catalog.matcher().newView();
       view.readData(json, 0, json.length, now, read.type());
       seen = facts.received(catalog.matcher(), view, client, id, now);

@@ -34,6 +34,7 @@ import io.distric.verticle.admin.OperatorRoutes;
 import io.distric.verticle.admin.ReleaseRoute;
 import io.distric.verticle.admin.SecretRoute;
 import io.distric.verticle.admin.SignalRoutes;
+import io.distric.verticle.admin.TableRoutes;
 import io.distric.verticle.admin.TaskLimitRoutes;
 import io.distric.verticle.admin.WebhookRoutes;
 import io.distric.verticle.admin.WindowRoutes;
@@ -64,6 +65,7 @@ import io.distric.verticle.service.Instances;
 import io.distric.verticle.service.Limits;
 import io.distric.verticle.service.PartitionGateway;
 import io.distric.verticle.service.Signals;
+import io.distric.verticle.service.Tables;
 import io.distric.verticle.service.Webhooks;
 import io.distric.verticle.service.WorkflowMoves;
 import io.distric.verticle.stream.EventStreams;
@@ -97,6 +99,7 @@ record ClientServers(
     Partitions partitions,
     PartitionGateway gateway,
     FactsLog facts,
+    Tables tables,
     CatalogService catalog,
     TaskRegistry tasks,
     UnmatchedMessages unmatched,
@@ -240,6 +243,7 @@ record ClientServers(
         new SecretRoute(
             identity.nodeId(), tasks.secrets(), () -> catalog.reference().get().model(), workers),
         new CatalogRoutes(catalog, new FactsReads(facts), config, registry),
+        new TableRoutes(tables, reads),
         new WindowRoutes(new FactsReads(facts), catalog.reference(), reads),
         new MessageRoutes(
             gateway, partitions.history(), unmatched, new FactsReads(facts), explainer, config),

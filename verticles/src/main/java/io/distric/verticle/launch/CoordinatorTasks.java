@@ -8,9 +8,12 @@ import io.distric.verticle.ingest.MessageSendTask;
 import io.distric.verticle.ingest.SourceIngest;
 import io.distric.verticle.process.EventLoops;
 import io.distric.verticle.process.OpenResources;
+import io.distric.verticle.service.TableTask;
+import io.distric.verticle.service.Tables;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Starts the task types that a coordinator runs itself, because they change the cluster. */
@@ -21,11 +24,12 @@ record CoordinatorTasks(
     MeterRegistry registry,
     Tracing tracing) {
 
-  void start(String node) throws IOException, InterruptedException {
+  void start(String node, Tables tables) throws IOException, InterruptedException {
     SourceIngest ingest =
         new SourceIngest(config, "workflows", MessageSendTask.CLIENT, true, registry);
     resources.add("ingest of workflows", loops.deploy(ingest));
-    List<HideableTask> tasks = List.of(new MessageSendTask(ingest));
+    List<HideableTask> tasks = new ArrayList<>(TableTask.all(tables));
+    tasks.add(new MessageSendTask(ingest));
     resources.add(
         "tasks of the coordinator",
         loops.deploy(

@@ -51,6 +51,7 @@ import io.distric.verticle.service.FactsCreation;
 import io.distric.verticle.service.FactsUpkeep;
 import io.distric.verticle.service.PartitionGateway;
 import io.distric.verticle.service.PartitionLog;
+import io.distric.verticle.service.Tables;
 import io.distric.workflow.PartitionEngine;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -220,7 +221,6 @@ public final class Node implements RunningNode {
     // The node may have joined another cluster when its logs were opened.
     identity = folder.identity();
     partitions.openDatabase(folder, config, health, registry);
-    resources.add("meters", JvmMeters.bind(registry));
     PartitionGateway gateway = gateway(partitions, replicas);
     table = new ClusterTable(partitions, replicas, gateway);
     ClusterUpgrade upgrade = cluster.upgrade(replicas, partitions);
@@ -245,6 +245,7 @@ public final class Node implements RunningNode {
             partitions,
             gateway,
             facts,
+            new Tables(facts, catalog.reference(), disk),
             catalog,
             tasks,
             unmatched,
@@ -320,6 +321,7 @@ public final class Node implements RunningNode {
 
   /** Reports faults of the logs and event loops. */
   private void watch(Replicas replicas) {
+    resources.add("meters", JvmMeters.bind(registry));
     replicas.groups().forEach(group -> GroupHealth.register(group, health));
     NodeWatch watch = new NodeWatch(replicas, loops.watch(), this::giveUp);
     watch.start(health, registry);
@@ -409,7 +411,8 @@ public final class Node implements RunningNode {
       cluster.addPartition(coordinator::pausedWorkers);
       health.register("partition-" + p, () -> GroupHealth.of(coordinator));
     }
-    new CoordinatorTasks(config, loops, resources, registry, tracing).start(identity.nodeId());
+    new CoordinatorTasks(config, loops, resources, registry, tracing)
+        .start(identity.nodeId(), new Tables(facts, catalog.reference(), disk));
     if (config.execute().capacity() > 0) {
       ExecuteVerticle worker =
           new ExecuteVerticle(

@@ -63,6 +63,8 @@ final class NodeFacts implements AutoCloseable {
     registry.gauge(Metrics.WINDOW_BYTES, machine, it -> it.gauges().windowBytes());
     registry.gauge(Metrics.WINDOW_BYTES_LIMIT, machine, it -> it.gauges().limits().windowBytes());
     registry.gauge(Metrics.WINDOW_ID_BYTES, machine, it -> it.gauges().idBytes());
+    registry.gauge(Metrics.TABLE_BYTES, machine, it -> it.gauges().tableBytes());
+    registry.gauge(Metrics.TABLE_BYTES_LIMIT, machine, it -> it.gauges().limits().tableBytes());
     registry.gauge(Metrics.KEPT_BYTES, machine, it -> it.gauges().keptBytes());
     FunctionCounter.builder(Metrics.WINDOW_EVICTED, machine, it -> it.gauges().evictedKeys())
         .register(registry);

@@ -9,12 +9,12 @@ import io.distric.dsl.match.WindowRequest;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
-import io.distric.dsl.window.LiveRows;
 import io.distric.dsl.window.WindowHasher;
 import io.distric.dsl.window.WindowShape;
 import io.distric.facts.FactsLog;
 import io.distric.facts.KeptMessage;
 import io.distric.facts.KeptMessages;
+import io.distric.facts.UsedRows;
 import io.distric.facts.WindowedMessage;
 import io.distric.verticle.FailureText;
 import io.distric.verticle.RefusedException;
@@ -47,7 +47,7 @@ public final class FactsReads {
    * @param view has read the message, and has not matched it
    */
   public Facts preview(Matcher matcher, MessageView view, long time) {
-    if (matcher.windows().isEmpty()) {
+    if (matcher.windows().isEmpty() && matcher.windows().liveTables().isEmpty()) {
       return Facts.NONE;
     }
     catchUp();
@@ -61,7 +61,12 @@ public final class FactsReads {
    */
   public Facts received(Matcher matcher, MessageView view, String client, String id, long time) {
     WindowRequest request = matcher.windows().request(view, hasher());
-    return new Facts(values(request, client, id, time), LiveRows.NONE);
+    return new Facts(values(request, client, id, time), log.machine().tables().at(time));
+  }
+
+  /** Returns the facts that rules saw for a kept message. */
+  public Facts used(KeptMessage message) {
+    return new Facts(message.windows(), UsedRows.lookup(message.rows(), log.machine().secret()));
   }
 
   /** Returns the values of a key of a window at a time. */
@@ -132,7 +137,7 @@ public final class FactsReads {
   }
 
   /** Without the log, nothing was counted yet. */
-  private void catchUp() {
+  void catchUp() {
     try {
       if (log.exists()) {
         log.catchUp().join();

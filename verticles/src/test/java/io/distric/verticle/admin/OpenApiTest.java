@@ -27,6 +27,7 @@ import io.distric.verticle.http.RequestGate;
 import io.distric.verticle.http.Routes;
 import io.distric.verticle.service.FactsReads;
 import io.distric.verticle.service.PartitionGateway;
+import io.distric.verticle.service.Tables;
 import io.distric.verticle.service.Webhooks;
 import io.distric.verticle.stream.TicketRoute;
 import io.vertx.core.Vertx;
@@ -244,6 +245,9 @@ final class OpenApiTest {
         new Tickets("", tester, () -> AccessState.EMPTY, () -> true, InstantSource.system());
     return List.of(
         new CatalogRoutes(catalog.service, facts, config, catalog.meters),
+        new TableRoutes(
+            new Tables(FactsLog.absent(), catalog.service.reference(), () -> false),
+            new BlockingReads(1)),
         new WindowRoutes(facts, catalog.service.reference(), new BlockingReads(1)),
         new MessageRoutes(
             gateway,

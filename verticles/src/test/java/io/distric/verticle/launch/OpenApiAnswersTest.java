@@ -41,6 +41,8 @@ final class OpenApiAnswersTest {
       workflows:
         - {id: greet, tasks: [{id: look, task: core.echo, params: {a: 1}}]}
         - {id: fail, tasks: [{id: fail, task: core.fail, params: {code: no_luck}}]}
+      tables:
+        - {name: blocked, key: card, live: true}
       windows:
         - {name: per_kind, key: kind, over: 1h}
       schedules:
@@ -61,6 +63,14 @@ final class OpenApiAnswersTest {
       200 GET /api/v1/messages/m1/explain
       200 GET /api/v1/windows/per_kind?key=a
       404 GET /api/v1/windows/none?key=a
+      200 PUT /api/v1/tables/blocked/rows/4111?ttl=1h {"reason": "stolen"}
+      200 GET /api/v1/tables/blocked/rows/4111
+      200 GET /api/v1/tables/blocked/rows
+      200 GET /api/v1/tables
+      200 DELETE /api/v1/tables/blocked/rows/4111
+      200 POST /api/v1/tables/blocked/loads/a {"rows": [{"card": "1"}]}
+      200 POST /api/v1/tables/blocked/loads/a/finish?rows=1
+      200 DELETE /api/v1/tables/blocked/rows
       200 GET /api/v1/dead-letters
       200 GET /api/v1/dead-letters/instances
       200 POST /api/v1/dead-letters/retry {"instances": ["FAILED"]}

@@ -141,6 +141,11 @@ public final class Client {
     return new Access(transport);
   }
 
+  /** Returns the calls for live tables. */
+  public Tables tables() {
+    return new Tables(transport);
+  }
+
   /** Returns the calls for webhooks. */
   public Webhooks webhooks() {
     return new Webhooks(transport);

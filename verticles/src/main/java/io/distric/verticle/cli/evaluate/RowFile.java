@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.evaluate;
 
+import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.check.Checker;
@@ -11,6 +12,7 @@ import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.SourceText;
+import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.source.TextFiles;
 import io.distric.dsl.value.Json;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Reads the rows of a live table from a file, as a map from keys to rows. */
 final class RowFile {
@@ -47,13 +50,26 @@ final class RowFile {
                       ? "the rules declare none"
                       : Suggestion.hint(name, live.stream().map(Table::name).toList())));
     }
+    return read(name, table.get().keys(), file, _ -> {});
+  }
+
+  /**
+   * Reads a file for a table with key columns.
+   *
+   * @param warnings gets a line for each kind of cell that is probably misread
+   */
+  static Value.Fields read(String name, List<String> keys, Path file, Consumer<String> warnings)
+      throws IOException {
+    Table table =
+        new Table(name, Optional.empty(), keys, true, List.of(), Comments.NONE, Span.NONE);
     return file.toString().toLowerCase(Locale.ROOT).endsWith(".csv")
-        ? csv(table.get(), file)
-        : jsonLines(table.get(), file);
+        ? csv(table, file, warnings)
+        : jsonLines(table, file);
   }
 
   /** Reads the file as that of a table in the catalog, so that cells have the same meaning. */
-  private static Value csv(Table live, Path file) throws IOException {
+  private static Value.Fields csv(Table live, Path file, Consumer<String> warnings)
+      throws IOException {
     String name = String.valueOf(file.getFileName());
     Table table =
         new Table(
@@ -76,10 +92,12 @@ final class RowFile {
         throw new IOException(file + ": " + found.message() + "; " + found.hint());
       }
     }
+    read.diagnostics()
+        .forEach(it -> warnings.accept("warning: " + it.message() + "; " + it.hint()));
     return TableRows.of(filled.getFirst());
   }
 
-  private static Value jsonLines(Table table, Path file) throws IOException {
+  private static Value.Fields jsonLines(Table table, Path file) throws IOException {
     LinkedHashMap<String, Value> rows = new LinkedHashMap<>();
     try (InputStream in = Files.newInputStream(file)) {
       MessageLines lines = new MessageLines(in);

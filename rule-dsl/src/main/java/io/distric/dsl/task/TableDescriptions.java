@@ -1,0 +1,29 @@
+package io.distric.dsl.task;
+
+import static io.distric.dsl.task.TaskDescription.Origin.COORDINATOR;
+import static io.distric.dsl.task.TaskDescription.Shape.ANY;
+import static io.distric.dsl.task.TaskDescription.Shape.MAP;
+import static io.distric.dsl.task.TaskDescription.Shape.TEXT;
+
+import java.util.List;
+
+/** Describes the tasks that change live tables. */
+final class TableDescriptions {
+
+  private static final String KEY = "a text or a number; a list of them for several key columns";
+
+  private TableDescriptions() {}
+
+  static List<TaskDescription> all() {
+    return List.of(
+        TaskDescription.of("table.put", COORDINATOR, "Adds or replaces a row of a live table.")
+            .required("table", TEXT, "name of the table")
+            .required("key", ANY, KEY)
+            .optional("row", MAP, "none", "the other cells of the row")
+            .optional("ttl", ANY, "none", "the row expires after this time, such as `30d`"),
+        TaskDescription.of(
+                "table.delete", COORDINATOR, "Deletes a row of a live table, if it exists.")
+            .required("table", TEXT, "name of the table")
+            .required("key", ANY, KEY));
+  }
+}

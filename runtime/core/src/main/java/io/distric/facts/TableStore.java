@@ -1,0 +1,210 @@
+package io.distric.facts;
+
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import io.distric.facts.TableCommand.Delete;
+import io.distric.facts.TableCommand.FinishLoad;
+import io.distric.facts.TableCommand.LoadPart;
+import io.distric.facts.TableCommand.Put;
+import io.distric.replica.LogMachine;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Gatherers;
+
+/** The live tables, and the loads that will replace their rows. A part of {@link FactsState}. */
+final class TableStore {
+
+  /** A load without a new part for this time is dropped. A finished one is remembered as long. */
+  private static final long LOAD_IDLE_MILLIS = Duration.ofMinutes(10).toMillis();
+
+  /** Memory of a load without rows. */
+  private static final int LOAD_BYTES = 1024;
+
+  private static final int BLOCK_ROWS = 1024;
+
+  private LiveTables tables = LiveTables.EMPTY;
+
+  /** By the name of the table and the id of the load. */
+  private final Map<String, Load> loads = new TreeMap<>();
+
+  /** The leader's clock at its last regular command. */
+  private long now;
+
+  private long bytes;
+  private long checksum;
+
+  /**
+   * A load.
+   *
+   * @param finished the number of rows with which it was finished, or -1
+   */
+  private record Load(SortedRows rows, long changedAt, int finished) {}
+
+  LiveTables tables() {
+    return tables;
+  }
+
+  long bytes() {
+    return bytes;
+  }
+
+  long checksum() {
+    return checksum;
+  }
+
+  FactsOutcome apply(TableCommand command, long bytesMax) {
+    SortedRows rows = tables.rows(command.table());
+    FactsOutcome outcome =
+        switch (command) {
+          case Put(String table, LiveRow row) -> {
+            SortedRows next = rows.with(List.of(row));
+            yield fits(rows, next, bytesMax) ? replace(table, next) : new FactsOutcome.TablesFull();
+          }
+          case Delete(String table, String key) -> replace(table, rows.without(key));
+          case LoadPart part -> add(part, bytesMax);
+          case FinishLoad finish -> finish(finish);
+        };
+    count();
+    return outcome;
+  }
+
+  private boolean fits(SortedRows before, SortedRows after, long bytesMax) {
+    long more = after.bytes() - before.bytes();
+    return more <= 0 || bytes + more <= bytesMax;
+  }
+
+  private FactsOutcome replace(String table, SortedRows rows) {
+    tables = tables.with(table, rows);
+    return new FactsOutcome.Rows(rows.size());
+  }
+
+  private FactsOutcome add(LoadPart part, long bytesMax) {
+    String name = name(part.table(), part.load());
+    Load load = loads.getOrDefault(name, new Load(SortedRows.EMPTY, now, -1));
+    if (load.finished >= 0) {
+      return new FactsOutcome.LoadFinished();
+    }
+    SortedRows next = load.rows.with(part.rows());
+    if (!fits(load.rows, next, bytesMax)) {
+      // Otherwise its rows would block all changes until it is dropped.
+      loads.remove(name);
+      return new FactsOutcome.TablesFull();
+    }
+    if (next.size() > 0) {
+      loads.put(name, new Load(next, now, -1));
+    }
+    return new FactsOutcome.Rows(next.size());
+  }
+
+  private FactsOutcome finish(FinishLoad finish) {
+    String name = name(finish.table(), finish.load());
+    Load load = loads.getOrDefault(name, new Load(SortedRows.EMPTY, now, -1));
+    if (load.finished >= 0) {
+      return load.finished == finish.rows()
+          ? new FactsOutcome.Rows(load.finished)
+          : new FactsOutcome.LoadFinished();
+    }
+    if (load.rows.size() != finish.rows()) {
+      return new FactsOutcome.LoadDiffers(load.rows.size());
+    }
+    loads.put(name, new Load(SortedRows.EMPTY, now, finish.rows()));
+    return replace(finish.table(), load.rows);
+  }
+
+  /** The name of a table has no line break. */
+  private static String name(String table, String load) {
+    return table + "\n" + load;
+  }
+
+  /** Frees expired rows and idle loads. */
+  void maintain(long time) {
+    now = time;
+    tables.byName().forEach((name, rows) -> tables = tables.with(name, rows.aliveAt(time)));
+    loads.values().removeIf(load -> time - load.changedAt > LOAD_IDLE_MILLIS);
+    count();
+  }
+
+  private void count() {
+    List<SortedRows> all = new ArrayList<>(tables.byName().values());
+    loads.values().forEach(load -> all.add(load.rows));
+    bytes = all.stream().mapToLong(SortedRows::bytes).sum() + (long) LOAD_BYTES * loads.size();
+    checksum = all.stream().mapToLong(SortedRows::checksum).sum();
+  }
+
+  LogMachine.Snapshot copy() {
+    Map<String, SortedRows> live = new TreeMap<>(tables.byName());
+    Map<String, Load> open = new TreeMap<>(loads);
+    long time = now;
+    return stream -> {
+      DataOutputStream out = new DataOutputStream(stream);
+      out.writeLong(time);
+      out.writeInt(live.size());
+      for (Map.Entry<String, SortedRows> table : live.entrySet()) {
+        writeName(out, table.getKey());
+        write(out, table.getValue());
+      }
+      out.writeInt(open.size());
+      for (Map.Entry<String, Load> load : open.entrySet()) {
+        writeName(out, load.getKey());
+        write(out, load.getValue().rows);
+        out.writeLong(load.getValue().changedAt);
+        out.writeInt(load.getValue().finished);
+      }
+    };
+  }
+
+  private static void writeName(DataOutputStream out, String name) throws IOException {
+    WireWriter block = new WireWriter(64);
+    block.text(name);
+    writeBlock(out, block);
+  }
+
+  /** Writes blocks of rows, and an empty block. */
+  private static void write(DataOutputStream out, SortedRows rows) throws IOException {
+    Iterator<List<LiveRow>> blocks =
+        rows.after("").gather(Gatherers.windowFixed(BLOCK_ROWS)).iterator();
+    while (blocks.hasNext()) {
+      WireWriter block = new WireWriter(1 << 16);
+      blocks.next().forEach(row -> row.write(block));
+      writeBlock(out, block);
+    }
+    out.writeInt(0);
+  }
+
+  private static void writeBlock(DataOutputStream out, WireWriter block) throws IOException {
+    out.writeInt(block.size());
+    out.write(block.toByteArray());
+  }
+
+  void restore(DataInputStream in) throws IOException {
+    now = in.readLong();
+    for (int left = in.readInt(); left > 0; left--) {
+      tables = tables.with(readBlock(in).text(), readRows(in));
+    }
+    for (int left = in.readInt(); left > 0; left--) {
+      loads.put(readBlock(in).text(), new Load(readRows(in), in.readLong(), in.readInt()));
+    }
+    count();
+  }
+
+  private static SortedRows readRows(DataInputStream in) throws IOException {
+    List<LiveRow> rows = new ArrayList<>();
+    for (WireReader block = readBlock(in); block.remaining() > 0; block = readBlock(in)) {
+      while (block.remaining() > 0) {
+        rows.add(LiveRow.read(block));
+      }
+    }
+    return SortedRows.EMPTY.with(rows);
+  }
+
+  private static WireReader readBlock(DataInputStream in) throws IOException {
+    return new WireReader(in.readNBytes(in.readInt()));
+  }
+}

@@ -1,0 +1,51 @@
+package io.distric.facts;
+
+import io.distric.access.Sha256;
+import io.distric.dsl.value.Paths;
+import io.distric.dsl.value.Value;
+import io.distric.dsl.window.LiveRows;
+import io.distric.dsl.window.RecordedRows;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The live rows that rules found for a message, in the form in which a {@link KeptMessage} stores
+ * them. A key can be a field that a rule has removed, so only its keyed hash is stored.
+ */
+public final class UsedRows {
+
+  public static final Value.Fields NONE = new Value.Fields(new LinkedHashMap<>());
+
+  private UsedRows() {}
+
+  /**
+   * Returns the rows by the hashes of table and key, without the cells of the key.
+   *
+   * @param keyColumns the key columns of each table
+   */
+  public static Value.Fields of(
+      List<RecordedRows.Read> reads, Map<String, List<String>> keyColumns, byte[] secret) {
+    LinkedHashMap<String, Value> rows = new LinkedHashMap<>();
+    for (RecordedRows.Read read : reads) {
+      if (secret.length > 0 && read.row() instanceof Value.Fields(var cells)) {
+        LinkedHashMap<String, Value> others = new LinkedHashMap<>(cells);
+        keyColumns.getOrDefault(read.table(), List.of()).forEach(others::remove);
+        rows.put(hash(read.table(), read.key(), secret), new Value.Fields(others));
+      }
+    }
+    return new Value.Fields(rows);
+  }
+
+  /** Returns the rows of {@link #of} for the rules. */
+  public static LiveRows lookup(Value.Fields rows, byte[] secret) {
+    return rows.fields().isEmpty()
+        ? LiveRows.NONE
+        : (table, key) -> Paths.field(rows, hash(table, key, secret));
+  }
+
+  private static String hash(String table, String key, byte[] secret) {
+    return HexFormat.of().formatHex(Sha256.sign(secret, table + "\n" + key), 0, 12);
+  }
+}

@@ -1,0 +1,194 @@
+package io.distric.verticle.cli.evaluate;
+
+import io.distric.client.Tables;
+import io.distric.client.json.Json;
+import io.distric.client.model.LiveTable;
+import io.distric.client.model.Row;
+import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.value.Value;
+import io.distric.verticle.cli.client.NodeOption;
+import io.distric.verticle.cli.session.CliCommand;
+import io.distric.verticle.cli.session.CliException;
+import io.distric.verticle.cli.session.ExitCode;
+import io.distric.verticle.cli.session.OutputOption;
+import io.distric.verticle.cli.session.Session;
+import io.distric.verticle.cli.session.Table;
+import io.distric.verticle.cli.session.Terminal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code distric table}. */
+@Command(
+    description = {
+      "Reads and changes the rows of live tables. 'load' replaces all rows at once, and 'rows'"
+          + " prints them as a file for 'load'.",
+      "Examples: distric table put blocked 4111 --row '{\"reason\":\"stolen\"}' --ttl 30d",
+      "          distric table load blocked -f blocked.csv"
+    })
+public final class TableCommand implements CliCommand {
+
+  private static final int PROGRESS_ROWS = 200_000;
+  private static final int PAGE_ROWS = 1000;
+
+  enum Verb {
+    list,
+    rows,
+    get,
+    put,
+    delete,
+    load,
+    clear
+  }
+
+  @Mixin private final NodeOption node = new NodeOption();
+  @Mixin private final OutputOption output = new OutputOption();
+
+  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
+  private Verb verb = Verb.list;
+
+  @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "Name of the table.")
+  private @Nullable String name;
+
+  @Parameters(
+      index = "2..*",
+      paramLabel = "KEY",
+      description = "For get, put and delete: one value for each key column.")
+  private List<String> key = List.of();
+
+  @Option(names = "--row", paramLabel = "JSON", description = "For put: the other cells.")
+  private @Nullable String row;
+
+  @Option(
+      names = {"-f", "--file"},
+      paramLabel = "FILE",
+      description = "For load: a CSV file, or a file with one JSON object per line.")
+  private @Nullable Path file;
+
+  @Option(names = "--ttl", description = "For put and load: the rows expire after this time.")
+  private @Nullable Duration ttl;
+
+  @Override
+  public int run(Session session) throws CliException, IOException {
+    checkArguments();
+    Terminal terminal = session.terminal();
+    Tables tables = node.client().tables();
+    String table = String.valueOf(name);
+    Object wanted = key.size() == 1 ? key.getFirst() : key;
+    switch (verb) {
+      case list -> list(tables.list(), terminal);
+      case rows ->
+          tables
+              .rows(table)
+              .pageSize(PAGE_ROWS)
+              .forEach(it -> terminal.print(Json.write(it.cells())));
+      case get -> {
+        Row found = tables.find(table, wanted).orElse(null);
+        if (found == null) {
+          terminal.printError("table '" + table + "' has no row with this key");
+          return ExitCode.FAILED;
+        }
+        print(found, terminal);
+      }
+      case put -> print(tables.put(table, wanted, cells(), ttl), terminal);
+      case delete -> tables.delete(table, wanted);
+      case load -> load(tables, table, terminal);
+      case clear -> tables.clear(table);
+    }
+    return ExitCode.OK;
+  }
+
+  private void checkArguments() throws CliException {
+    boolean oneRow = verb == Verb.get || verb == Verb.put || verb == Verb.delete;
+    require("the name of a table", name != null, verb != Verb.list, verb != Verb.list);
+    require("a key", !key.isEmpty(), oneRow, oneRow);
+    require("--file", file != null, verb == Verb.load, verb == Verb.load);
+    require("--row", row != null, false, verb == Verb.put);
+    require("--ttl", ttl != null, false, verb == Verb.put || verb == Verb.load);
+  }
+
+  private void require(String what, boolean given, boolean needed, boolean allowed)
+      throws CliException {
+    if (given ? !allowed : needed) {
+      throw CliException.usage(
+          "'table %s' %s %s".formatted(verb, given ? "does not take" : "needs", what));
+    }
+  }
+
+  private Object cells() throws CliException {
+    try {
+      return row == null ? Map.of() : Json.parseObject(row);
+    } catch (IllegalArgumentException invalid) {
+      throw CliException.usage("--row must be a JSON object: " + invalid.getMessage());
+    }
+  }
+
+  private void print(Row found, Terminal terminal) {
+    String until = found.expiresAt().map(Instant::toString).map(" until "::concat).orElse("");
+    terminal.print(output.json() ? Json.write(found.json()) : Json.write(found.cells()) + until);
+  }
+
+  private void list(List<LiveTable> all, Terminal terminal) {
+    if (output.json()) {
+      all.forEach(it -> terminal.print(Json.write(it.json())));
+      return;
+    }
+    Table table = new Table("TABLE", "KEY", "ROWS", "BYTES");
+    for (LiveTable it : all) {
+      String columns = it.isDeclared() ? String.join(", ", it.key()) : "(not declared)";
+      table.row(it.name(), columns, Long.toString(it.rows()), Long.toString(it.bytes()));
+    }
+    table.print(terminal);
+  }
+
+  private void load(Tables tables, String table, Terminal terminal)
+      throws CliException, IOException {
+    Collection<Value> rows =
+        RowFile.read(
+                table, columns(tables, table), Path.of(String.valueOf(file)), terminal::printError)
+            .fields()
+            .values();
+    if (rows.isEmpty()) {
+      throw CliException.usage(
+          "%s has no rows; to delete all rows, use 'distric table clear %s'"
+              .formatted(file, table));
+    }
+    Tables.Load load = tables.load(table, ttl);
+    int sent = 0;
+    for (Value each : rows) {
+      load.addJson(io.distric.dsl.value.Json.text(each));
+      if (++sent % PROGRESS_ROWS == 0) {
+        terminal.printError("sent %d of %d rows".formatted(sent, rows.size()));
+      }
+    }
+    long count = load.finish();
+    terminal.print(
+        output.json()
+            ? Json.write(Map.of("rows", count))
+            : "table '%s' has %d row%s".formatted(table, count, count == 1 ? "" : "s"));
+  }
+
+  private static List<String> columns(Tables tables, String table) throws CliException {
+    List<LiveTable> declared = tables.list().stream().filter(LiveTable::isDeclared).toList();
+    List<String> names = declared.stream().map(LiveTable::name).toList();
+    if (!names.contains(table)) {
+      throw CliException.usage(
+          "the catalog has no live table '%s'; %s"
+              .formatted(
+                  table,
+                  names.isEmpty()
+                      ? "declare one as in: table blocked key card live"
+                      : Suggestion.hint(table, names)));
+    }
+    return declared.get(names.indexOf(table)).key();
+  }
+}

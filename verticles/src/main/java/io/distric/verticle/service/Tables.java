@@ -1,0 +1,221 @@
+package io.distric.verticle.service;
+
+import io.distric.api.ProblemCode;
+import io.distric.catalog.ActiveCatalog;
+import io.distric.catalog.CatalogReference;
+import io.distric.dsl.ast.Table;
+import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.value.Value;
+import io.distric.facts.FactsLog;
+import io.distric.facts.FactsOutcome;
+import io.distric.facts.LiveRow;
+import io.distric.facts.LiveTables;
+import io.distric.facts.TableCommand;
+import io.distric.replica.ReplicaGroup;
+import io.distric.verticle.FailureText;
+import io.distric.verticle.RefusedException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Reads and changes the rows of live tables. Thread-safe; the methods block, and throw a {@link
+ * RefusedException} if they fail. A change is in force on this node when its method returns.
+ *
+ * @param diskIsFull whether this node has to refuse new rows
+ */
+public record Tables(FactsLog log, CatalogReference catalogs, BooleanSupplier diskIsFull) {
+
+  private static final Duration TTL_MAX = Duration.ofDays(3650);
+  private static final Duration LEADER_WAIT = Duration.ofSeconds(10);
+  private static final long RETRY_MILLIS = 20;
+  private static final InstantSource CLOCK = InstantSource.system();
+
+  /**
+   * A live table.
+   *
+   * @param key its key columns; none if the table has rows, but the catalog does not declare it
+   */
+  public record Summary(String name, List<String> key, int rows, long bytes) {}
+
+  /** Lists the tables that are declared or have rows, sorted by their names. */
+  public List<Summary> list() {
+    LiveTables tables = current();
+    Map<String, List<String>> keys = new TreeMap<>();
+    tables.byName().keySet().forEach(name -> keys.put(name, List.of()));
+    declared(catalogs.get()).forEach(table -> keys.put(table.name(), table.keys()));
+    List<Summary> all = new ArrayList<>();
+    keys.forEach(
+        (name, key) ->
+            all.add(new Summary(name, key, tables.rows(name).size(), tables.rows(name).bytes())));
+    return all;
+  }
+
+  /** Returns the rows with greater keys than a text, in their order. */
+  public List<LiveRow> rows(String table, String after, int limit) {
+    LiveTables tables = current();
+    requireKnown(table, tables);
+    long now = CLOCK.millis();
+    return tables.rows(table).after(after).filter(it -> it.isAliveAt(now)).limit(limit).toList();
+  }
+
+  public LiveRow row(String table, Value key) {
+    LiveRow row = current().rows(table).find(format(table).key(key));
+    if (row == null || !row.isAliveAt(CLOCK.millis())) {
+      throw new RefusedException(
+          ProblemCode.ROW_NOT_FOUND.problem("table '" + table + "' has no row with this key"));
+    }
+    return row;
+  }
+
+  /** Adds or replaces a row. */
+  public LiveRow put(String table, Value key, Value.Fields cells, Optional<Duration> ttl)
+      throws InterruptedException {
+    LiveRow row = format(table).row(key, cells, expiry(ttl));
+    var _ = add(new TableCommand.Put(table, row));
+    return row;
+  }
+
+  /** Deletes a row if it exists. Returns the number of rows in the table. */
+  public int delete(String table, Value key) throws InterruptedException {
+    return submit(new TableCommand.Delete(table, format(table).key(key)));
+  }
+
+  /** Deletes all rows, also of a table that the catalog does not declare. */
+  public void clear(String table) throws InterruptedException {
+    requireKnown(table, current());
+    var _ = submit(new TableCommand.FinishLoad(table, UUID.randomUUID().toString(), 0));
+  }
+
+  /** Adds rows to a load. Returns the number of its rows. */
+  public int loadPart(String table, String load, List<Value> rows, Optional<Duration> ttl)
+      throws InterruptedException {
+    RowFormat format = format(table);
+    long expiresAt = expiry(ttl);
+    List<LiveRow> part = new ArrayList<>(rows.size());
+    rows.forEach(row -> part.add(format.row(row, expiresAt, "row " + (part.size() + 1))));
+    return add(new TableCommand.LoadPart(table, load, part));
+  }
+
+  /** Replaces the rows of a table by those of a load, if it has the expected number of them. */
+  public int finishLoad(String table, String load, int rows) throws InterruptedException {
+    return submit(new TableCommand.FinishLoad(format(table).table(), load, rows));
+  }
+
+  private static long expiry(Optional<Duration> ttl) {
+    if (ttl.filter(it -> it.toSeconds() < 1 || it.compareTo(TTL_MAX) > 0).isPresent()) {
+      throw RefusedException.badParameter("ttl must be from 1s to 3650d", "ttl");
+    }
+    return ttl.map(it -> CLOCK.millis() + it.toMillis()).orElse(LiveRow.NEVER);
+  }
+
+  private void requireKnown(String table, LiveTables tables) {
+    if (tables.rows(table).size() == 0) {
+      var _ = format(table);
+    }
+  }
+
+  private RowFormat format(String name) {
+    ActiveCatalog catalog = catalogs.get();
+    List<Table> live = declared(catalog);
+    return live.stream()
+        .filter(table -> table.name().equals(name))
+        .map(table -> new RowFormat(name, table.keys()))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new RefusedException(
+                    ProblemCode.TABLE_NOT_FOUND.problem(
+                        "catalog version %d has no live table '%s'; %s"
+                            .formatted(
+                                catalog.version(),
+                                name,
+                                live.isEmpty()
+                                    ? "declare one as in: table blocked key card live"
+                                    : Suggestion.hint(
+                                        name, live.stream().map(Table::name).toList())))));
+  }
+
+  private static List<Table> declared(ActiveCatalog catalog) {
+    return catalog.model().tables().stream().filter(Table::live).toList();
+  }
+
+  private LiveTables current() {
+    new FactsReads(log).catchUp();
+    return log.machine().tables();
+  }
+
+  private int add(TableCommand command) throws InterruptedException {
+    if (diskIsFull.getAsBoolean()) {
+      throw new RefusedException(
+          ProblemCode.DISK_FULL.retry(
+              "the disk of the node is nearly full: it has less free space than"
+                  + " replica.freeSpaceMin",
+              10));
+    }
+    return submit(command);
+  }
+
+  private int submit(TableCommand command) throws InterruptedException {
+    return switch (outcome(command)) {
+      case FactsOutcome.Rows(int rows) -> rows;
+      case FactsOutcome.LoadDiffers(int rows) ->
+          throw new RefusedException(
+              ProblemCode.BAD_LOAD.problem(
+                  "the load has %d rows with different keys, and not the expected number, so the table is unchanged; send the missing parts, or remove repeated keys"
+                      .formatted(rows)));
+      case FactsOutcome.LoadFinished _ ->
+          throw new RefusedException(
+              ProblemCode.BAD_LOAD.problem("this load is finished; use a new id for another one"));
+      default ->
+          throw new RefusedException(
+              ProblemCode.TABLES_FULL.problem(
+                  "live tables would need more than facts.tableBytesMax (%d bytes), so table '%s' is unchanged; delete rows, or raise the limit"
+                      .formatted(log.machine().gauges().limits().tableBytes(), command.table())));
+    };
+  }
+
+  /** Waits while the log is being created, or changes its leader. */
+  private FactsOutcome outcome(TableCommand command) throws InterruptedException {
+    long deadline = System.nanoTime() + LEADER_WAIT.toNanos();
+    while (true) {
+      String why = "the cluster has not created it yet";
+      try {
+        // The limits come with the secret.
+        if (log.machine().secret().length > 0) {
+          return log.submit(List.of(command)).get().getFirst();
+        }
+      } catch (ExecutionException failed) {
+        why = notAccepted(Objects.requireNonNullElse(failed.getCause(), failed));
+      }
+      if (!log.expectsLeader() || System.nanoTime() - deadline > 0) {
+        throw new RefusedException(FactsLog.unreachable(why));
+      }
+      TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+    }
+  }
+
+  /** Returns why the log has no leader. Throws an exception for other failures. */
+  private static String notAccepted(Throwable cause) {
+    return switch (cause) {
+      case ReplicaGroup.NotLeadingException _ -> FailureText.of(cause);
+      case ReplicaGroup.EntryTooLargeException _ ->
+          throw new RefusedException(
+              ProblemCode.BODY_TOO_LARGE.problem(
+                  "the rows need more than replica.entryBytesMax; send smaller parts"));
+      default ->
+          throw new RefusedException(
+              ProblemCode.OUTCOME_UNKNOWN.unknown(
+                  "the replicated log 'facts' has not confirmed the change; send it again", 1));
+    };
+  }
+}
