@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 record ComputedTests(FieldResolver fields) {
 
   /** The functions that are often compared with texts that look like times, and return texts. */
-  private static final Set<String> TEXT_FUNCTIONS = Set.of("date", "text", "substring");
+  private static final Set<String> TEXT_FUNCTIONS =
+      Set.of("date", "text", "substring", "lower", "upper", "trim", "normalize", "replace");
 
   /** A literal without its slot. */
   private record Split(Operand operand, Test test, int wanted) {}
@@ -115,7 +116,9 @@ record ComputedTests(FieldResolver fields) {
     }
     // A computed time equals a text with the same time, which the index would not find.
     boolean text = operand instanceof Expr.Call call && TEXT_FUNCTIONS.contains(call.function());
-    boolean temporal = form(constant) != Form.SAME || (!text && hasTimeInText(constant));
+    boolean equality = !test.constants().isEmpty() || test instanceof Test.Contains;
+    boolean temporal =
+        form(constant) != Form.SAME || (!text && equality && hasTimeInText(constant));
     return temporal ? null : new Split(new Operand(operand, Form.SAME), test, wanted);
   }
 

@@ -11,7 +11,9 @@ import java.util.Map;
  * @param empty the facts to flip for an empty list
  * @param byElement the positions of the facts that test a text, among the facts of the slot
  */
-record ListFacts(long[] empty, Map<String, List<Integer>> byElement) {
+record ListFacts(long[] empty, Map<String, int[]> byElement) {
+
+  private static final int[] NONE = {};
 
   /** Whether the list has only texts, numbers and booleans. Null and times need a comparison. */
   static boolean isPlain(List<Value> elements) {
@@ -36,7 +38,7 @@ record ListFacts(long[] empty, Map<String, List<Integer>> byElement) {
     }
     for (Value element : elements) {
       if (element instanceof Value.Text(var text)) {
-        for (int position : byElement.getOrDefault(text, List.of())) {
+        for (int position : byElement.getOrDefault(text, NONE)) {
           int fact = firstFact + position;
           long holds = (long) wanted[position] >>> Truth.TRUE & 1;
           into[fact >>> 6] = into[fact >>> 6] & ~(1L << fact) | holds << fact;

@@ -153,13 +153,17 @@ final class RuleIndexBuilder {
     Map<Integer, Integer> popularity = popularityOfRows(others);
 
     int many = Math.max(2, others.size() / COLUMN_SHARE);
+    // If facts check most rows anyway, columns would only search the same texts a second time.
+    boolean withColumns = others.stream().filter(this::needsFacts).count() * 2 <= others.size();
     for (Row row : others) {
       Literal best = narrowest(row);
       if (best == null) {
         if (!facts.addUnhooked(row)) {
           always.add(row);
         }
-      } else if (popularity.getOrDefault(best.slot(), 0) >= many && !needsFacts(row)) {
+      } else if (withColumns
+          && popularity.getOrDefault(best.slot(), 0) >= many
+          && !needsFacts(row)) {
         together.add(row);
       } else {
         facts.add(row, best);

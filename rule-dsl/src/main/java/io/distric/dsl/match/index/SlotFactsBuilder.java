@@ -161,7 +161,9 @@ final class SlotFactsBuilder {
       }
     }
     Arrays.setAll(empty, word -> empty[word] ^ missing[word]);
-    return new ListFacts(empty, byElement);
+    Map<String, int[]> packed = new HashMap<>();
+    byElement.forEach((text, facts) -> packed.put(text, facts.stream().mapToInt(i -> i).toArray()));
+    return new ListFacts(empty, packed);
   }
 
   private SubstringFinder[] finders() {
