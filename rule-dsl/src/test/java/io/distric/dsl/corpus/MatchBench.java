@@ -13,8 +13,8 @@ import java.util.Locale;
 public final class MatchBench {
 
   private static final int MESSAGES = 2_000;
-  private static final int PASSES = 40;
-  private static final long NANOS_MAX = 2_000_000_000L;
+  private static final int PASSES = 100;
+  private static final long NANOS_MAX = 5_000_000_000L;
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   private MatchBench() {}
