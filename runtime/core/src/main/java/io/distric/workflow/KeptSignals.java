@@ -81,6 +81,14 @@ final class KeptSignals implements StatePart<KeptSignals.Change> {
     String sender = routed.signal().sender();
     long own = bytesBySender.getOrDefault(sender, 0L);
     long added = more + routed.bytes();
+    if (isTooLarge(routed, more, bytesMax)) {
+      return cannotKeep(routed)
+          + "it needs "
+          + routed.bytes()
+          + " bytes, but a signal can use at most 8 MiB and half of coordinate.keptSignalBytesMax ("
+          + bytesMax
+          + " bytes)";
+    }
     if (own + added > bytesMax - bytes - added) {
       return cannotKeep(routed)
           + "kept signals take "
@@ -102,6 +110,11 @@ final class KeptSignals implements StatePart<KeptSignals.Change> {
         : cannotKeep(routed)
             + same.size()
             + " signals of this client already wait for this instance; send the message later";
+  }
+
+  /** Returns whether a signal does not fit even if no signal of another message is kept. */
+  static boolean isTooLarge(RoutedSignal routed, long more, long bytesMax) {
+    return 2 * (more + routed.bytes()) > bytesMax || routed.signal().bytes() > Waits.KEPT_BYTES_MAX;
   }
 
   private static String cannotKeep(RoutedSignal routed) {

@@ -76,6 +76,10 @@ final class RuleSignals {
         return backlog;
       }
       if (receiver == null && waits(routed)) {
+        if (KeptSignals.isTooLarge(routed, kept, keptBytesMax)) {
+          // A repetition would not help, and would stop the reader of a source for ever.
+          continue;
+        }
         String reason = state.keptSignals.noRoom(routed, kept, keptBytesMax);
         if (reason != null) {
           return reason;

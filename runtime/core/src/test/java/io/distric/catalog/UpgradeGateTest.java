@@ -141,6 +141,10 @@ final class UpgradeGateTest {
   @ValueSource(
       strings = {
         "rules: [{id: r, when: {expr: 'n % 2 == 0'}, actions: [{emit: e}]}]",
+        "rules: [{id: r, actions: [{signal: go, to: w, key: {ref: id}}]}]",
+        "workflows: [{id: w, key: {ref: input.id}, tasks: [{id: t, task: core.noop}]}]",
+        "workflows: [{id: w, tasks: [{id: t, wait: {signal: [a, b]}}]}]",
+        "workflows: [{id: w, tasks: [{id: t, wait: {signal: a}, where: {expr: t.result.ok}}]}]",
         "rules: [{id: r, when: {field: ip, operator: in, value: 10.0.0.0/8}, actions: [{emit:"
             + " e}]}]",
         "workflows: [{id: w, tasks: [{id: t, task: core.echo, params: {a: {expr: 'map(input.l, x =>"
@@ -148,7 +152,7 @@ final class UpgradeGateTest {
         "constants: {A: {expr: 'split(\"a,b\", \",\")'}}",
         "tables: [{name: t, key: [a, b], rows: [{a: 1, b: 2}]}]"
       })
-  void shouldRefuseNewExpressionsUntilTheUpgradeIsFinished(String yaml) {
+  void shouldRefuseNewPartsOfTheLanguageUntilTheUpgradeIsFinished(String yaml) {
     // given
     harness.level = 5;
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
+import io.distric.api.SignalStatus;
 import io.distric.api.Status;
 import io.distric.codec.WireWriter;
 import io.distric.command.FieldChanges;
@@ -76,7 +77,20 @@ class RecordCodecTest {
   }
 
   private Event event() {
-    return switch (random.nextInt(5)) {
+    return switch (random.nextInt(6)) {
+      case 4 ->
+          new Event.SignalChanged(
+              time(),
+              word(),
+              word(),
+              word(),
+              word(),
+              word(),
+              maybe(this::word),
+              List.of(SignalStatus.values()).get(random.nextInt(SignalStatus.values().length)),
+              maybe(this::id),
+              maybe(this::bytes),
+              maybe(this::word));
       case 0 ->
           new Event.MessageAccepted(
               time(), word(), word(), number(), list(this::word), ids(), maybe(this::kept));

@@ -93,6 +93,19 @@ final class CommandAdviceTest {
   }
 
   @Test
+  void shouldWarnOfSignalsThatStayInTheirPartition() throws Exception {
+    // when
+    apply(
+        """
+        workflow ship { key input.id  wait look: signal("go") }
+        rule go { when kind == "a" signal ship.go with { key: id } }
+        """);
+
+    // then
+    assertTrue(console.err().contains("a.distric:2:1: warning R343: rule 'go'"), console::err);
+  }
+
+  @Test
   void shouldNameFilesThatAreSkipped() throws Exception {
     // given
     Files.writeString(Path.of(URI.create(rules.toUri() + "gr%F6sse.yaml")), "rules: []");

@@ -28,7 +28,7 @@ final class RuleSignalsNodeTest {
   private static final String CATALOG =
       """
       rules:
-        - {id: placed, when: placed is present, actions: [{workflow: order, key: {ref: placed}}]}
+        - {id: placed, when: placed is present, actions: [{workflow: order, params: {id: {ref: placed}}}]}
         - id: shipped
           when: shipped is present
           actions:
@@ -40,6 +40,7 @@ final class RuleSignalsNodeTest {
             - {signal: shipped, to: order, key: {ref: brief}}
       workflows:
         - id: order
+          key: {ref: input.id}
           tasks: [{id: shipping, wait: {signal: shipped}}]
           output: {code: {ref: shipping.result.code}}
       """;
@@ -168,9 +169,12 @@ final class RuleSignalsNodeTest {
 
   @Test
   void shouldRefuseAMessageWhoseSignalCannotBeKept() throws Exception {
+    // given
+    String large = JsonObject.of("shipped", "large", "code", "x".repeat(20_000)).encode();
+    assertEquals(202, node.send(large).statusCode());
+
     // when
-    HttpResponse<String> response =
-        node.send(JsonObject.of("shipped", "large", "code", "x".repeat(40_000)).encode());
+    HttpResponse<String> response = node.send(large);
 
     // then
     assertEquals(429, response.statusCode(), response::body);
@@ -181,7 +185,8 @@ final class RuleSignalsNodeTest {
   void shouldShowSignalsInATrial() throws Exception {
     // given
     byte[] request =
-        "{\"message\": {\"shipped\": 5, \"code\": 1}}".getBytes(StandardCharsets.UTF_8);
+        "{\"message\": {\"placed\": 4, \"shipped\": 5, \"code\": 1}}"
+            .getBytes(StandardCharsets.UTF_8);
 
     // when
     JsonObject trial =
@@ -191,6 +196,18 @@ final class RuleSignalsNodeTest {
     assertEquals(
         "[{'rule_id':'shipped','workflow_id':'order','signal':'shipped','business_key':'5','keep_millis':3600000,'payload':{'code':1}}]",
         trial.getJsonArray("signals").encode().replace('"', '\''));
+    assertEquals("4", trial.getJsonArray("workflows").getJsonObject(0).getString("business_key"));
+  }
+
+  @Test
+  void shouldAcceptAMessageWhoseSignalCanNeverBeKept() throws Exception {
+    // when
+    JsonObject receipt =
+        LocalNode.object(
+            node.send(JsonObject.of("shipped", "huge", "code", "x".repeat(40_000)).encode()));
+
+    // then
+    assertEquals("refused", receipt.getJsonArray("signals").getJsonObject(0).getString("status"));
   }
 
   private static String place(String order) throws Exception {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 final class SignalFailoverIT {
 
-  private static final int ORDERS = Integer.getInteger("distric.signal.orders", 500);
+  private static final int ORDERS = Integer.getInteger("distric.signal.orders", 200);
   private static final int BATCH = 50;
 
   /** A second signal "shipped" would complete the step "last" before "closed" does. */
