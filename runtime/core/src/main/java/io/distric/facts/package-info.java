@@ -1,7 +1,7 @@
 /**
  * The replicated log {@code facts}: its commands and its state, which holds time windows, the ids
  * of counted messages, and the messages that are kept for explanations. The state never evaluates
- * rules, and reads no catalog and no clock: each command carries what it needs.
+ * rules, and reads no catalog and no clock: each command carries its own data.
  */
 @NullMarked
 package io.distric.facts;
