@@ -33,6 +33,7 @@ import io.distric.verticle.cli.doctor.DoctorCommand;
 import io.distric.verticle.cli.evaluate.BenchCommand;
 import io.distric.verticle.cli.evaluate.EvalCommand;
 import io.distric.verticle.cli.evaluate.ExplainCommand;
+import io.distric.verticle.cli.evaluate.ReplayCommand;
 import io.distric.verticle.cli.evaluate.TableCommand;
 import io.distric.verticle.cli.load.EchoCommand;
 import io.distric.verticle.cli.load.LoadCommand;
@@ -71,6 +72,7 @@ enum CommandName {
   LINT("Author", "find probable mistakes in rules", LintCommand::new),
   EXPLAIN("Author", "explain why rules match a message or not", ExplainCommand::new),
   EVAL("Author", "evaluate rules on messages without a node", EvalCommand::new),
+  REPLAY("Author", "show which past decisions new rules would change", ReplayCommand::new),
   TEST("Author", "run the tests in rule files", TestCommand::new),
   DIFF("Author", "show the differences between two sets of rules", DiffCommand::new),
   SCHEMA("Author", "print the JSON Schema of rules, or store Protobuf types", SchemaCommand::new),

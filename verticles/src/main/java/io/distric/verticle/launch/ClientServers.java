@@ -34,6 +34,7 @@ import io.distric.verticle.admin.OperatorRoutes;
 import io.distric.verticle.admin.ReleaseRoute;
 import io.distric.verticle.admin.SecretRoute;
 import io.distric.verticle.admin.SignalRoutes;
+import io.distric.verticle.admin.StoredMessageRoute;
 import io.distric.verticle.admin.TableRoutes;
 import io.distric.verticle.admin.TaskLimitRoutes;
 import io.distric.verticle.admin.WebhookRoutes;
@@ -65,6 +66,7 @@ import io.distric.verticle.service.Instances;
 import io.distric.verticle.service.Limits;
 import io.distric.verticle.service.PartitionGateway;
 import io.distric.verticle.service.Signals;
+import io.distric.verticle.service.StoredMessages;
 import io.distric.verticle.service.Tables;
 import io.distric.verticle.service.Webhooks;
 import io.distric.verticle.service.WorkflowMoves;
@@ -245,6 +247,9 @@ record ClientServers(
         new CatalogRoutes(catalog, new FactsReads(facts), config, registry),
         new TableRoutes(tables, reads),
         new WindowRoutes(new FactsReads(facts), catalog.reference(), reads),
+        new StoredMessageRoute(
+            new StoredMessages(gateway, partitions.journals(), new FactsReads(facts), config),
+            reads),
         new MessageRoutes(
             gateway, partitions.history(), unmatched, new FactsReads(facts), explainer, config),
         new BackupRoutes(new NodeBackup(identity, replicas, partitions)),

@@ -27,6 +27,7 @@ import io.distric.verticle.http.RequestGate;
 import io.distric.verticle.http.Routes;
 import io.distric.verticle.service.FactsReads;
 import io.distric.verticle.service.PartitionGateway;
+import io.distric.verticle.service.StoredMessages;
 import io.distric.verticle.service.Tables;
 import io.distric.verticle.service.Webhooks;
 import io.distric.verticle.stream.TicketRoute;
@@ -249,6 +250,8 @@ final class OpenApiTest {
             new Tables(FactsLog.absent(), catalog.service.reference(), () -> false),
             new BlockingReads(1)),
         new WindowRoutes(facts, catalog.service.reference(), new BlockingReads(1)),
+        new StoredMessageRoute(
+            new StoredMessages(gateway, List.of(), facts, config), new BlockingReads(1)),
         new MessageRoutes(
             gateway,
             new FileHistory(List.of(), 1),

@@ -4,8 +4,10 @@ import io.distric.client.json.Json;
 import io.distric.client.model.ExplainedMessage;
 import io.distric.client.model.Problem;
 import io.distric.client.model.Receipt;
+import io.distric.client.model.StoredPage;
 import io.distric.client.model.WindowValues;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -113,6 +115,19 @@ public final class Messages {
   public WindowValues window(String name, List<String> key) {
     return transport.call(
         Request.get("/windows/{}", name).queryEach("key", key), WindowValues::new);
+  }
+
+  /**
+   * Returns a page of the stored messages. A message can be in a journal and in the log {@code
+   * facts}, and is then listed for both.
+   *
+   * @param since earliest time of receipt; the same for all pages
+   * @param cursor {@link StoredPage#next} of the previous page; null for the first
+   */
+  public StoredPage stored(Instant since, @Nullable String cursor) {
+    return transport.call(
+        Request.get("/stored-messages").query("since", since.toString()).query("cursor", cursor),
+        StoredPage::new);
   }
 
   private static Request explanation(String messageId) {

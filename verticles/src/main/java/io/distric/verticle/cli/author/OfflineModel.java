@@ -101,7 +101,7 @@ public final class OfflineModel {
   }
 
   /** Returns a compiler for the default message limits. */
-  MatcherCompiler compiler() {
+  public MatcherCompiler compiler() {
     return new MatcherCompiler(DecoderLimits.STANDARD, dialects);
   }
 

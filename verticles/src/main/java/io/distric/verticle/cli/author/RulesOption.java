@@ -25,7 +25,7 @@ public final class RulesOption {
     return path;
   }
 
-  Dialects dialects() {
+  public Dialects dialects() {
     return dialect.dialects();
   }
 

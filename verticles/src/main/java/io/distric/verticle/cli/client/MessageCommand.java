@@ -17,17 +17,19 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code distric message send|batch|tail|trial}. */
+/** {@code distric message send|batch|tail|trial|export}. */
 @Command(
     description = {
       "Sends one message or a batch, or prints events as they happen.",
-      "trial: shows what a message would do with the rules of the node, without any effect."
+      "trial: shows what a message would do with the rules of the node, without any effect.",
+      "export: prints the stored messages, one per line."
     })
 public final class MessageCommand implements CliCommand {
 
@@ -35,7 +37,8 @@ public final class MessageCommand implements CliCommand {
     send,
     batch,
     tail,
-    trial
+    trial,
+    export
   }
 
   @Mixin private final NodeOption node = new NodeOption();
@@ -97,6 +100,14 @@ public final class MessageCommand implements CliCommand {
   @Option(names = "--count", description = "End after this number of events (only tail).")
   private long count = Long.MAX_VALUE;
 
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description =
+          "Where to begin: 24h, or 2026-01-15T12:00:00Z (only export). Default: the oldest"
+              + " message.")
+  private @Nullable String since;
+
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
@@ -105,6 +116,9 @@ public final class MessageCommand implements CliCommand {
     }
     if (endpoint != null && verb != Verb.trial) {
       throw CliException.usage("--endpoint is only for trial; a real message needs a signature");
+    }
+    if (since != null && verb != Verb.export) {
+      throw CliException.usage("--since is only for export; tail has --from");
     }
     Client client = node.client();
     return switch (verb) {
@@ -121,6 +135,13 @@ public final class MessageCommand implements CliCommand {
         Trial trial = Trial.of(Json.raw(new String(body(terminal), StandardCharsets.UTF_8)));
         trial = endpoint == null ? trial : trial.endpoint(endpoint);
         terminal.print(client.catalog().tryMessage(trial).json().toString());
+        yield ExitCode.OK;
+      }
+      case export -> {
+        StoredPeriod period =
+            StoredPeriod.read(client, since == null ? Instant.EPOCH.toString() : since, terminal);
+        period.lines().forEach(terminal::print);
+        period.notes().forEach(note -> terminal.err().println("note: " + note));
         yield ExitCode.OK;
       }
       case tail -> new StreamTail(terminal, event -> false).run(client, subscription(), count);

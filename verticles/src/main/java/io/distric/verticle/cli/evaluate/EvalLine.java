@@ -8,7 +8,9 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the output of {@code distric eval}, one message at a time. */
@@ -32,6 +34,9 @@ final class EvalLine {
       json.text(matches.ruleId(i));
     }
     json.endList();
+    if (matches.shadows() > 0) {
+      json.name("shadows").texts(shadows(matches));
+    }
     byte[] reply = matches.reply();
     if (reply != null) {
       json.name("reply").raw(reply);
@@ -85,6 +90,7 @@ final class EvalLine {
     for (int i = 0; i < matches.size(); i++) {
       text.append(' ').append(matches.ruleId(i));
     }
+    shadows(matches).forEach(id -> text.append(' ').append(id).append("(shadow)"));
     byte[] reply = matches.reply();
     if (reply != null) {
       text.append("  ").append(new String(reply, StandardCharsets.UTF_8));
@@ -116,6 +122,10 @@ final class EvalLine {
           }
         });
     json.endList();
+  }
+
+  private static List<String> shadows(Matches matches) {
+    return IntStream.range(0, matches.shadows()).mapToObj(matches::shadowId).toList();
   }
 
   private static byte[] bytes(String text) {

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -50,6 +51,10 @@ final class FactOptions {
     if (timeField != null || !rows.isEmpty()) {
       throw CliException.usage("--time-field and --rows cannot be used with --message-id: " + why);
     }
+  }
+
+  boolean hasRows(String table) {
+    return IntStream.range(0, rows.size() / 2).anyMatch(i -> rows.get(2 * i).equals(table));
   }
 
   boolean hasTimeField() {

@@ -45,6 +45,10 @@ final class StampOption {
     return type;
   }
 
+  boolean isGiven() {
+    return at != null || type != null || endpoint != null;
+  }
+
   /** Returns the endpoint of the messages, or null. Throws if the rules do not declare it. */
   @Nullable String endpoint(Model model) throws CliException {
     List<String> names = model.endpoints().stream().map(Configured::name).toList();

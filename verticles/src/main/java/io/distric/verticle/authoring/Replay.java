@@ -1,0 +1,250 @@
+package io.distric.verticle.authoring;
+
+import io.distric.codec.JsonText;
+import io.distric.command.KeyText;
+import io.distric.dsl.match.LocalWindows;
+import io.distric.dsl.match.MalformedMessage;
+import io.distric.dsl.match.Matcher;
+import io.distric.dsl.match.Matches;
+import io.distric.dsl.match.MessageView;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Value;
+import io.distric.dsl.window.Facts;
+import io.distric.dsl.window.LiveRows;
+import io.distric.dsl.window.WindowShape;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evaluates a sequence of messages with two catalogs, each with its own windows, and compares the
+ * decisions. It has no effect on a node. Confined to one thread.
+ */
+public final class Replay {
+
+  /** The parts of a decision. */
+  private static final List<String> PARTS = List.of("reply", "workflows", "signals", "events");
+
+  private final Side before;
+  private final Side after;
+  private final LiveRows rows;
+  private final int examplesMax;
+  private final Map<String, Long> changes = new LinkedHashMap<>();
+  private final Map<String, Long> lost = new TreeMap<>();
+  private final List<ReplayReport.Example> examples = new ArrayList<>();
+  private final Fault unreadable = new Fault();
+  private final Fault disagreeing = new Fault();
+  private long messages;
+  private long changed;
+  private long first = Long.MAX_VALUE;
+
+  /**
+   * A message to evaluate.
+   *
+   * @param name identifies the message in the report
+   * @param now result of {@code now()}, in milliseconds since the epoch
+   * @param time time at which windows count the message
+   * @param lost JSON pointers of the fields whose original values are unknown
+   * @param matched the rules of the old catalog that really matched; null if this is unknown
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  public record Input(
+      String name,
+      byte[] json,
+      @Nullable String type,
+      @Nullable String endpoint,
+      long now,
+      long time,
+      List<String> lost,
+      @Nullable List<String> matched) {}
+
+  /** Creates a replay whose windows are empty. */
+  public Replay(Matcher before, Matcher after, LiveRows rows, int examplesMax) {
+    this.before = new Side(before);
+    this.after = new Side(after);
+    this.rows = rows;
+    this.examplesMax = examplesMax;
+    PARTS.forEach(part -> changes.put(part, 0L));
+  }
+
+  /** Evaluates the next message. */
+  public void add(Input input) {
+    try {
+      before.read(input);
+      after.read(input);
+    } catch (MalformedMessage e) {
+      skip(input.name(), e);
+      return;
+    }
+    messages++;
+    first = Math.min(first, input.time());
+    input.lost().forEach(field -> lost.merge(field, 1L, Long::sum));
+    Value.Fields old = before.decide(input, rows);
+    Value.Fields fresh = after.decide(input, rows);
+    if (input.matched() != null && !input.matched().equals(before.matched())) {
+      disagreeing.add(input.name());
+    }
+    List<String> parts =
+        PARTS.stream().filter(it -> !part(old, it).equals(part(fresh, it))).toList();
+    if (!parts.isEmpty()) {
+      changed++;
+      // A rare kind of change gets an example even if the list is full.
+      boolean isFirst = parts.stream().anyMatch(it -> changes.getOrDefault(it, 0L) == 0);
+      parts.forEach(it -> changes.merge(it, 1L, Long::sum));
+      if (examples.size() < examplesMax || (isFirst && examplesMax > 0)) {
+        examples.add(new ReplayReport.Example(input.name(), input.now(), parts, old, fresh));
+      }
+    }
+  }
+
+  /** Counts a message that cannot be evaluated. */
+  public void skip(String name, MalformedMessage why) {
+    unreadable.add(name + ": " + why.getMessage());
+  }
+
+  /** Returns the number of evaluated messages. */
+  public long messages() {
+    return messages;
+  }
+
+  /**
+   * Returns the results so far.
+   *
+   * @param sourceNotes what the caller knows about missing messages and about the live rows
+   */
+  public ReplayReport report(List<String> sourceNotes) {
+    List<String> notes = new ArrayList<>(sourceNotes);
+    if (messages > 0) {
+      Stream.of(before, after)
+          .flatMap(side -> side.matcher.windows().shapes().stream())
+          .map(this::incomplete)
+          .distinct()
+          .forEach(notes::add);
+    }
+    lost.forEach(
+        (field, count) ->
+            notes.add(
+                "a rule removed or overwrote %s in %d messages; rules and windows do not see its original value"
+                    .formatted(field, count)));
+    disagreeing.report("matched other rules on the node than the same catalog does here", notes);
+    unreadable.report("could not be read", notes);
+    if (before.windows.evicted() + after.windows.evicted() > 0) {
+      notes.add("the windows exceeded their memory, so some values are too low");
+    }
+    Map<String, ReplayReport.Counts> rules = new TreeMap<>();
+    Stream.of(before, after)
+        .flatMap(side -> side.counts.keySet().stream())
+        .forEach(id -> rules.put(id, new ReplayReport.Counts(before.count(id), after.count(id))));
+    return new ReplayReport(
+        messages,
+        unreadable.count,
+        changed,
+        new LinkedHashMap<>(changes),
+        rules,
+        List.copyOf(examples),
+        notes);
+  }
+
+  private String incomplete(WindowShape window) {
+    return "window '%s' starts empty at %s, so it can be incomplete until %s"
+        .formatted(
+            window.name(),
+            Instant.ofEpochMilli(first),
+            window.lengthMillis() == 0
+                ? "its next period begins"
+                : Instant.ofEpochMilli(first + window.lengthMillis()));
+  }
+
+  private static Value part(Value.Fields decision, String name) {
+    return decision.fields().getOrDefault(name, Value.Missing.MISSING);
+  }
+
+  /** The messages with one kind of fault. */
+  private static final class Fault {
+
+    private long count;
+    private String example = "";
+
+    void add(String message) {
+      example = count++ == 0 ? message : example;
+    }
+
+    void report(String what, List<String> notes) {
+      if (count > 0) {
+        notes.add("%d messages %s; the first is %s".formatted(count, what, example));
+      }
+    }
+  }
+
+  /** One of the two catalogs. */
+  private static final class Side {
+
+    private final Matcher matcher;
+    private final MessageView view;
+    private final Matches matches;
+    private final LocalWindows windows = new LocalWindows(Runtime.getRuntime().maxMemory() / 6);
+    private final Map<String, Long> counts = new TreeMap<>();
+    private final JsonText out = new JsonText(1 << 10);
+
+    Side(Matcher matcher) {
+      this.matcher = matcher;
+      this.view = matcher.newView();
+      this.matches = matcher.newMatches();
+    }
+
+    long count(String rule) {
+      return counts.getOrDefault(rule, 0L);
+    }
+
+    void read(Input input) throws MalformedMessage {
+      view.readData(input.json(), 0, input.json().length, input.now(), input.type());
+      view.setEndpoint(input.endpoint());
+    }
+
+    List<String> matched() {
+      return IntStream.range(0, matches.size()).mapToObj(matches::ruleId).toList();
+    }
+
+    /** Effects do not name their rules, so that renaming a rule changes no decision. */
+    Value.Fields decide(Input input, LiveRows rows) {
+      Value.Fields values =
+          matcher.windows().isEmpty()
+              ? Facts.NONE.windows()
+              : windows.count(matcher, view, input.time());
+      view.setFacts(new Facts(values, rows));
+      matcher.match(view, matches);
+      List<String> matched = matched();
+      Stream.concat(
+              matched.stream(), IntStream.range(0, matches.shadows()).mapToObj(matches::shadowId))
+          .forEach(id -> counts.merge(id, 1L, Long::sum));
+      out.clear();
+      out.object().name("matched").texts(matched);
+      if (matches.reply() != null) {
+        out.name("reply").raw(matches.reply());
+      }
+      out.name("workflows").list();
+      for (int i = 0; i < matches.runs(); i++) {
+        out.object().name("workflow").text(matches.run(i).workflow());
+        out.name("input").raw(matches.run(i).input()).endObject();
+      }
+      out.endList().name("signals").list();
+      for (Matches.Signal signal : matches.signals()) {
+        out.object().name("workflow").text(signal.workflow()).name("signal").text(signal.name());
+        out.name("key").text(KeyText.of(signal.key()));
+        out.name("payload").raw(signal.payload()).endObject();
+      }
+      out.endList().name("events").list();
+      for (int i = 0; i < matches.emits(); i++) {
+        out.object().name("topic").text(matches.emit(i).topic());
+        out.name("data").raw(matches.emit(i).data()).endObject();
+      }
+      return (Value.Fields) Json.trusted(out.endList().endObject().toBytes());
+    }
+  }
+}

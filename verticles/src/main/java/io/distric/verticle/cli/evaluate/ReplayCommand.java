@@ -1,0 +1,234 @@
+package io.distric.verticle.cli.evaluate;
+
+import io.distric.access.EndpointClients;
+import io.distric.client.Client;
+import io.distric.client.model.Row;
+import io.distric.client.model.StoredMessage;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Table;
+import io.distric.dsl.match.MalformedMessage;
+import io.distric.dsl.match.MessageView;
+import io.distric.dsl.read.ReadResult;
+import io.distric.dsl.read.SourceReader;
+import io.distric.dsl.source.SourceText;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Value;
+import io.distric.dsl.window.LiveRows;
+import io.distric.verticle.authoring.Replay;
+import io.distric.verticle.authoring.ReplayReport;
+import io.distric.verticle.cli.author.OfflineModel;
+import io.distric.verticle.cli.author.RulesOption;
+import io.distric.verticle.cli.client.NodeOption;
+import io.distric.verticle.cli.client.StoredPeriod;
+import io.distric.verticle.cli.session.CliCommand;
+import io.distric.verticle.cli.session.CliException;
+import io.distric.verticle.cli.session.ExitCode;
+import io.distric.verticle.cli.session.OutputOption;
+import io.distric.verticle.cli.session.Progress;
+import io.distric.verticle.cli.session.Session;
+import io.distric.verticle.cli.session.Terminal;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code distric replay -f FILE|DIR --since TIME}, or with {@code -m FILE}. */
+@Command(
+    description =
+        "Evaluates past messages with the active and with new rules, and reports which decisions"
+            + " change. Has no effect on the node. Exits with 1 if a decision changes or a message"
+            + " is invalid.")
+public final class ReplayCommand implements CliCommand {
+
+  @Mixin private final RulesOption rules = new RulesOption();
+
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description = "Use the stored messages since this time: 24h, or 2026-01-15T12:00:00Z.")
+  private @Nullable String since;
+
+  @Option(
+      names = {"-m", "--message"},
+      paramLabel = "FILE",
+      description = "Use this file with one message per line; -: standard input.")
+  private @Nullable Path messages;
+
+  @Option(
+      names = "--against",
+      paramLabel = "FILE|DIR",
+      description = "Old rules; default: the active catalog of the node.")
+  private @Nullable Path against;
+
+  @Option(names = "--examples", paramLabel = "N", description = "Number of examples; default: 10.")
+  private int examples = 10;
+
+  @Mixin private final StampOption stamp = new StampOption();
+  @Mixin private final FactOptions facts = new FactOptions();
+  @Mixin private final NodeOption node = new NodeOption();
+  @Mixin private final OutputOption output = new OutputOption();
+
+  private final List<String> notes = new ArrayList<>();
+
+  /** Version of the old rules on the node; -1 if they are from a file. */
+  private long version = -1;
+
+  @Override
+  public int run(Session session) throws IOException, CliException {
+    Terminal terminal = session.terminal();
+    checkOptions();
+    Optional<OfflineModel> fresh = rules.read(terminal);
+    if (fresh.isEmpty()) {
+      return ExitCode.FAILED;
+    }
+    Optional<Model> old =
+        against == null
+            ? Optional.of(active())
+            : OfflineModel.read(against, terminal, rules.dialects()).map(OfflineModel::model);
+    if (old.isEmpty()) {
+      return ExitCode.FAILED;
+    }
+    Replay replay =
+        new Replay(
+            fresh.get().compiler().compile(old.get(), 1),
+            fresh.get().compile(),
+            rows(old.get(), fresh.get().model(), terminal),
+            examples);
+    if (since != null) {
+      addStored(replay, StoredPeriod.read(node.client(), since, terminal), terminal);
+    } else if (messages != null) {
+      try (InputStream in =
+          messages.toString().equals("-") ? terminal.in() : Files.newInputStream(messages)) {
+        addLines(replay, new MessageLines(in), fresh.get(), terminal);
+      }
+    }
+    ReplayReport report = replay.report(notes);
+    terminal.print(output.json() ? report.json().toString() : report.text());
+    return report.changed() + report.unreadable() == 0 ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  private void checkOptions() throws CliException {
+    if ((since == null) == (messages == null)) {
+      throw CliException.usage("give either --since 24h for stored messages, or -m FILE");
+    }
+    if (since != null && (facts.hasTimeField() || stamp.isGiven())) {
+      throw CliException.usage(
+          "--time-field, --at, --type and --endpoint are only for -m; stored messages have their"
+              + " own");
+    }
+    if (examples < 0) {
+      throw CliException.usage("--examples must be 0 or more");
+    }
+  }
+
+  private Model active() throws CliException {
+    Client client = node.client();
+    version = client.catalog().currentVersion();
+    if (version == 0) {
+      return Model.EMPTY;
+    }
+    String content = client.catalog().version(version).content().toString();
+    ReadResult read = new SourceReader().read(new SourceText("catalog.json", content));
+    if (read.hasErrors()) {
+      throw CliException.usage(
+          "this release cannot read the catalog of the node; use the release of the node");
+    }
+    return read.model().withSchemasByName();
+  }
+
+  /** Both catalogs see the same rows: those of a file, or else the current ones of the node. */
+  private LiveRows rows(Model old, Model fresh, Terminal terminal)
+      throws IOException, CliException {
+    List<Table> live = new ArrayList<>(fresh.tables());
+    live.addAll(old.tables());
+    live.removeIf(table -> !table.live());
+    LiveRows files = facts.rows(Model.EMPTY.withTables(live));
+    List<String> onNode = new ArrayList<>();
+    if (!live.isEmpty() && (since != null || against == null)) {
+      node.client().tables().list().forEach(table -> onNode.add(table.name()));
+    }
+    Map<String, Map<String, Value>> loaded = new HashMap<>();
+    for (String name : new TreeSet<>(live.stream().map(Table::name).toList())) {
+      String source = "is empty; give its rows with --rows";
+      if (facts.hasRows(name)) {
+        source = "has the rows of --rows";
+      } else if (onNode.contains(name)) {
+        Map<String, Value> rows = currentRows(name, terminal);
+        loaded.put(name, rows);
+        source = "has the %d current rows of the node, not those of then".formatted(rows.size());
+      }
+      notes.add("live table '%s' %s".formatted(name, source));
+    }
+    return (table, key) -> {
+      Map<String, Value> rows = loaded.get(table);
+      return rows == null ? files.row(table, key) : rows.getOrDefault(key, Value.Missing.MISSING);
+    };
+  }
+
+  private Map<String, Value> currentRows(String table, Terminal terminal) throws CliException {
+    Progress progress = new Progress(terminal, "read %d rows of " + table);
+    Map<String, Value> rows = new HashMap<>();
+    for (Row row : node.client().tables().rows(table).pageSize(1000)) {
+      rows.put(row.key(), Json.trusted(row.cells().toString().getBytes(StandardCharsets.UTF_8)));
+      progress.show(rows.size());
+    }
+    return rows;
+  }
+
+  private void addStored(Replay replay, StoredPeriod period, Terminal terminal) {
+    notes.addAll(period.notes());
+    Progress progress =
+        new Progress(terminal, "replayed %d of " + period.lines().size() + " messages");
+    for (String line : period.lines()) {
+      StoredMessage stored = new StoredMessage(io.distric.client.json.Json.parseObject(line));
+      replay.add(
+          new Replay.Input(
+              stored.id(),
+              stored.message().toString().getBytes(StandardCharsets.UTF_8),
+              stored.type().orElse(null),
+              EndpointClients.endpoint(stored.client()),
+              stored.receivedAt().toEpochMilli(),
+              stored.time().toEpochMilli(),
+              stored.lost(),
+              stored.catalogVersion() == version ? stored.matched() : null));
+      progress.show(replay.messages());
+    }
+  }
+
+  private void addLines(Replay replay, MessageLines lines, OfflineModel fresh, Terminal terminal)
+      throws IOException, CliException {
+    Progress progress = new Progress(terminal, "replayed %d messages");
+    String endpoint = stamp.endpoint(fresh.model());
+    long now = stamp.now();
+    // Checks a message before its time is read.
+    MessageView check = fresh.compiler().compile(Model.EMPTY, 1).newView();
+    while (lines.next()) {
+      String name = "line " + lines.number();
+      byte[] json = Arrays.copyOf(lines.bytes(), lines.length());
+      try {
+        check.readJson(json, 0, json.length, now, null);
+        long time = facts.hasTimeField() ? facts.time(json, json.length) : now;
+        replay.add(
+            new Replay.Input(name, json, stamp.type(), endpoint, time, time, List.of(), null));
+      } catch (MalformedMessage e) {
+        replay.skip(name, e);
+      }
+      progress.show(replay.messages());
+    }
+    if (!facts.hasTimeField()) {
+      notes.add("all messages have the same time; give --time-field for their own");
+    }
+  }
+}
