@@ -28,16 +28,16 @@ public final class CsvTables {
 
   private static final int COLUMNS_MAX = 256;
   private static final int MENTIONS_MAX = 64;
-  private static final String SUFFIX = ".csv";
+  private static final String WORKBOOK = ".xlsx";
 
   /** Maximum number of characters that are searched before and after an extension. */
   private static final int AROUND_MAX = 1_000;
 
   private static final Pattern MENTION =
       Pattern.compile(
-          "\"([^\"\\n]{1,200}\\.csv)\""
-              + "|'([^'\\n]{1,200}\\.csv)'"
-              + "|([^\\s\"',:{}\\[\\]]{1,200}\\.csv)",
+          "\"([^\"\\n]{1,200}\\.(?:csv|xlsx))\""
+              + "|'([^'\\n]{1,200}\\.(?:csv|xlsx))'"
+              + "|([^\\s\"',:{}\\[\\]]{1,200}\\.(?:csv|xlsx))",
           Pattern.CASE_INSENSITIVE);
 
   private final Diagnostics diagnostics;
@@ -46,7 +46,10 @@ public final class CsvTables {
     this.diagnostics = diagnostics;
   }
 
-  /** Finds the names of the CSV files that a rule file uses, so that callers can read them too. */
+  /**
+   * Finds the names of the CSV and xlsx files that a rule file uses, so that callers can read them
+   * too.
+   */
   public static List<String> mentioned(String source) {
     List<String> names = new ArrayList<>();
     Matcher matcher = MENTION.matcher(source);
@@ -65,7 +68,11 @@ public final class CsvTables {
       }
       collect(matcher.region(start, end), names);
       // An extension can begin just before the end of the region.
-      end = Math.max(at + 1, end - SUFFIX.length());
+      end = Math.max(at + 1, end - WORKBOOK.length());
+    }
+    // Only decisions read workbooks. In other files, such a name is an ordinary text.
+    if (!names.isEmpty() && !source.contains("decision")) {
+      names.removeIf(CsvTables::isWorkbook);
     }
     return names;
   }
@@ -73,10 +80,19 @@ public final class CsvTables {
   /** Returns the position of the next extension, in capitals or not; -1 if there is none. */
   private static int suffix(String source, int from) {
     int at = source.indexOf('.', from);
-    while (at >= 0 && !source.regionMatches(true, at, SUFFIX, 0, SUFFIX.length())) {
+    while (at >= 0 && !isAt(source, at, ".csv") && !isAt(source, at, WORKBOOK)) {
       at = source.indexOf('.', at + 1);
     }
     return at;
+  }
+
+  private static boolean isAt(String text, int at, String part) {
+    return text.regionMatches(true, at, part, 0, part.length());
+  }
+
+  /** Whether a file is an xlsx file, whose bytes {@link SourceText#beside} contains in Base64. */
+  public static boolean isWorkbook(String file) {
+    return isAt(file, file.length() - WORKBOOK.length(), WORKBOOK);
   }
 
   private static void collect(Matcher matcher, List<String> names) {
@@ -96,7 +112,8 @@ public final class CsvTables {
     }
     List<Table> filled = new ArrayList<>();
     for (Table table : model.tables()) {
-      String csv = table.from().map(source.beside()::get).orElse(null);
+      String csv =
+          table.from().filter(file -> !isWorkbook(file)).map(source.beside()::get).orElse(null);
       filled.add(csv == null || !table.rows().isEmpty() ? table : fill(table, csv));
     }
     return model.withTables(filled);

@@ -11,6 +11,7 @@ import io.distric.dsl.read.mapping.CellValues;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Diagnostics;
 import io.distric.dsl.source.SourceText;
+import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,7 +47,8 @@ record DecisionFile(Decision decision, Diagnostics diagnostics) {
 
   private Decision read(String content) {
     try {
-      return decision.withRows(rows(csv(content)));
+      return decision.withRows(
+          rows(CsvTables.isWorkbook(file()) ? sheet(Workbook.read(content)) : csv(content)));
     } catch (BadCell e) {
       diagnostics.error(
           DiagnosticCode.DECISION_FILE,
@@ -57,6 +59,30 @@ record DecisionFile(Decision decision, Diagnostics diagnostics) {
           e.hint());
       return decision;
     }
+  }
+
+  /** Takes the named sheet, or the only one with all columns. */
+  private Sheet sheet(List<Sheet> sheets) throws BadCell {
+    if (decision.sheet().isPresent()) {
+      String name = decision.sheet().get();
+      List<String> names = sheets.stream().map(Sheet::name).toList();
+      if (!names.contains(name)) {
+        throw new BadCell("it has no sheet '" + name + "'", Suggestion.hint(name, names));
+      }
+      return sheets.get(names.indexOf(name));
+    }
+    List<String> fitting =
+        sheets.stream()
+            .filter(it -> columnsFound(it) == decision.columns().size())
+            .map(Sheet::name)
+            .toList();
+    if (fitting.size() > 1) {
+      throw new BadCell(
+          "the sheets '%s' and '%s' both have its columns"
+              .formatted(fitting.get(0), fitting.get(1)),
+          "name one in the decision: sheet \"" + fitting.getFirst() + "\"");
+    }
+    return sheets.stream().max(Comparator.comparingLong(this::columnsFound)).orElseThrow();
   }
 
   /** Takes the separator with which the header has the most columns of the decision. */
@@ -144,7 +170,7 @@ record DecisionFile(Decision decision, Diagnostics diagnostics) {
         "write the name of each column of 'when' and 'then' once in the first row");
   }
 
-  /** A row with only notes is skipped. */
+  /** Rows with only notes, and repeated headers, are skipped. */
   private static boolean isRow(
       Sheet sheet, Sheet.Line line, Sheet.Line header, List<Integer> positions) throws BadCell {
     // In a CSV file, a separator inside a cell moves all later cells to other columns.
@@ -154,7 +180,8 @@ record DecisionFile(Decision decision, Diagnostics diagnostics) {
               .formatted(line.number(), line.cells().size(), header.cells().size()),
           "put lists and other cells that contain the separator in double quotes");
     }
-    return positions.stream().anyMatch(at -> !line.cell(at).text().isEmpty());
+    return positions.stream().anyMatch(at -> !line.cell(at).text().isEmpty())
+        && !positions.stream().allMatch(at -> line.cell(at).equals(header.cell(at)));
   }
 
   private Decision.Row row(Sheet sheet, Sheet.Line line, List<Integer> positions) {
@@ -188,6 +215,11 @@ record DecisionFile(Decision decision, Diagnostics diagnostics) {
     String asText = "format the column as text, and enter the cell again";
     if (entry.kind() == Sheet.Kind.ERROR) {
       throw new BadCell(text, "correct the cell in a spreadsheet, and save the file again");
+    }
+    if (entry.kind() == Sheet.Kind.MERGED) {
+      throw new BadCell(
+          "the cell is merged with another column",
+          "unmerge it, and give each column its own cell");
     }
     if (entry.kind() == Sheet.Kind.DATE && column.type() != Schema.Type.Scalar.TIMESTAMP) {
       throw new BadCell("the spreadsheet has stored the date or time " + text, asText);

@@ -32,6 +32,8 @@ record Sheet(String name, List<Line> lines) {
     /** A number that is shown in another form, such as 007 or 5 %. */
     FORMATTED,
     DATE,
+    /** The cell is merged with the one to its left. */
+    MERGED,
     /** The cell has no usable value, and its text gives the reason. */
     ERROR;
 
@@ -39,7 +41,7 @@ record Sheet(String name, List<Line> lines) {
       return switch (this) {
         case PLAIN -> Points.MOSTLY_DECIMAL;
         case TEXT -> Points.UNKNOWN;
-        case NUMBER, FORMATTED, DATE, ERROR -> Points.DECIMAL;
+        case NUMBER, FORMATTED, DATE, MERGED, ERROR -> Points.DECIMAL;
       };
     }
   }

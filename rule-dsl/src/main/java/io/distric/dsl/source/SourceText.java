@@ -6,7 +6,8 @@ import java.util.Map;
  * The text of a rule file, with the name that diagnostics use.
  *
  * @param name file name or another label, never empty
- * @param beside contents of the CSV files that the rule file uses, by their names in it
+ * @param beside contents of the CSV files that the rule file uses, by their names in it; for an
+ *     xlsx file, its bytes in Base64
  */
 public record SourceText(String name, String text, Map<String, String> beside) {
 

@@ -83,7 +83,17 @@ class ConfiguredTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"endpoint", "connection", "window", "live", "signal", "reply", "add", "fail"})
+      strings = {
+        "endpoint",
+        "connection",
+        "decision",
+        "window",
+        "live",
+        "signal",
+        "reply",
+        "add",
+        "fail"
+      })
   void keywordsRemainValidAsNames(String word) {
     String text =
         """

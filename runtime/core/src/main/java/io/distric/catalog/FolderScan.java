@@ -164,7 +164,7 @@ record FolderScan(TreeMap<String, Stamp> files, List<Path> folders, SortedSet<St
   }
 
   private static boolean isTable(String name) {
-    return name.toLowerCase(Locale.ROOT).endsWith(".csv");
+    return name.toLowerCase(Locale.ROOT).endsWith(".csv") || CsvTables.isWorkbook(name);
   }
 
   private static boolean hidden(Path file) {

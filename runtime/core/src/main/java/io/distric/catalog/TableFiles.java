@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -64,7 +65,11 @@ public final class TableFiles {
               "%s has more than %d bytes; split the table, or increase catalog.sourceBytesMax"
                   .formatted(csv, bytesMax));
         }
-        beside.put(mention, text(csv));
+        beside.put(
+            mention,
+            CsvTables.isWorkbook(mention)
+                ? Base64.getEncoder().encodeToString(Files.readAllBytes(csv))
+                : text(csv));
       }
     }
     return beside;

@@ -52,6 +52,7 @@ final class RuleGuideTest {
   @CsvSource({
     "rules.md, 18",
     "expressions.md, 1",
+    "decision-tables.md, 3",
     "decisions.md, 4",
     "signals.md, 3",
     "workflows.md, 5",

@@ -118,7 +118,9 @@ final class ClauseSplitter {
     }
     int next = index + 1 < tokens.size() ? tokens.get(index + 1).getType() : Token.EOF;
     boolean operand = TokenTypes.isName(next) || TokenTypes.isOperand(next);
-    if (isUnknownClause(index, next)) {
+    // Authors who know tables write "rows" in a decision.
+    boolean rows = kind == Kind.DECISION && ownLine && token.getType() == DistricLexer.ROWS;
+    if (rows || isUnknownClause(index, next)) {
       return true;
     }
     if (ownLine && (word || (operand && TokenTypes.isWord(token.getType())))) {

@@ -126,7 +126,7 @@ final class OpenDocuments {
 
   /** Handles a created, changed or deleted file. */
   void fileChanged(String uri) {
-    if (uri.endsWith(".csv")) {
+    if (uri.endsWith(".csv") || uri.endsWith(".xlsx")) {
       // Any table can contain rows from this file.
       read.clear();
       workspace = null;

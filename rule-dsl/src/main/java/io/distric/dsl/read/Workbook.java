@@ -1,0 +1,163 @@
+package io.distric.dsl.read;
+
+import static io.distric.dsl.read.XlsxParts.attribute;
+
+import io.distric.dsl.read.Sheet.Entry;
+import io.distric.dsl.read.Sheet.Kind;
+import io.distric.dsl.read.mapping.BadCell;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+
+/** Reads the sheets of an xlsx file. Used once. */
+final class Workbook {
+  /** Maximum number of cells in all sheets, including empty ones to the left of others. */
+  private static final int CELLS_MAX = 4_000_000;
+
+  private static final Pattern ADDRESS = Pattern.compile("([A-Z]{1,3})([0-9]{1,7})");
+
+  private final XlsxParts parts;
+  private final XlsxCells cells = new XlsxCells();
+  private int cellsLeft = CELLS_MAX;
+
+  /** The position of the last cell, because cells need not have an address. */
+  private Address last = new Address(-1, 0);
+
+  /** Columns count from 0, and rows from 1. */
+  private record Address(int column, int row) {
+    static Address of(String text) {
+      Matcher address = ADDRESS.matcher(text);
+      if (!address.matches()) {
+        throw new IllegalArgumentException("'" + text + "' is not the address of a cell");
+      }
+      int column = address.group(1).chars().reduce(0, (sum, c) -> sum * 26 + c - 'A' + 1);
+      return new Address(column - 1, Integer.parseInt(address.group(2)));
+    }
+  }
+
+  private Workbook(XlsxParts parts) {
+    this.parts = parts;
+  }
+
+  /** Reads a file from its bytes in Base64. */
+  static List<Sheet> read(String base64) throws BadCell {
+    String hint = "save it again as xlsx, without a password and without other large sheets";
+    try {
+      return new Workbook(new XlsxParts(Base64.getDecoder().decode(base64))).sheets();
+    } catch (IOException e) {
+      throw new BadCell(String.valueOf(e.getMessage()), hint);
+    } catch (XMLStreamException
+        | IllegalArgumentException
+        | IndexOutOfBoundsException
+        | DateTimeException
+        | ArithmeticException e) {
+      throw new BadCell(
+          "it is damaged: " + String.valueOf(e.getMessage()).replace('\n', ' '), hint);
+    }
+  }
+
+  private List<Sheet> sheets() throws XMLStreamException, IOException {
+    Map<String, String> partsById = new HashMap<>();
+    parts.read(
+        "xl/_rels/workbook.xml.rels",
+        (_, xml) -> {
+          String target = attribute(xml, "Target");
+          String part = target.startsWith("/") ? target.substring(1) : "xl/" + target;
+          String type = attribute(xml, "Type");
+          partsById.put(attribute(xml, "Id"), part);
+          partsById.put(type.substring(type.lastIndexOf('/') + 1), part);
+        });
+    parts.read(partsById.getOrDefault("sharedStrings", ""), cells::learn);
+    parts.read(partsById.getOrDefault("styles", ""), cells::learn);
+    Map<String, String> namesByPart = new LinkedHashMap<>();
+    parts.read(
+        "xl/workbook.xml",
+        (element, xml) -> {
+          if (element.equals("sheet")) {
+            namesByPart.put(
+                partsById.getOrDefault(attribute(xml, "id"), ""), attribute(xml, "name"));
+          }
+          cells.learn(element, xml);
+        });
+    if (namesByPart.isEmpty()) {
+      throw new IOException("it is not an xlsx file, or it has a password");
+    }
+    List<Sheet> sheets = new ArrayList<>();
+    for (Map.Entry<String, String> sheet : namesByPart.entrySet()) {
+      sheets.add(new Sheet(sheet.getValue(), lines(sheet.getKey())));
+    }
+    return sheets;
+  }
+
+  private List<Sheet.Line> lines(String part) throws XMLStreamException, IOException {
+    NavigableMap<Integer, List<Entry>> rows = new TreeMap<>();
+    last = new Address(-1, 0);
+    parts.read(part, (element, xml) -> take(element, xml, rows));
+    return rows.entrySet().stream()
+        .map(row -> new Sheet.Line(row.getKey(), row.getValue()))
+        .toList();
+  }
+
+  private void take(String element, XMLStreamReader xml, NavigableMap<Integer, List<Entry>> rows)
+      throws XMLStreamException, IOException {
+    String place = attribute(xml, "r");
+    switch (element) {
+      case "row" ->
+          last = new Address(-1, place.isEmpty() ? last.row() + 1 : Integer.parseInt(place));
+      case "c" -> {
+        last = place.isEmpty() ? new Address(last.column() + 1, last.row()) : Address.of(place);
+        Entry entry = cells.cell(xml);
+        if (!entry.text().isEmpty()) {
+          put(rows, last, entry);
+        }
+      }
+      case "mergeCell" -> {
+        String[] corners = attribute(xml, "ref").split(":", -1);
+        merge(rows, Address.of(corners[0]), Address.of(corners[corners.length - 1]));
+      }
+      default -> {}
+    }
+  }
+
+  /** The file has the value of merged cells only in the first of them. */
+  private void merge(NavigableMap<Integer, List<Entry>> rows, Address first, Address end)
+      throws IOException {
+    Entry entry = new Sheet.Line(0, rows.getOrDefault(first.row(), List.of())).cell(first.column());
+    Entry beside = entry.text().isEmpty() ? entry : new Entry(Kind.MERGED, entry.text());
+    for (int row = first.row(); row <= end.row(); row++) {
+      for (int column = first.column();
+          column <= Math.max(first.column(), end.column());
+          column++) {
+        put(rows, new Address(column, row), column == first.column() ? entry : beside);
+      }
+    }
+  }
+
+  private void put(NavigableMap<Integer, List<Entry>> rows, Address at, Entry entry)
+      throws IOException {
+    List<Entry> row = rows.getOrDefault(at.row(), List.of());
+    cellsLeft -= Math.max(1, at.column() + 1 - row.size());
+    if (cellsLeft < 0) {
+      throw new IOException("it has more than " + CELLS_MAX + " cells");
+    }
+    if (entry.text().isEmpty() && at.column() >= row.size()) {
+      return;
+    }
+    row = rows.computeIfAbsent(at.row(), _ -> new ArrayList<>());
+    while (row.size() <= at.column()) {
+      row.add(Entry.EMPTY);
+    }
+    row.set(at.column(), entry);
+  }
+}

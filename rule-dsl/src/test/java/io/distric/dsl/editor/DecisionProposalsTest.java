@@ -1,0 +1,57 @@
+package io.distric.dsl.editor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class DecisionProposalsTest {
+  private static final String URI = "file:///a.distric";
+  private static final String TEXT =
+      """
+      decision fee from "fee.csv" {
+        when { country: string }
+        then { points: int, note?: string }
+        hit first
+      }
+      decision tier { when { p: int = fee.points } then { n: int } hit all row [1, 2] => 3 }
+      rule r { when decision == "a" and fee.points > 1 stop }
+      """;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          `decision d { `         | hit row sheet then when
+          `decision d { hit `     | all first sum unique
+          `rule a { when fee.`    | note points
+          """)
+  void shouldProposeClausesPoliciesAndResults(String begun, String labels) {
+    String text = TEXT + begun;
+
+    Completer.Completion found = Completer.complete(workspace(text), URI, text.length(), Set.of());
+
+    assertEquals(
+        labels,
+        found.proposals().stream().map(Proposal::label).sorted().collect(Collectors.joining(" ")));
+  }
+
+  @Test
+  void shouldRenameADecisionButNotItsFile() {
+    Renames.Rename rename = Renames.rename(workspace(TEXT), URI, TEXT.lastIndexOf("fee"), "cost");
+
+    assertEquals(
+        TEXT.replace("fee", "cost").replace("cost.csv", "fee.csv"),
+        WorkspaceTest.applied(TEXT, rename, URI));
+  }
+
+  private static Workspace workspace(String text) {
+    return new Workspace(Map.of(URI, new Document(text)), Map.of());
+  }
+}
