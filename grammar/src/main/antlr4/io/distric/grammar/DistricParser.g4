@@ -113,8 +113,8 @@ block: LEFT_BRACE step* RIGHT_BRACE;
 testClause
   : AT expr                                                                 # testAt
   | ROWS id expr                                                            # testRows
-  | (REPEAT NUMBER)? (AFTER expr)? GIVEN id? sender? map                    # testGiven
-  | MOCK qualified ANSWER (FAULT plainText | expr)                          # testMock
+  | (REPEAT NUMBER)? (AFTER expr)? GIVEN id? sender? map with?              # testGiven
+  | MOCK qualified mocked? ANSWER (FAULT plainText | expr)                  # testMock
   | EXPECT MATCH plainId (COMMA plainId)*                                   # expectMatch
   | EXPECT NO MATCH (plainId (COMMA plainId)*)?                             # expectNoMatch
   | EXPECT RUN plainName map?                                               # expectRun
@@ -122,10 +122,14 @@ testClause
   | EXPECT SIGNAL plainName (DOT (name | plainText))? map? with?            # expectSignal
   | EXPECT REPLY map                                                        # expectReply
   | EXPECT WORKFLOW plainName NAME with?                                    # expectEnded
+  | EXPECT NO? NAME plainId plainText map? with?                            # expectRequest
   | EXPECT expr                                                             # expectHolds
   ;
 
 sender: FROM id;
+
+/** A request of a connection, or the name of a secret. */
+mocked: plainText | LEFT_PARENTHESIS plainText RIGHT_PARENTHESIS;
 
 expr: disjunction (QUESTION expr COLON expr)?;
 disjunction: conjunction (OR conjunction)*;

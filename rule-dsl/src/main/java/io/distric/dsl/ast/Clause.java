@@ -148,7 +148,8 @@ public enum Clause {
       Parent.TEST,
       "expect",
       "expect",
-      "Expected result: `match`, `no match`, `run`, `emit`, `signal`, `workflow`, or a condition.");
+      "Expected result: `match`, `no match`, `run`, `emit`, `reply`, `signal`, `request`,"
+          + " `workflow`, or a condition.");
 
   /** The part of a file that a clause belongs to. */
   public enum Parent {

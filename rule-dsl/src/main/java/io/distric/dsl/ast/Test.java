@@ -85,6 +85,7 @@ public record Test(
    * @param message its fields
    * @param after the clock of the test advances by this time before the message
    * @param times how often the message is sent, each time after the pause
+   * @param roles the roles of its sender
    */
   public record Given(
       Optional<String> schema,
@@ -92,21 +93,36 @@ public record Test(
       Expr.MapOf message,
       Duration after,
       int times,
+      List<String> roles,
       Span span) {
+
+    public Given {
+      roles = List.copyOf(roles);
+    }
 
     /** A single message without a pause, which is not from an endpoint. */
     public Given(Optional<String> schema, Expr.MapOf message, Span span) {
-      this(schema, Optional.empty(), message, Duration.ZERO, 1, span);
+      this(schema, Optional.empty(), message, Duration.ZERO, 1, List.of(), span);
     }
   }
 
   /**
    * A result that replaces a run of a task.
    *
-   * @param task its type, such as {@code ml.score}, or {@code WORKFLOW.TASK} for one task
+   * @param task its type, such as {@code ml.score}, or {@code WORKFLOW.TASK} for one task. It can
+   *     also be the name of a signal, a connection or a secret
+   * @param secret whether the name is that of a secret
+   * @param request selects requests of a connection, such as {@code POST /charges}
    * @param answer its result or error
    */
-  public record Mock(String task, Answer answer, Span span) {}
+  public record Mock(
+      String task, boolean secret, Optional<String> request, Answer answer, Span span) {
+
+    /** A mock for all tasks or signals with a name. */
+    public Mock(String task, Answer answer, Span span) {
+      this(task, false, Optional.empty(), answer, span);
+    }
+  }
 
   /** The result or error of a mocked task. */
   public sealed interface Answer {
@@ -237,6 +253,25 @@ public record Test(
         output = List.copyOf(output);
         ran = List.copyOf(ran);
         notRun = List.copyOf(notRun);
+      }
+    }
+
+    /**
+     * Workflows sent a request through a connection.
+     *
+     * @param request a path, or a method and a path
+     * @param values expected parts, such as {@code body}; the request may have others too
+     * @param times the exact number of such requests; empty: at least one
+     */
+    record Request(
+        String connection,
+        String request,
+        List<Expr.Entry> values,
+        Optional<Integer> times,
+        Span span)
+        implements Expectation {
+      public Request {
+        values = List.copyOf(values);
       }
     }
 

@@ -6,6 +6,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.task.RequestPattern;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,9 @@ import java.util.Set;
 
 /** Checks that the rules, workflows, schemas and tasks that a test names exist. */
 record TestChecker(DeclaredNames declared, Set<String> rules, ItemDiagnostics diagnostics) {
+
+  private static final List<String> REQUEST_PARTS =
+      List.of("url", "query", "headers", "body", "form", "bytes");
 
   void check(Test test) {
     RuleScope scope = new RuleScope(declared, Optional.empty());
@@ -26,13 +30,34 @@ record TestChecker(DeclaredNames declared, Set<String> rules, ItemDiagnostics di
                   EndpointChecker.checkName(
                       name, given.span(), declared.endpointNames(), diagnostics));
       expressions.kind(given.message());
+      if (given.endpoint().isPresent() && !given.roles().isEmpty()) {
+        diagnostics.error(
+            DiagnosticCode.BAD_STORY,
+            given.span(),
+            "a message from an endpoint has no roles",
+            "remove 'roles' or 'from'");
+      }
     }
     for (Test.Mock mock : test.mocks()) {
       if (mock.answer() instanceof Test.Answer.Value(Expr value)) {
         expressions.kind(value);
       }
+      mock.request().ifPresent(request -> checkRequest(mock.task(), request, mock.span()));
+      if (mock.secret()
+          && mock.answer() instanceof Test.Answer.Fault(String code)
+          && !code.equals("secret_missing")) {
+        diagnostics.error(
+            DiagnosticCode.BAD_STORY,
+            mock.span(),
+            "the mock of a secret cannot have the error '" + code + "'",
+            "write error \"secret_missing\"");
+      }
     }
     checkMocks(test);
+    checkExpectations(test, scope, expressions);
+  }
+
+  private void checkExpectations(Test test, RuleScope scope, ExpressionChecker expressions) {
     for (Test.Expectation expectation : test.expectations()) {
       switch (expectation) {
         case Test.Expectation.Match(List<String> ids, Span span) ->
@@ -50,6 +75,11 @@ record TestChecker(DeclaredNames declared, Set<String> rules, ItemDiagnostics di
               .checkReceiver(signal.workflow(), signal.name(), signal.span());
           expressions.entries(signal.payload());
           signal.key().ifPresent(expressions::kind);
+        }
+        case Test.Expectation.Request request -> {
+          checkRequest(request.connection(), request.request(), request.span());
+          expressions.entries(request.values());
+          checkParts(request);
         }
         case Test.Expectation.Ended ended -> {
           checkWorkflow(ended.workflow(), ended.span());
@@ -74,12 +104,41 @@ record TestChecker(DeclaredNames declared, Set<String> rules, ItemDiagnostics di
         .forEach(id -> declared.workflow(id).map(StepNames::mockable).ifPresent(known::addAll));
     known.addAll(declared.connectionNames());
     for (Test.Mock mock : test.mocks()) {
-      if (!known.contains(mock.task())) {
+      if (!mock.secret() && mock.request().isEmpty() && !known.contains(mock.task())) {
         diagnostics.warning(
             DiagnosticCode.UNKNOWN_STEP,
             mock.span(),
             "the mock '" + mock.task() + "' is never used, because no workflow has such a task",
             Suggestion.hint(mock.task(), known));
+      }
+    }
+  }
+
+  private void checkRequest(String connection, String request, Span span) {
+    if (!declared.connectionNames().contains(connection)) {
+      diagnostics.error(
+          DiagnosticCode.BAD_STORY,
+          span,
+          "the test names connection '" + connection + "', which does not exist",
+          Suggestion.hint(connection, declared.connectionNames()));
+    }
+    if (RequestPattern.parse(request).isEmpty()) {
+      diagnostics.error(
+          DiagnosticCode.BAD_STORY,
+          span,
+          "'" + request + "' is not a path, or a method and a path",
+          "write it as in \"POST /charges\" or \"/orders/*\", without a query");
+    }
+  }
+
+  private void checkParts(Test.Expectation.Request request) {
+    for (Expr.Entry entry : request.values()) {
+      if (!REQUEST_PARTS.contains(entry.key())) {
+        diagnostics.error(
+            DiagnosticCode.BAD_STORY,
+            request.span(),
+            "a request has no part '" + entry.key() + "'",
+            Suggestion.hint(entry.key(), REQUEST_PARTS));
       }
     }
   }

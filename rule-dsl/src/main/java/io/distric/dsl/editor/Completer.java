@@ -268,7 +268,8 @@ public final class Completer {
       case "match" -> proposals.definitions(Set.of(Symbol.Kind.RULE), Kind.RULE, 0);
       case "rows" -> proposals.definitions(Set.of(Symbol.Kind.TABLE), Kind.CONSTANT, 0);
       case "expect" -> {
-        proposals.keywords(0, "match", "no", "run", "emit", "signal", "workflow");
+        proposals.keywords(
+            0, "match", "no", "run", "emit", "reply", "signal", "request", "workflow");
         expression();
       }
       case "ending" -> proposals.keywords(0, "completed", "failed", "compensated", "with");

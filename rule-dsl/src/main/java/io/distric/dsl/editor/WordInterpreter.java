@@ -305,12 +305,25 @@ record WordInterpreter(DocumentScanner scan) {
     } else if (block.clause.equals("from")) {
       block.clause = "given";
       scan.reference(Reference.Kind.ENDPOINT, lexeme);
+    } else if (lexeme.is("with")
+        && Set.of("given", "requested").contains(block.clause)
+        && scan.ahead(1).is("{")) {
+      block.clause = word;
     } else if (block.clause.equals("given")) {
       block.target = lexeme.name();
       scan.reference(Reference.Kind.SCHEMA, lexeme);
     } else if (block.clause.equals("mock")) {
       block.clause = "answer";
-      scan.reference(Reference.Kind.TASK, lexeme);
+      if (!scan.ahead(1).is("(")) {
+        scan.reference(Reference.Kind.TASK, lexeme);
+      }
+    } else if (block.clause.equals("expect") && lexeme.is("reply") && scan.ahead(1).is("{")) {
+      block.clause = word;
+    } else if (block.clause.equals("expect") && lexeme.is("request") && isName(scan.ahead(1))) {
+      block.clause = word;
+    } else if (block.clause.equals("request")) {
+      block.clause = "requested";
+      scan.reference(Reference.Kind.CONNECTION, lexeme);
     } else if (block.clause.equals("expect") && isExpected(lexeme)) {
       block.clause = word;
     } else if (block.clause.equals("expect") && lexeme.is("signal") && scan.ahead(2).is(".")) {
@@ -331,6 +344,12 @@ record WordInterpreter(DocumentScanner scan) {
     } else if (!block.clause.equals("ending")) {
       operand(lexeme);
     }
+  }
+
+  private static boolean isName(Lexeme lexeme) {
+    return lexeme.kind() == Lexeme.Kind.WORD
+        && !Vocabulary.isOperator(lexeme.text())
+        && !Vocabulary.has(Vocabulary.TEST, lexeme.text());
   }
 
   private static boolean isExpected(Lexeme lexeme) {

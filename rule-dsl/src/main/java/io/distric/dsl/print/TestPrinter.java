@@ -35,12 +35,17 @@ final class TestPrinter {
         .putUnlessEmpty("after", given.after().isZero() ? "" : Times.spell(given.after()))
         .putIfPresent("schema", given.schema().map(Value.Text::new))
         .putIfPresent("from", given.endpoint().map(Value.Text::new))
+        .putUnlessEmpty("roles", MapBuilder.texts(given.roles()))
         .put("message", Parameters.value(given.message()))
         .done();
   }
 
   private static Value mock(Test.Mock mock) {
-    MapBuilder builder = new MapBuilder().put("task", mock.task());
+    String target = mock.request().isPresent() ? "connection" : "task";
+    MapBuilder builder =
+        new MapBuilder()
+            .put(mock.secret() ? "secret" : target, mock.task())
+            .putIfPresent("request", mock.request().map(Value.Text::new));
     return switch (mock.answer()) {
       case Test.Answer.Value answer ->
           builder.put("result", Parameters.value(answer.value())).done();
@@ -72,6 +77,13 @@ final class TestPrinter {
               .put("to", signal.workflow())
               .putUnlessEmpty("payload", Parameters.entries(signal.payload()))
               .putIfPresent("key", signal.key().map(Parameters::value))
+              .done();
+      case Test.Expectation.Request request ->
+          new MapBuilder()
+              .put("connection", request.connection())
+              .put("request", request.request())
+              .putUnlessEmpty("values", Parameters.entries(request.values()))
+              .putIfPresent("times", request.times().map(Value.Num::of))
               .done();
       case Test.Expectation.Ended ended ->
           new MapBuilder()

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Test;
 import io.distric.dsl.value.Times;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Prints a test in the rule language. */
@@ -21,9 +22,7 @@ final class TestText {
     lines.each("rows/", test.rows(), rows -> rows(rows, lines));
     lines.each("given/", test.givens(), given -> given(given, lines));
     lines.each(
-        "mocks/",
-        test.mocks(),
-        m -> lines.line("mock " + PrintedNames.qualified(m.task()) + " => " + answer(m.answer())));
+        "mocks/", test.mocks(), m -> lines.line("mock " + mocked(m) + " => " + answer(m.answer())));
     lines.each("expect/", test.expectations(), expected -> expectation(expected, lines));
   }
 
@@ -38,7 +37,19 @@ final class TestText {
     String schema = given.schema().map(s -> " " + PrintedNames.id(s)).orElse("");
     String from = given.endpoint().map(e -> " from " + PrintedNames.id(e)).orElse("");
     List<String> pairs = MapText.pairs(given.message().entries());
-    lines.clause(repeat + after + "given" + schema + from, List.of(MapText.map("", pairs)));
+    List<String> options = new ArrayList<>();
+    addTexts("roles", given.roles(), options);
+    lines.clause(
+        repeat + after + "given" + schema + from,
+        Optional.of(MapText.map("", pairs)),
+        MapText.with(options));
+  }
+
+  private static String mocked(Test.Mock mock) {
+    return mock.secret()
+        ? "secret(" + TextLiterals.literal(mock.task()) + ")"
+        : PrintedNames.qualified(mock.task())
+            + mock.request().map(it -> " " + TextLiterals.literal(it)).orElse("");
   }
 
   private static String answer(Test.Answer answer) {
@@ -72,6 +83,7 @@ final class TestText {
               MapText.with(
                   signal.key().map(key -> "key: " + ExpressionPrinter.print(key)).stream()
                       .toList()));
+      case Test.Expectation.Request request -> request(request, lines);
       case Test.Expectation.Ended ended ->
           lines.clause(
               "expect workflow "
@@ -82,6 +94,18 @@ final class TestText {
       case Test.Expectation.Holds holds ->
           lines.line("expect " + ExpressionPrinter.print(holds.condition()));
     }
+  }
+
+  private static void request(Test.Expectation.Request request, LanguageLines lines) {
+    boolean none = request.times().equals(Optional.of(0));
+    lines.clause(
+        (none ? "expect no request " : "expect request ")
+            + PrintedNames.id(request.connection())
+            + " "
+            + TextLiterals.literal(request.request()),
+        MapText.entries(request.values()),
+        MapText.with(
+            request.times().filter(it -> it > 0).map(it -> "times: " + it).stream().toList()));
   }
 
   private static List<String> pairs(Test.Expectation.Ended ended) {

@@ -64,6 +64,7 @@ final class ExpectationChecker {
               emit, "event '%s' to be published", emit.topic(), emit.data(), Observation::emits);
       case Test.Expectation.Reply reply -> checkReply(reply);
       case Test.Expectation.Signal signal -> checkSignal(signal);
+      case Test.Expectation.Request request -> endings.check(request).ifPresent(failures::add);
       case Test.Expectation.Ended ended -> endings.check(ended).ifPresent(failures::add);
       case Test.Expectation.Holds holds -> checkCondition(holds);
     }

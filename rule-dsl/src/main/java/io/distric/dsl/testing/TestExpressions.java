@@ -157,6 +157,7 @@ final class TestExpressions {
         add(signal, signal.payload());
         signal.key().ifPresent(key -> add(key, List.of(new Expr.Entry(ANSWER, key))));
       }
+      case Test.Expectation.Request request -> add(request, request.values());
       case Test.Expectation.Ended ended -> add(ended, ended.output());
       case Test.Expectation.Holds holds ->
           add(holds, type, Optional.of(holds.condition()), List.of());

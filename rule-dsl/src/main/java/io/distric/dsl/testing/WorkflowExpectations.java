@@ -3,20 +3,16 @@ package io.distric.dsl.testing;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.testing.Observation.Sent;
-import io.distric.dsl.testing.WorkflowTrials.Answer;
 import io.distric.dsl.testing.WorkflowTrials.Trial;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the workflows that rules started, and compares their results with the expectations. */
 final class WorkflowExpectations {
@@ -27,7 +23,7 @@ final class WorkflowExpectations {
   private final TestExpressions expressions;
   private final List<Observation> seen;
   private final WorkflowTrials trials;
-  private final IdentityHashMap<Sent, Trial> tried = new IdentityHashMap<>();
+  private WorkflowTrials.@Nullable Story story;
 
   WorkflowExpectations(
       Test test, TestExpressions expressions, List<Observation> seen, WorkflowTrials trials) {
@@ -43,19 +39,24 @@ final class WorkflowExpectations {
    */
   Optional<Failure> check(Test.Expectation.Ended expectation) throws MalformedMessage {
     List<Failure> failures = new ArrayList<>();
-    for (Observation one : seen) {
-      for (Sent sent : one.runs()) {
-        if (sent.name().equals(expectation.workflow())) {
-          Optional<Failure> failure = check(expectation, one, trial(one, sent));
-          if (failure.isEmpty()) {
-            return failure;
-          }
-          failures.add(failure.get());
+    for (WorkflowTrials.Run run : story().runs()) {
+      if (run.workflow().equals(expectation.workflow())) {
+        Optional<Failure> failure = check(expectation, seen.get(run.message()), run.trial());
+        if (failure.isEmpty()) {
+          return failure;
         }
+        failures.add(failure.get());
       }
     }
+    List<String> notes = story().notes().stream().distinct().limit(SHOWN_MAX).toList();
     return failures.stream()
         .min(Comparator.comparingInt(failure -> failure.details().size()))
+        .map(
+            it ->
+                new Failure(
+                    it.span(),
+                    it.sentence(),
+                    Stream.concat(it.details().stream(), notes.stream()).toList()))
         .or(
             () ->
                 failure(
@@ -64,6 +65,11 @@ final class WorkflowExpectations {
                         + expectation.workflow()
                         + "' to run, but no rule started it",
                     List.of()));
+  }
+
+  /** Returns the failure of an expectation; empty if the workflows have sent such requests. */
+  Optional<Failure> check(Test.Expectation.Request expectation) throws MalformedMessage {
+    return new RequestExpectations(expressions, seen, story().runs()).check(expectation);
   }
 
   private Optional<Failure> check(Test.Expectation.Ended expectation, Observation one, Trial trial)
@@ -140,44 +146,44 @@ final class WorkflowExpectations {
             + String.join(", ", ran.subList(0, Math.min(SHOWN_MAX, ran.size())));
   }
 
-  /** Runs a workflow once, and returns the same result for all expectations. */
-  private Trial trial(Observation one, Sent sent) throws MalformedMessage {
-    Trial known = tried.get(sent);
-    if (known != null) {
-      return known;
+  /** Runs the workflows once, and returns the same result for all expectations. */
+  private WorkflowTrials.Story story() throws MalformedMessage {
+    if (story == null) {
+      List<WorkflowTrials.Arrival> messages = new ArrayList<>();
+      for (Test.Given given : test.givens()) {
+        for (int i = 0; i < given.times(); i++) {
+          messages.add(arrival(given, seen.get(messages.size())));
+        }
+      }
+      story = trials.run(messages);
     }
-    byte[] input = Json.write(sent.data());
-    Trial trial =
-        trials.run(
+    return story;
+  }
+
+  private WorkflowTrials.Arrival arrival(Test.Given given, Observation one)
+      throws MalformedMessage {
+    List<WorkflowTrials.Start> starts = new ArrayList<>();
+    for (Sent sent : one.runs()) {
+      if (isTested(sent.name())) {
+        starts.add(
             new WorkflowTrials.Start(
-                sent.name(), sent.rule(), input, sent.options(), one.after(), one.now()),
-            answers(one));
-    tried.put(sent, trial);
-    return trial;
-  }
-
-  private WorkflowTrials.Answers answers(Observation one) throws MalformedMessage {
-    Map<String, Deque<Answer>> answers = new HashMap<>();
-    for (Test.Mock mock : test.mocks()) {
-      answers.computeIfAbsent(mock.task(), _ -> new ArrayDeque<>()).add(answer(mock, one));
+                sent.name(),
+                sent.rule(),
+                Json.write(sent.data()),
+                sent.options(),
+                new MockAnswers(test.mocks(), expressions, one)));
+      }
     }
-    return name -> {
-      Deque<Answer> left = answers.get(name);
-      if (left == null) {
-        return Optional.empty();
-      }
-      return Optional.of(left.size() > 1 ? left.remove() : left.getFirst());
-    };
+    return new WorkflowTrials.Arrival(one.now(), one.after(), given.roles(), starts, one.signals());
   }
 
-  private Answer answer(Test.Mock mock, Observation one) throws MalformedMessage {
-    return switch (mock.answer()) {
-      case Test.Answer.Fault(String code) -> new Answer(new byte[0], Optional.of(code));
-      case Test.Answer.Value _ -> {
-        Value value = expressions.answer(mock, one);
-        Value given = value == Value.Missing.MISSING ? Value.Null.NULL : value;
-        yield new Answer(Json.write(given), Optional.empty());
-      }
-    };
+  /** Other workflows do not run, so that they need no mocks. Any workflow can send a request. */
+  private boolean isTested(String workflow) {
+    return test.expectations().stream()
+        .anyMatch(
+            it ->
+                it instanceof Test.Expectation.Request
+                    || (it instanceof Test.Expectation.Ended ended
+                        && ended.workflow().equals(workflow)));
   }
 }

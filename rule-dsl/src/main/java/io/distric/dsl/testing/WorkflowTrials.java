@@ -2,6 +2,7 @@ package io.distric.dsl.testing;
 
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Test;
+import io.distric.dsl.match.Matches;
 import io.distric.dsl.value.Value;
 import java.util.List;
 import java.util.Optional;
@@ -13,29 +14,73 @@ import java.util.Optional;
 @FunctionalInterface
 public interface WorkflowTrials {
 
-  /** Runs a workflow until it ends. */
-  Trial run(Start start, Answers answers);
+  /** Sends the messages of a test to one engine, and runs their workflows until they end. */
+  Story run(List<Arrival> messages);
+
+  /**
+   * A message, with what its rules do.
+   *
+   * @param now receive time, in milliseconds since the epoch
+   * @param message the message with all changes that rules made
+   * @param roles the roles of its sender
+   */
+  record Arrival(
+      long now,
+      byte[] message,
+      List<String> roles,
+      List<Start> starts,
+      List<Matches.Signal> signals) {}
 
   /**
    * A request to start a workflow.
    *
    * @param input a JSON object
    * @param options the options of the action that starts it
-   * @param message the message that matched, with all changes that rules made
-   * @param now receive time of the message, in milliseconds since the epoch
+   * @param answers the mocks for this instance and its children
    */
-  record Start(
-      String workflow, String rule, byte[] input, Options options, byte[] message, long now) {}
+  record Start(String workflow, String rule, byte[] input, Options options, Answers answers) {}
 
-  /** The answers of the mocks of a test. */
+  /**
+   * The results of the messages of a test.
+   *
+   * @param runs the instances, in the order of their starts
+   * @param notes a sentence for each signal that no instance has got
+   */
+  record Story(List<Run> runs, List<String> notes) {}
+
+  /**
+   * An instance that a rule has started.
+   *
+   * @param message position of its message
+   * @param requests what it and its children have sent through connections, with retries
+   */
+  record Run(int message, String workflow, Trial trial, List<Request> requests) {}
+
+  /**
+   * A request of a connection.
+   *
+   * @param path the part after the URL of the connection, without the query
+   * @param values {@code url}, {@code headers}, {@code body} and so on
+   */
+  record Request(String connection, String method, String path, Value.Fields values) {}
+
+  /**
+   * The answers of the mocks of a test. Equal mocks are used one after the other, and the last one
+   * is then repeated. Each method returns empty if there is no mock.
+   */
   interface Answers {
     /**
-     * Returns the answer for the next attempt; empty if there is no mock with this name. Several
-     * mocks with the same name are used one after the other, and the last one is then repeated.
+     * Returns the answer for the next attempt.
      *
-     * @param name a task type, or {@code WORKFLOW.TASK} for one task
+     * @param name a task type, a signal, or {@code WORKFLOW.TASK} for one task
      */
     Optional<Answer> next(String name);
+
+    /** Returns the response to a request. */
+    Optional<Answer> next(Request request);
+
+    /** Returns the value of a secret for the next attempt. */
+    Optional<Answer> secret(String name);
   }
 
   /**

@@ -28,8 +28,7 @@ final class EndpointCheckerTest {
 
   private static final String ENDPOINT = "endpoint shop { verify stripe(secret(\"s\")) }\n";
 
-  private static final WorkflowTrials TRIALS =
-      (_, _) -> new WorkflowTrials.Trial.Refused("workflows cannot run here");
+  private static final WorkflowTrials TRIALS = _ -> new WorkflowTrials.Story(List.of(), List.of());
 
   private static final String STORY =
       """

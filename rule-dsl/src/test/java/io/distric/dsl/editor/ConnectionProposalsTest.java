@@ -43,6 +43,25 @@ final class ConnectionProposalsTest {
   }
 
   @Test
+  void shouldRenameAConnectionInExpectedRequests() {
+    String text =
+        """
+        connection bank { url "https://b.example" }
+        test "t" {
+          given { a: 1 } with { roles: ["finance"] }
+          mock secret("token") => "t"
+          mock bank "POST /a" => {}
+          expect request bank "/a" { body: 1 } with { times: 1 }
+          expect no request bank "/b"
+        }
+        """;
+
+    Renames.Rename rename = Renames.rename(workspace(text), URI, text.lastIndexOf("bank"), "pay");
+
+    assertEquals(text.replace("bank", "pay"), WorkspaceTest.applied(text, rename, URI));
+  }
+
+  @Test
   void shouldRenameAConnectionInTasksAndMocks() {
     Renames.Rename rename = Renames.rename(workspace(TEXT), URI, TEXT.indexOf("bank\","), "pay");
 

@@ -119,7 +119,14 @@ final class RandomModels {
   }
 
   private Test.Expectation expectation() {
-    return switch (random.nextInt(8)) {
+    return switch (random.nextInt(9)) {
+      case 8 ->
+          new Test.Expectation.Request(
+              exprs.name(),
+              exprs.name(),
+              exprs.entries(2),
+              maybe(() -> random.nextInt(3)),
+              Span.NONE);
       case 7 -> new Test.Expectation.Reply(exprs.entries(2), Span.NONE);
       case 6 ->
           new Test.Expectation.Signal(

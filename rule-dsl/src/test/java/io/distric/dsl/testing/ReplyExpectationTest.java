@@ -52,7 +52,7 @@ final class ReplyExpectationTest {
             read.model(),
             new MatcherCompiler(DecoderLimits.STANDARD),
             Dialects.NONE,
-            (_, _) -> new WorkflowTrials.Trial.Refused("workflows cannot run here"),
+            _ -> new WorkflowTrials.Story(List.of(), List.of()),
             false);
 
     // when

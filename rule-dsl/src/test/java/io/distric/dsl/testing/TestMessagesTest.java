@@ -120,7 +120,7 @@ class TestMessagesTest {
   }
 
   private static TestRunner runner(Model model) {
-    WorkflowTrials none = (_, _) -> new WorkflowTrials.Trial.Refused("the test has no workflows");
+    WorkflowTrials none = _ -> new WorkflowTrials.Story(List.of(), List.of());
     MatcherCompiler compiler = new MatcherCompiler(DecoderLimits.STANDARD);
     return new TestRunner(model, compiler, Dialects.NONE, none, /* coverage= */ true);
   }

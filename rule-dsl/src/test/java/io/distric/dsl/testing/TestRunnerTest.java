@@ -18,7 +18,19 @@ import org.junit.jupiter.api.Test;
 final class TestRunnerTest {
 
   private static final WorkflowTrials NO_TRIALS =
-      (_, _) -> new WorkflowTrials.Trial.Refused("workflows cannot run here");
+      messages ->
+          new WorkflowTrials.Story(
+              messages.stream()
+                  .flatMap(it -> it.starts().stream())
+                  .map(
+                      it ->
+                          new WorkflowTrials.Run(
+                              0,
+                              it.workflow(),
+                              new WorkflowTrials.Trial.Refused("workflows cannot run here"),
+                              List.of()))
+                  .toList(),
+              List.of());
 
   private static final Instant TODAY = Instant.parse("2026-03-01T00:00:00Z");
   private static final String RULES =

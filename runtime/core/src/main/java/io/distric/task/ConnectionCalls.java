@@ -55,16 +55,20 @@ final class ConnectionCalls {
       BiFunction<Assignment, HttpAccess, Command> task)
       throws UnresolvedException, InterruptedException {
     Call call = new Call(assignment, input, connection, used, tls(connection), hosts, task);
+    return connection.auth("type").equals("oauth2")
+        ? withToken(call)
+        : call.send(credentials(connection, used));
+  }
+
+  /** Returns the headers of an authentication that needs no access token. */
+  static Map<String, String> credentials(ConnectionSettings connection, AttemptSecrets used)
+      throws UnresolvedException {
     return switch (connection.auth("type")) {
-      case "" -> call.send(Map.of());
-      case "bearer" -> call.send(Map.of(AUTHORIZATION, "Bearer " + connection.auth("token")));
-      case "header" -> call.send(Map.of(connection.auth("name"), connection.auth("value")));
+      case "" -> Map.of();
+      case "bearer" -> Map.of(AUTHORIZATION, "Bearer " + connection.auth("token"));
+      case "header" -> Map.of(connection.auth("name"), connection.auth("value"));
       case "basic" ->
-          call.send(
-              Map.of(
-                  AUTHORIZATION,
-                  basic(connection.auth("user"), connection.auth("password"), used)));
-      case "oauth2" -> withToken(call);
+          Map.of(AUTHORIZATION, basic(connection.auth("user"), connection.auth("password"), used));
       default -> throw connection.unusable("this worker does not know its auth; upgrade it");
     };
   }

@@ -27,7 +27,7 @@ final class HttpCall {
   private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
   /** Methods that change nothing, so that each redirect can be followed. */
-  private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
+  static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
 
   private final HttpConnections connections;
   private final int bytesMax;

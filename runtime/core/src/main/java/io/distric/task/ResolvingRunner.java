@@ -17,7 +17,7 @@ import java.util.function.BiFunction;
  */
 final class ResolvingRunner {
 
-  private static final Set<String> URLS = Set.of("/url", "/" + TaskConnection.PATH);
+  static final Set<String> URLS = Set.of("/url", "/" + TaskConnection.PATH);
 
   private final TaskRegistry registry;
   private final Secrets secrets;

@@ -1,333 +1,273 @@
 package io.distric.verticle.authoring;
 
+import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
-import io.distric.api.Status;
+import io.distric.catalog.runs.InvalidStartException;
+import io.distric.catalog.runs.MatchedRuns;
+import io.distric.catalog.runs.MatchedSignals;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.FieldChanges;
+import io.distric.command.MessageSignals;
 import io.distric.command.TaggedFields;
-import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.WorkflowCalls;
-import io.distric.dsl.task.TaskDescription;
-import io.distric.dsl.task.TaskDescriptions;
-import io.distric.dsl.testing.WorkflowTrials.Answer;
-import io.distric.dsl.testing.WorkflowTrials.Answers;
+import io.distric.dsl.match.Matches;
+import io.distric.dsl.testing.WorkflowTrials;
+import io.distric.dsl.testing.WorkflowTrials.Arrival;
 import io.distric.dsl.testing.WorkflowTrials.Start;
-import io.distric.dsl.testing.WorkflowTrials.Trial;
-import io.distric.dsl.value.Json;
-import io.distric.dsl.value.Value;
 import io.distric.protocol.Assignment;
-import io.distric.protocol.TaskReferences;
-import io.distric.task.TaskDuration;
-import io.distric.task.TaskRunner;
-import io.distric.task.TaskThread;
 import io.distric.workflow.Applied;
 import io.distric.workflow.BadDefinitionException;
 import io.distric.workflow.Outcome;
 import io.distric.workflow.PartitionEngine;
-import io.vertx.core.json.JsonObject;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 
-/** One run of a workflow in a test. Confined to one thread. */
+/** The messages of one test on one engine, in simulated time. Confined to one thread. */
 final class EngineTrial {
 
   /** Limit for workflows that never end. */
   private static final int ENTRIES_MAX = 100_000;
 
+  /** The limit grows by this number with each message. */
+  private static final int ENTRIES_PER_MESSAGE = 100;
+
   private static final long VERSION = 1;
-  private static final String SLEEP = "core.sleep";
-  private static final String TIMEOUT = "timeout";
+  private static final String CLIENT = "test";
+  private static final long KEPT_BYTES_MAX = 64 << 20;
   private static final byte[] NOTHING = "{}".getBytes(StandardCharsets.UTF_8);
 
   /** A worker that has enough slots for all tasks. */
   private static final List<Entry.SlotReservation> RESERVATIONS =
       List.of(new Entry.SlotReservation("test", "test", List.of(), 1000));
 
-  private final Map<String, Workflow> workflows;
-
-  /** Runs tasks without a mock. */
-  private final TaskRunner core;
-
+  private final TrialCatalog catalog;
+  private final List<Arrival> messages;
   private final PartitionEngine engine =
       new PartitionEngine(0, definition -> read(definition.workflow()));
-  private final PriorityQueue<Report> reports =
-      new PriorityQueue<>(Comparator.comparingLong(Report::at).thenComparingLong(Report::number));
-  private final Start start;
-  private final Answers mocks;
+  private final PriorityQueue<Due> reports =
+      new PriorityQueue<>(
+          Comparator.comparingLong((Due due) -> due.report().at()).thenComparingLong(Due::number));
 
-  private final TrialSteps steps;
+  /** By the id of a message. Each start has its own, so that all its events can be told apart. */
+  private final Map<String, TrialRun> runs = new LinkedHashMap<>();
 
-  /** Versions of the workflows that the tested one can start. */
-  private final ChildWorkflows children;
-
-  /** For each general error code, such as {@code http_5xx}: the exact code of its last failure. */
-  private final Map<String, String> exactCodes = new TreeMap<>();
-
+  private final Map<UUID, TrialRun> runsByInstance = new HashMap<>();
+  private final Map<UUID, TrialRun> runsByTask = new HashMap<>();
+  private final List<String> notes = new ArrayList<>();
+  private int sent;
+  private long numbers;
   private long now;
   private long index;
 
-  EngineTrial(Map<String, Workflow> workflows, TaskRunner core, Start start, Answers mocks) {
-    this.workflows = workflows;
-    this.core = core;
-    this.start = start;
-    this.mocks = mocks;
-    this.now = start.now();
-    this.steps = new TrialSteps(workflows, start.workflow());
-    Map<String, Long> versions = new TreeMap<>();
-    WorkflowCalls.reachable(read(start.workflow()), id -> Optional.ofNullable(workflows.get(id)))
-        .forEach(id -> versions.put(id, VERSION));
-    this.children = ChildWorkflows.of(versions);
+  /** A report of a run. The number gives the order of reports with the same time. */
+  private record Due(TrialRun run, TrialRun.Report report, long number) {}
+
+  EngineTrial(TrialCatalog catalog, List<Arrival> messages) {
+    this.catalog = catalog;
+    this.messages = messages;
+    this.now = messages.isEmpty() ? 0 : messages.getFirst().now();
   }
 
-  /**
-   * The result of a task, or a signal, and the time when the engine gets it. The number gives the
-   * order of reports with the same time.
-   */
-  private record Report(long at, long number, Command command) {}
-
   private Workflow read(String id) {
-    Workflow workflow = workflows.get(id);
+    Workflow workflow = catalog.workflows().get(id);
     if (workflow == null) {
       throw new BadDefinitionException("there is no workflow '" + id + "'");
     }
     return workflow;
   }
 
-  Trial runToEnd() throws UntestableException {
+  WorkflowTrials.Story runToEnd() {
     // A new engine behaves like an old release (level 1), which does not support loops.
-    apply(List.of(new Command.RaiseLevel(PartitionEngine.LEVEL_MAX)));
-    Applied applied = apply(List.of(message()));
+    var _ = apply(List.of(), List.of(new Command.RaiseLevel(PartitionEngine.LEVEL_MAX)));
+    long entriesMax = ENTRIES_MAX + (long) ENTRIES_PER_MESSAGE * messages.size();
+    boolean going = true;
+    while (going && index <= entriesMax) {
+      going =
+          (sent < messages.size() || runs.values().stream().anyMatch(TrialRun::isOpen)) && step();
+    }
+    if (going) {
+      runs.values()
+          .forEach(
+              run ->
+                  run.refuse(
+                      "it seems to run without end; check its loops and the retries of its tasks"));
+    }
+    return new WorkflowTrials.Story(runs.values().stream().map(TrialRun::result).toList(), notes);
+  }
+
+  /** Advances the time to what is due next, and applies it. Returns false if nothing is due. */
+  private boolean step() {
+    long timer = engine.gauges().nextTimer();
+    long report = reports.isEmpty() ? Long.MAX_VALUE : reports.element().report().at();
+    long message = sent < messages.size() ? messages.get(sent).now() : Long.MAX_VALUE;
+    long next = Math.min(timer, Math.min(report, message));
+    if (engine.gauges().readyTasks() > 0) {
+      follow(apply(List.of(), List.of(new Command.Advance())));
+      return true;
+    }
+    if (next == Long.MAX_VALUE) {
+      return false;
+    }
+    now = Math.max(now, next);
+    if (next == report) {
+      report(reports.remove());
+    } else if (next == timer) {
+      follow(apply(List.of(), List.of(new Command.Advance())));
+    } else {
+      send(messages.get(sent));
+      sent++;
+    }
+    return true;
+  }
+
+  private void report(Due due) {
+    Applied applied = apply(List.of(), List.of(due.report().command()));
+    if (applied.outcomes().getFirst() instanceof Outcome.Rejection(var reason, String why)
+        && reason == Outcome.Reason.BAD_PAYLOAD) {
+      due.run().refuse(why + "; correct the mock");
+    }
+    follow(applied);
+  }
+
+  private void send(Arrival message) {
+    for (Start start : message.starts()) {
+      start(message, start);
+    }
+    if (message.signals().isEmpty()) {
+      return;
+    }
+    MessageSignals signals =
+        new MessageSignals(
+            message.signals().stream().map(MatchedSignals::of).toList(),
+            message.roles(),
+            KEPT_BYTES_MAX);
+    Applied applied = apply(List.of(), List.of(command(nextId(), message, List.of(), signals)));
     if (applied.outcomes().getFirst() instanceof Outcome.Rejection(_, String why)) {
-      throw new UntestableException(why);
+      notes.add("message " + (sent + 1) + " was refused: " + why);
     }
-    UUID instance = ((Outcome.Accepted) applied.outcomes().getFirst()).instances().getFirst();
-    while (true) {
-      for (TrialSteps.Waiting waiting : steps.follow(applied.events())) {
-        signal(waiting);
-      }
-      for (InstanceRecord finished : applied.finished()) {
-        if (finished.id().equals(instance)) {
-          return ended(finished);
-        }
-      }
-      for (Assignment assignment : applied.assignments()) {
-        reports.add(report(assignment));
-      }
-      if (index > ENTRIES_MAX) {
-        throw new UntestableException(
-            "it seems to run without end; check its loops and the retries of its tasks");
-      }
-      applied = apply(next());
-      if (applied.outcomes().getFirst() instanceof Outcome.Rejection(var reason, String why)
-          && reason == Outcome.Reason.BAD_PAYLOAD) {
-        throw new UntestableException(why + "; correct the mock");
-      }
-    }
+    follow(applied);
   }
 
-  /**
-   * Sends the signal of a mock. Sends nothing if the error of the mock is {@code timeout}, so that
-   * the step times out.
-   */
-  private void signal(TrialSteps.Waiting waiting) throws UntestableException {
-    String step = waiting.step().id();
-    Map.Entry<String, Answer> mocked = mockedSignal(waiting);
-    Answer answer = mocked.getValue();
-    if (answer.fault().isEmpty()) {
-      reports.add(
-          report(
-              now,
-              new Command.SendSignal(
-                  waiting.instance(),
-                  mocked.getKey(),
-                  answer.result(),
-                  "test",
-                  null,
-                  null,
-                  waiting.step().answer().roles())));
-    } else if (!answer.fault().get().equals(TIMEOUT) || waiting.step().timeout().isEmpty()) {
-      throw new UntestableException(
-          answer.fault().get().equals(TIMEOUT)
-              ? "'%s' cannot time out, because it has no timeout; add one, or change the mock"
-                  .formatted(step)
-              : "the mock of the signal '%s' can only have the error \"timeout\""
-                  .formatted(mocked.getKey()));
+  private void start(Arrival message, Start start) {
+    String id = nextId();
+    TrialRun run = new TrialRun(catalog, sent, start);
+    runs.put(id, run);
+    if (!catalog.workflows().containsKey(start.workflow())) {
+      run.refuse("there is no workflow '" + start.workflow() + "'");
+      return;
     }
+    Map<String, Long> children = new TreeMap<>();
+    WorkflowCalls.reachable(
+            read(start.workflow()), name -> Optional.ofNullable(catalog.workflows().get(name)))
+        .forEach(name -> children.put(name, VERSION));
+    Command.Run command;
+    try {
+      Matches.Run matched =
+          new Matches.Run(start.rule(), start.workflow(), start.input(), start.options());
+      command = MatchedRuns.of(matched, VERSION, ChildWorkflows.of(children), message.now());
+    } catch (InvalidStartException e) {
+      run.refuse(String.valueOf(e.getMessage()));
+      return;
+    }
+    Set<String> needed = new TreeSet<>(children.keySet());
+    needed.add(start.workflow());
+    // The definitions are empty, because the engine gets the workflows from read().
+    List<Entry.Definition> definitions =
+        needed.stream()
+            .filter(name -> !engine.hasDefinition(name, VERSION))
+            .map(name -> new Entry.Definition(name, VERSION, NOTHING))
+            .toList();
+    Applied applied =
+        apply(definitions, List.of(command(id, message, List.of(command), MessageSignals.NONE)));
+    Outcome outcome = applied.outcomes().getFirst();
+    if (outcome instanceof Outcome.Rejection(_, String why)) {
+      run.refuse(why);
+    } else if (outcome instanceof Outcome.Accepted accepted
+        && (accepted.instances().isEmpty()
+            || runsByInstance.putIfAbsent(accepted.instances().getFirst(), run) != null)) {
+      // The start was skipped, because an open instance has its business key.
+      runs.remove(id);
+    }
+    follow(applied);
   }
 
-  /** Returns the name and the mock of the signal for a step. Prefers a mock with a result. */
-  private Map.Entry<String, Answer> mockedSignal(TrialSteps.Waiting waiting)
-      throws UntestableException {
-    String step = waiting.step().id();
-    Optional<Answer> own = mocks.next(waiting.workflow() + "." + step);
-    if (own.isPresent()) {
-      return Map.entry(waiting.signal(), own.get());
-    }
-    Map.Entry<String, Answer> found = null;
-    for (String name : waiting.step().signals()) {
-      if (found == null || found.getValue().fault().isPresent()) {
-        found = mocks.next(name).map(answer -> Map.entry(name, answer)).orElse(found);
-      }
-    }
-    if (found == null) {
-      throw new UntestableException(
-          "'%s' waits for the signal '%s', which has no mock; add mock %s => …"
-              .formatted(step, waiting.signal(), waiting.signal()));
-    }
-    return found;
+  private String nextId() {
+    return runs.isEmpty() && index == 1 ? "test" : "test-" + ++numbers;
   }
 
-  private Command message() {
+  private Command command(
+      String id, Arrival message, List<Command.Run> starts, MessageSignals signals) {
     return new Command.AcceptMessage(
-        "test",
-        "test",
+        CLIENT,
+        id,
         0,
         null,
         null,
-        start.now(),
-        1,
-        List.of(start.rule()),
-        start.message(),
+        message.now(),
+        VERSION,
+        starts.stream().map(Command.Run::ruleId).toList(),
+        message.message(),
         FieldChanges.NONE,
-        List.of(
-            new Command.Run(
-                start.rule(),
-                start.workflow(),
-                VERSION,
-                start.input(),
-                start.options(),
-                TaggedFields.NONE.with(TaggedFields.Field.CHILD_WORKFLOWS, children.toText()))),
+        starts,
         List.of(),
-        TaggedFields.NONE);
+        signals.addTo(TaggedFields.NONE));
   }
 
-  private Applied apply(List<Command> commands) {
-    // The definitions are empty, because the engine gets the workflows from read().
-    List<Entry.Definition> definitions = new ArrayList<>();
-    if (!engine.hasDefinition(start.workflow(), VERSION)) {
-      definitions.add(new Entry.Definition(start.workflow(), VERSION, NOTHING));
-      children
-          .versions()
-          .forEach((id, version) -> definitions.add(new Entry.Definition(id, version, NOTHING)));
-    }
+  private Applied apply(List<Entry.Definition> definitions, List<Command> commands) {
     index++;
     return engine.apply(index, new Entry(now, index, RESERVATIONS, definitions, commands));
   }
 
-  /** Returns the next commands and advances the time to them. */
-  private List<Command> next() throws UntestableException {
-    long timer = engine.gauges().nextTimer();
-    Report report = reports.peek();
-    if (engine.gauges().readyTasks() > 0) {
-      return List.of(new Command.Advance());
+  /** Gives the runs their events and attempts, and plans their reports. */
+  private void follow(Applied applied) {
+    for (Event event : applied.events()) {
+      if (event instanceof Event.TaskChanged changed) {
+        TrialRun run = Objects.requireNonNull(runs.get(changed.messageId()));
+        runsByTask.put(changed.task(), run);
+        run.follow(changed, now).forEach(report -> plan(run, report));
+      } else if (event instanceof Event.SignalChanged signal) {
+        note(signal);
+      }
     }
-    if (report == null && timer == Long.MAX_VALUE) {
-      throw new UntestableException(
-          "it does not end: no task runs, and no signal or time is due; check what its steps wait"
-              + " for. Started steps: "
-              + steps.started());
+    for (InstanceRecord finished : applied.finished()) {
+      Optional.ofNullable(runsByInstance.get(finished.id())).ifPresent(run -> run.end(finished));
     }
-    if (report == null || timer < report.at()) {
-      now = Math.max(now, timer);
-      return List.of(new Command.Advance());
+    for (Assignment assignment : applied.assignments()) {
+      TrialRun run = Objects.requireNonNull(runsByTask.get(assignment.task()));
+      if (run.isOpen()) {
+        run.answer(assignment, now).ifPresent(report -> plan(run, report));
+      }
     }
-    now = Math.max(now, report.at());
-    return List.of(reports.remove().command());
   }
 
-  private Report report(Assignment assignment) throws UntestableException {
-    Optional<Answer> answer =
-        mocks
-            .next(steps.workflow(assignment.task()) + "." + assignment.step())
-            .or(() -> connectionMock(assignment))
-            .or(() -> mocks.next(assignment.type()));
-    if (answer.isPresent()) {
-      return report(now, command(assignment, answer.get()));
+  private void plan(TrialRun run, TrialRun.Report report) {
+    reports.add(new Due(run, report, ++numbers));
+  }
+
+  private void note(Event.SignalChanged signal) {
+    String what =
+        "signal '%s.%s' with the key '%s' "
+            .formatted(signal.workflow(), signal.name(), signal.key());
+    switch (signal.status()) {
+      case DELIVERED, KEPT -> {}
+      case UNMATCHED -> notes.add(what + "found no open instance");
+      case EXPIRED -> notes.add(what + "was kept, but no instance started in time");
+      case REFUSED -> notes.add(what + "was refused: " + signal.reason());
     }
-    if (TaskDescriptions.types(TaskDescription.Origin.RESERVED).contains(assignment.type())
-        && core.thread(assignment.type()) == TaskThread.EVENT_LOOP) {
-      return report(now, run(assignment));
-    }
-    if (assignment.type().equals(SLEEP)) {
-      return sleepReport(assignment);
-    }
-    throw new UntestableException(
-        "task '%s' is of type %s, which has no mock and is no core task; add mock %s => …"
-            .formatted(assignment.step(), assignment.type(), assignment.type()));
-  }
-
-  private Optional<Answer> connectionMock(Assignment assignment) {
-    return Optional.ofNullable(assignment.references().connection())
-        .flatMap(connection -> mocks.next(connection.name()));
-  }
-
-  /** Runs a core task. Its secrets have the value that results show in their place. */
-  private Command run(Assignment assignment) {
-    return core.run(
-        assignment.with(assignment.deadline(), assignment.input(), TaskReferences.NONE));
-  }
-
-  private Report report(long at, Command command) {
-    // The number increases with each report, because an entry removes one at most.
-    return new Report(at, reports.size() + index, command);
-  }
-
-  private Command command(Assignment assignment, Answer answer) {
-    if (answer.fault().isEmpty()) {
-      return new Command.CompleteTask(assignment.task(), assignment.attempt(), answer.result());
-    }
-    Command.FailTask failure =
-        core.failure(
-            assignment, answer.fault().get(), "the test's mock of " + assignment.type() + " fails");
-    exactCodes.put(failure.code(), failure.exactCode());
-    return failure;
-  }
-
-  private Report sleepReport(Assignment assignment) {
-    Object given =
-        new JsonObject(new String(assignment.input(), StandardCharsets.UTF_8)).getValue("duration");
-    Optional<Duration> duration =
-        TaskDuration.parse(given instanceof Number n ? new BigDecimal(n.toString()) : given);
-    return duration.isPresent()
-        ? report(
-            now + duration.get().toMillis(),
-            new Command.CompleteTask(assignment.task(), assignment.attempt(), NOTHING))
-        : report(now, run(assignment));
-  }
-
-  private Trial ended(InstanceRecord instance) {
-    byte[] output = instance.output();
-    return new Trial.Ended(
-        ending(instance.status()),
-        output == null ? Value.Missing.MISSING : Json.trusted(output),
-        Optional.ofNullable(instance.error())
-            .map(
-                error ->
-                    new Trial.Cause(
-                        error.code(),
-                        exactCodes.getOrDefault(error.code(), error.code()),
-                        error.message())),
-        List.copyOf(steps.started()));
-  }
-
-  private static Optional<Test.Ending> ending(Status status) {
-    return switch (status) {
-      case COMPLETED -> Optional.of(Test.Ending.COMPLETED);
-      case FAILED -> Optional.of(Test.Ending.FAILED);
-      case COMPENSATED -> Optional.of(Test.Ending.COMPENSATED);
-      case PENDING, RUNNING, COMPENSATING, CANCELLED, SKIPPED -> Optional.empty();
-    };
   }
 }

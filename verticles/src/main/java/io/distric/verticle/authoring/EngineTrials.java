@@ -1,6 +1,8 @@
 package io.distric.verticle.authoring;
 
+import io.distric.catalog.ActiveConnections;
 import io.distric.config.NodeConfig;
+import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.WorkflowConstants;
@@ -8,8 +10,11 @@ import io.distric.dsl.testing.WorkflowTrials;
 import io.distric.task.TaskRegistry;
 import io.distric.task.TaskRunner;
 import io.distric.tracing.Tracing;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Runs workflows of tests on the workflow engine, without a replicated log and in simulated time.
@@ -17,25 +22,26 @@ import java.util.TreeMap;
  */
 public final class EngineTrials implements WorkflowTrials {
 
-  private final Map<String, Workflow> workflows = new TreeMap<>();
-  private final TaskRunner core;
+  private final TrialCatalog catalog;
 
   public EngineTrials(Model model) {
     WorkflowConstants constants = new WorkflowConstants(model);
+    Map<String, Workflow> workflows = new TreeMap<>();
     model.workflows().forEach(workflow -> workflows.put(workflow.id(), constants.bind(workflow)));
+    Set<String> signals =
+        model.rules().stream()
+            .flatMap(rule -> rule.effects().stream())
+            .filter(Effect.Signal.class::isInstance)
+            .map(effect -> ((Effect.Signal) effect).name())
+            .collect(Collectors.toSet());
     var execute = NodeConfig.defaults().execute();
-    this.core = new TaskRunner(TaskRegistry.load(execute), execute.resultBytesMax(), Tracing.OFF);
+    TaskRunner core =
+        new TaskRunner(TaskRegistry.load(execute), execute.resultBytesMax(), Tracing.OFF);
+    this.catalog = new TrialCatalog(workflows, ActiveConnections.of(model), signals, core);
   }
 
   @Override
-  public Trial run(Start start, Answers answers) {
-    if (!workflows.containsKey(start.workflow())) {
-      return new Trial.Refused("there is no workflow '" + start.workflow() + "'");
-    }
-    try {
-      return new EngineTrial(workflows, core, start, answers).runToEnd();
-    } catch (UntestableException e) {
-      return new Trial.Refused(String.valueOf(e.getMessage()));
-    }
+  public Story run(List<Arrival> messages) {
+    return new EngineTrial(catalog, messages).runToEnd();
   }
 }

@@ -55,6 +55,7 @@ final class RuleGuideTest {
     "decision-tables.md, 3",
     "decisions.md, 4",
     "signals.md, 3",
+    "stories.md, 2",
     "workflows.md, 5",
     "endpoints.md, 2",
     "approvals.md, 1"

@@ -50,6 +50,7 @@ record ClauseParts(ExpressionBuilder expressions, SyntaxErrors errors, ReadConte
           "payload",
           "ran",
           "not_run",
+          "times",
           "error");
 
   private static final Node.Fields NO_OPTIONS =

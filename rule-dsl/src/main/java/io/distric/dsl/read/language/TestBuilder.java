@@ -87,6 +87,7 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
         parts.expressions().map(tree.map()),
         tree.expr() == null ? Duration.ZERO : pause(tree.expr()),
         tree.NUMBER() == null ? 1 : times(tree.NUMBER().getSymbol()),
+        parts.with(tree.with(), "given", Set.of("roles")).names("roles"),
         parts.span(tree));
   }
 
@@ -137,7 +138,22 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
         tree.plainText() == null
             ? new Test.Answer.Value(parts.expr(tree.expr()))
             : new Test.Answer.Fault(parts.name(tree.plainText()));
-    return new Test.Mock(parts.name(tree.qualified()), answer, parts.span(tree));
+    String name = parts.name(tree.qualified());
+    if (tree.mocked() == null) {
+      return new Test.Mock(name, answer, parts.span(tree));
+    }
+    String text = parts.name(tree.mocked().plainText());
+    if (tree.mocked().LEFT_PARENTHESIS() == null) {
+      return new Test.Mock(name, false, Optional.of(text), answer, parts.span(tree));
+    }
+    if (!name.equals("secret")) {
+      parts.report(
+          DiagnosticCode.BAD_VALUE,
+          tree.qualified().getStart(),
+          "only the mock of a secret has parentheses",
+          "write mock secret(\"name\") => \"value\", or remove them");
+    }
+    return new Test.Mock(text, true, Optional.empty(), answer, parts.span(tree));
   }
 
   private Expectation expectation(DistricParser.TestClauseContext tree) {
@@ -153,6 +169,7 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
       case DistricParser.ExpectReplyContext it ->
           new Expectation.Reply(parts.entries(it.map()), parts.span(it));
       case DistricParser.ExpectSignalContext it -> signal(it);
+      case DistricParser.ExpectRequestContext it -> request(it);
       case DistricParser.ExpectEndedContext it -> ended(it);
       case DistricParser.ExpectHoldsContext it ->
           new Expectation.Holds(parts.expr(it.expr()), parts.span(it));
@@ -169,6 +186,35 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
         signal.name(),
         parts.entries(tree.map()),
         new ParameterReader(parts.context()).find(with, "key"),
+        parts.span(tree));
+  }
+
+  private Expectation request(DistricParser.ExpectRequestContext tree) {
+    if (!tree.NAME().getText().equals("request")) {
+      parts.report(
+          DiagnosticCode.BAD_VALUE,
+          tree.NAME().getSymbol(),
+          "expected 'request', or a condition with an operator",
+          "write it as in expect request payments \"POST /charges\", or expect amount == 5");
+    }
+    boolean none = tree.NO() != null;
+    if (none && tree.with() != null) {
+      parts.report(
+          DiagnosticCode.BAD_VALUE,
+          tree.with().getStart(),
+          "'expect no request' has no options",
+          "remove 'no', or 'with'");
+    }
+    Optional<Integer> times =
+        parts
+            .with(tree.with(), "expect request", Set.of("times"))
+            .get("times")
+            .map(node -> parts.context().integer(node, "times", 0, Integer.MAX_VALUE));
+    return new Expectation.Request(
+        parts.name(tree.plainId()),
+        parts.name(tree.plainText()),
+        parts.entries(tree.map()),
+        none ? Optional.of(0) : times,
         parts.span(tree));
   }
 

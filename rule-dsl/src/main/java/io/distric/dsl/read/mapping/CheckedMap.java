@@ -115,7 +115,8 @@ public final class CheckedMap {
     return get(key).map(n -> context.name(n, key)).orElse("");
   }
 
-  List<String> names(String key) {
+  /** The names in an optional key. */
+  public List<String> names(String key) {
     return get(key).map(n -> context.names(n, key)).orElse(List.of());
   }
 

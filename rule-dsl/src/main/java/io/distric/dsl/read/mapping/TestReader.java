@@ -20,11 +20,13 @@ import java.util.function.Function;
 record TestReader(ReadContext context, ParameterReader parameters, ConditionReader conditions) {
 
   static final Set<String> KEYS = Keys.joined(Keys.of("name"), Clause.keys(Clause.Parent.TEST));
-  private static final Set<String> GIVEN = Keys.of("schema", "from", "message", "after", "repeat");
+  private static final Set<String> GIVEN =
+      Keys.of("schema", "from", "message", "after", "repeat", "roles");
   private static final Set<String> ROWS = Keys.of("table", "rows");
-  private static final Set<String> MOCK = Keys.of("task", "result", "error");
+  private static final Set<String> MOCK =
+      Keys.of("task", "connection", "request", "secret", "result", "error");
   private static final List<String> KINDS =
-      List.of("match", "no_match", "run", "emit", "reply", "signal", "workflow");
+      List.of("match", "no_match", "run", "emit", "reply", "signal", "connection", "workflow");
 
   Test test(CheckedMap section) {
     return new Test(
@@ -69,7 +71,9 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
     int times =
         section.get("repeat").map(n -> context.integer(n, "repeat", 1, Test.REPEATS_MAX)).orElse(1);
     return message.map(
-        m -> new Test.Given(schema, endpoint, m, after, times, section.node().span()));
+        m ->
+            new Test.Given(
+                schema, endpoint, m, after, times, section.names("roles"), section.node().span()));
   }
 
   private Duration pause(Node node) {
@@ -96,7 +100,17 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
   }
 
   private Optional<Test.Mock> mock(CheckedMap section) {
-    String task = section.requiredName("task", "the mock");
+    String target =
+        section.oneOf(List.of("task", "connection", "secret"), "the mock").orElse("task");
+    String task = section.requiredName(target, "the mock");
+    Optional<String> request = section.get("request").map(n -> context.name(n, "request"));
+    if (request.isPresent() && !target.equals("connection")) {
+      context.error(
+          DiagnosticCode.MISSING_KEY,
+          section.node(),
+          "the mock has a request, but no connection",
+          "write connection: in place of " + target + ":");
+    }
     Optional<String> kind = section.oneOf(List.of("result", "error"), "the mock");
     if (kind.isEmpty()) {
       context.error(
@@ -111,7 +125,8 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
         kind.get().equals("result")
             ? new Test.Answer.Value(parameters.value(value))
             : new Test.Answer.Fault(context.name(value, "error"));
-    return Optional.of(new Test.Mock(task, answer, section.node().span()));
+    return Optional.of(
+        new Test.Mock(task, target.equals("secret"), request, answer, section.node().span()));
   }
 
   /** Reads an expectation. A map without any key of {@code KINDS} is a condition. */
@@ -134,6 +149,8 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
       case "reply" ->
           only(node, "reply").map(s -> new Expectation.Reply(parameters.entries(s, "reply"), span));
       case "signal" -> only(node, "signal", "to", "payload", "key").map(this::signal);
+      case "connection" ->
+          only(node, "connection", "request", "values", "times").map(this::request);
       case "workflow" ->
           only(node, "workflow", "status", "output", "error", "ran", "not_run").map(this::ended);
       default -> Optional.of(new Expectation.Holds(conditions.condition(node), span));
@@ -146,6 +163,15 @@ record TestReader(ReadContext context, ParameterReader parameters, ConditionRead
         section.name("signal"),
         parameters.entries(section, "payload"),
         parameters.find(section, "key"),
+        section.node().span());
+  }
+
+  private Expectation request(CheckedMap section) {
+    return new Expectation.Request(
+        section.name("connection"),
+        section.requiredName("request", "the expectation"),
+        parameters.entries(section, "values"),
+        section.get("times").map(n -> context.integer(n, "times", 0, Integer.MAX_VALUE)),
         section.node().span());
   }
 

@@ -34,24 +34,30 @@ public final class MatchedRuns {
     List<Command.Run> runs = new ArrayList<>(matches.runs());
     for (int i = 0; i < matches.runs(); i++) {
       Matches.Run run = matches.run(i);
-      ChildWorkflows children = catalog.children().get(run.workflow());
-      TaggedFields fields =
-          TaggedFields.NONE
-              .with(Field.AFFINITY, affinity(run.options()))
-              .with(Field.CHILD_WORKFLOWS, children == null ? null : children.toText());
       Entry.Definition definition = catalog.workflows().get(run.workflow());
-      // Options whose values can depend on the message become fields. The others are usually equal
-      // for all messages, and then stored only once.
-      runs.add(
-          new Command.Run(
-              run.ruleId(),
-              run.workflow(),
-              definition == null ? Command.Run.NO_VERSION : definition.version(),
-              run.input(),
-              StartOptions.without(run.options()).withAffinity(Optional.empty()),
-              StartFields.add(fields, run.options(), now)));
+      long version = definition == null ? Command.Run.NO_VERSION : definition.version();
+      runs.add(of(run, version, catalog.children().get(run.workflow()), now));
     }
     return runs;
+  }
+
+  /** Converts one start, for a version of its workflow. */
+  public static Command.Run of(
+      Matches.Run run, long version, @Nullable ChildWorkflows children, long now)
+      throws InvalidStartException {
+    TaggedFields fields =
+        TaggedFields.NONE
+            .with(Field.AFFINITY, affinity(run.options()))
+            .with(Field.CHILD_WORKFLOWS, children == null ? null : children.toText());
+    // Options whose values can depend on the message become fields. The others are usually equal
+    // for all messages, and then stored only once.
+    return new Command.Run(
+        run.ruleId(),
+        run.workflow(),
+        version,
+        run.input(),
+        StartOptions.without(run.options()).withAffinity(Optional.empty()),
+        StartFields.add(fields, run.options(), now));
   }
 
   /** Returns the affinity. The matcher has replaced its expression by the value. */

@@ -29,7 +29,8 @@ public final class MatchedSignals {
             keptBytesMax);
   }
 
-  private static RuleSignal of(Matches.Signal signal) {
+  /** Converts one signal. */
+  public static RuleSignal of(Matches.Signal signal) {
     return new RuleSignal(
         signal.ruleId(),
         signal.workflow(),

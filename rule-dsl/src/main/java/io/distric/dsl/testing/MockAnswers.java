@@ -1,0 +1,73 @@
+package io.distric.dsl.testing;
+
+import io.distric.dsl.ast.Test;
+import io.distric.dsl.match.MalformedMessage;
+import io.distric.dsl.task.RequestPattern;
+import io.distric.dsl.testing.WorkflowTrials.Answer;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Value;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The mocks of a test for one instance. Confined to one thread. */
+final class MockAnswers implements WorkflowTrials.Answers {
+
+  private final Map<Target, Deque<Answer>> answers = new LinkedHashMap<>();
+
+  private record Target(String name, boolean secret, Optional<RequestPattern> request) {
+    boolean selects(WorkflowTrials.Request sent) {
+      return name.equals(sent.connection())
+          && request.filter(it -> it.matches(sent.method(), sent.path())).isPresent();
+    }
+  }
+
+  /** Evaluates the mocks for the message that starts the instance. */
+  MockAnswers(List<Test.Mock> mocks, TestExpressions expressions, Observation one)
+      throws MalformedMessage {
+    for (Test.Mock mock : mocks) {
+      Target target =
+          new Target(mock.task(), mock.secret(), mock.request().flatMap(RequestPattern::parse));
+      answers.computeIfAbsent(target, _ -> new ArrayDeque<>()).add(answer(mock, expressions, one));
+    }
+  }
+
+  private static Answer answer(Test.Mock mock, TestExpressions expressions, Observation one)
+      throws MalformedMessage {
+    return switch (mock.answer()) {
+      case Test.Answer.Fault(String code) -> new Answer(new byte[0], Optional.of(code));
+      case Test.Answer.Value _ -> {
+        Value value = expressions.answer(mock, one);
+        Value given = value == Value.Missing.MISSING ? Value.Null.NULL : value;
+        yield new Answer(Json.write(given), Optional.empty());
+      }
+    };
+  }
+
+  @Override
+  public Optional<Answer> next(String name) {
+    return take(new Target(name, false, Optional.empty()));
+  }
+
+  @Override
+  public Optional<Answer> next(WorkflowTrials.Request request) {
+    return answers.keySet().stream()
+        .filter(target -> target.selects(request))
+        .findFirst()
+        .flatMap(this::take)
+        .or(() -> next(request.connection()));
+  }
+
+  @Override
+  public Optional<Answer> secret(String name) {
+    return take(new Target(name, true, Optional.empty()));
+  }
+
+  private Optional<Answer> take(Target target) {
+    return Optional.ofNullable(answers.get(target))
+        .map(left -> left.size() > 1 ? left.remove() : left.getFirst());
+  }
+}

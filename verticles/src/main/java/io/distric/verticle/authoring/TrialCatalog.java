@@ -1,0 +1,19 @@
+package io.distric.verticle.authoring;
+
+import io.distric.dsl.ast.Workflow;
+import io.distric.protocol.TaskReferences;
+import io.distric.task.TaskRunner;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What all tests of a model share.
+ *
+ * @param core runs tasks without a mock
+ * @param ruleSignals names of the signals that rules can send
+ */
+record TrialCatalog(
+    Map<String, Workflow> workflows,
+    Map<String, TaskReferences.Connection> connections,
+    Set<String> ruleSignals,
+    TaskRunner core) {}

@@ -1,0 +1,309 @@
+package io.distric.verticle.authoring;
+
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.command.Command;
+import io.distric.dsl.ast.Test;
+import io.distric.dsl.expand.SecretCalls;
+import io.distric.dsl.task.TaskDescription;
+import io.distric.dsl.task.TaskDescriptions;
+import io.distric.dsl.testing.WorkflowTrials;
+import io.distric.dsl.testing.WorkflowTrials.Answer;
+import io.distric.dsl.testing.WorkflowTrials.Answers;
+import io.distric.dsl.testing.WorkflowTrials.Start;
+import io.distric.dsl.testing.WorkflowTrials.Trial;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Value;
+import io.distric.protocol.Assignment;
+import io.distric.protocol.TaskReferences;
+import io.distric.task.MockedAttempt;
+import io.distric.task.TaskDuration;
+import io.distric.task.TaskRunner;
+import io.distric.task.TaskThread;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An instance in a test, with its children. Answers their tasks and waits. Confined to one thread.
+ */
+final class TrialRun {
+
+  private static final String SLEEP = "core.sleep";
+  private static final String TIMEOUT = "timeout";
+  private static final byte[] NOTHING = "{}".getBytes(StandardCharsets.UTF_8);
+
+  private final TrialCatalog catalog;
+  private final TaskRunner core;
+  private final int message;
+  private final String workflow;
+  private final Answers mocks;
+  private final TrialSteps steps;
+  private final List<WorkflowTrials.Request> requests = new ArrayList<>();
+
+  /** For each general error code, such as {@code http_5xx}: the exact code of its last failure. */
+  private final Map<String, String> exactCodes = new TreeMap<>();
+
+  private @Nullable Trial trial;
+
+  /** The result of a task, or a signal, and the time when the engine gets it. */
+  record Report(long at, Command command) {}
+
+  TrialRun(TrialCatalog catalog, int message, Start start) {
+    this.catalog = catalog;
+    this.core = catalog.core();
+    this.message = message;
+    this.workflow = start.workflow();
+    this.mocks = start.answers();
+    this.steps = new TrialSteps(catalog.workflows(), workflow);
+  }
+
+  boolean isOpen() {
+    return trial == null;
+  }
+
+  /** Gives up the instance, unless it has ended. */
+  void refuse(String why) {
+    if (trial == null) {
+      trial = new Trial.Refused(why);
+    }
+  }
+
+  /** Returns the result. Call it when nothing is due any more. */
+  WorkflowTrials.Run result() {
+    Trial stuck =
+        new Trial.Refused(
+            "it does not end: no task runs, and no signal or time is due; check what its steps wait"
+                + " for. Started steps: "
+                + steps.started());
+    return new WorkflowTrials.Run(message, workflow, trial == null ? stuck : trial, requests);
+  }
+
+  /** Records the change of a step, and returns the signals of mocks. */
+  List<Report> follow(Event.TaskChanged event, long now) {
+    List<Report> reports = new ArrayList<>();
+    try {
+      for (TrialSteps.Waiting waiting : steps.follow(List.of(event))) {
+        signal(waiting, now, reports);
+      }
+    } catch (UntestableException e) {
+      refuse(String.valueOf(e.getMessage()));
+    }
+    return reports;
+  }
+
+  /**
+   * Sends the signal of a mock. Sends nothing if the error of the mock is {@code timeout}, so that
+   * the step times out.
+   */
+  private void signal(TrialSteps.Waiting waiting, long now, List<Report> reports)
+      throws UntestableException {
+    String step = waiting.step().id();
+    Map.Entry<String, Answer> mocked = mockedSignal(waiting);
+    if (mocked == null) {
+      return;
+    }
+    Answer answer = mocked.getValue();
+    if (answer.fault().isEmpty()) {
+      reports.add(
+          new Report(
+              now,
+              new Command.SendSignal(
+                  waiting.instance(),
+                  mocked.getKey(),
+                  answer.result(),
+                  "test",
+                  null,
+                  null,
+                  waiting.step().answer().roles())));
+    } else if (!answer.fault().get().equals(TIMEOUT) || waiting.step().timeout().isEmpty()) {
+      throw new UntestableException(
+          answer.fault().get().equals(TIMEOUT)
+              ? "'%s' cannot time out, because it has no timeout; add one, or change the mock"
+                  .formatted(step)
+              : "the mock of the signal '%s' can only have the error \"timeout\""
+                  .formatted(mocked.getKey()));
+    }
+  }
+
+  /**
+   * Returns the name and the mock of the signal for a step. Prefers a mock with a result. Returns
+   * null if there is no mock, but a rule can send the signal.
+   */
+  private Map.@Nullable Entry<String, Answer> mockedSignal(TrialSteps.Waiting waiting)
+      throws UntestableException {
+    String step = waiting.step().id();
+    Optional<Answer> own = mocks.next(waiting.workflow() + "." + step);
+    if (own.isPresent()) {
+      return Map.entry(waiting.signal(), own.get());
+    }
+    Map.Entry<String, Answer> found = null;
+    for (String name : waiting.step().signals()) {
+      if (found == null || found.getValue().fault().isPresent()) {
+        found = mocks.next(name).map(answer -> Map.entry(name, answer)).orElse(found);
+      }
+    }
+    if (found == null
+        && waiting.step().signals().stream().noneMatch(catalog.ruleSignals()::contains)) {
+      throw new UntestableException(
+          "'%s' waits for the signal '%s', which has no mock; add mock %s => …"
+              .formatted(step, waiting.signal(), waiting.signal()));
+    }
+    return found;
+  }
+
+  /** Returns the report of an attempt; empty if the test cannot answer it. */
+  Optional<Report> answer(Assignment assignment, long now) {
+    try {
+      return Optional.of(report(assignment, now));
+    } catch (UntestableException e) {
+      refuse(String.valueOf(e.getMessage()));
+      return Optional.empty();
+    }
+  }
+
+  private Report report(Assignment assignment, long now) throws UntestableException {
+    TaskReferences.Connection named = assignment.references().connection();
+    TaskReferences.Connection connection =
+        named == null ? null : catalog.connections().getOrDefault(named.name(), named);
+    MockedAttempt attempt =
+        assignment.references().isEmpty()
+            ? new MockedAttempt.Plain()
+            : MockedAttempt.of(assignment, connection, this::secret);
+    if (attempt instanceof MockedAttempt.Unresolved(String code, String why)) {
+      return new Report(now, noted(core.failure(assignment, code, why)));
+    }
+    Optional<Answer> own = mocks.next(steps.workflow(assignment.task()) + "." + assignment.step());
+    if (connection != null && attempt instanceof MockedAttempt.Request request) {
+      return new Report(now, noted(response(assignment, connection.name(), request, own)));
+    }
+    Optional<Answer> answer = own.or(() -> mocks.next(assignment.type()));
+    if (answer.isPresent()) {
+      return new Report(now, noted(command(assignment, answer.get())));
+    }
+    if (TaskDescriptions.types(TaskDescription.Origin.RESERVED).contains(assignment.type())
+        && core.thread(assignment.type()) == TaskThread.EVENT_LOOP) {
+      return new Report(now, run(assignment));
+    }
+    if (assignment.type().equals(SLEEP)) {
+      return sleepReport(assignment, now);
+    }
+    throw new UntestableException(
+        "task '%s' is of type %s, which has no mock and is no core task; add mock %s => …"
+            .formatted(assignment.step(), assignment.type(), assignment.type()));
+  }
+
+  private Optional<String> secret(String name) throws IOException {
+    Optional<Answer> mock = mocks.secret(name);
+    if (mock.isEmpty()) {
+      return Optional.of(SecretCalls.HIDDEN);
+    }
+    if (mock.get().fault().isPresent()) {
+      throw new IOException("the test's mock of the secret '" + name + "' fails");
+    }
+    Value value = Json.trusted(mock.get().result());
+    return Optional.of(value instanceof Value.Text(String text) ? text : Json.text(value));
+  }
+
+  private Command response(
+      Assignment assignment, String connection, MockedAttempt.Request request, Optional<Answer> own)
+      throws UntestableException {
+    WorkflowTrials.Request sent =
+        new WorkflowTrials.Request(
+            connection,
+            request.method(),
+            request.path(),
+            (Value.Fields) Json.trusted(request.json()));
+    requests.add(sent);
+    String name = "%s \"%s %s\"".formatted(connection, sent.method(), sent.path());
+    Answer answer =
+        own.or(() -> mocks.next(sent))
+            .or(() -> mocks.next(assignment.type()))
+            .orElseThrow(
+                () ->
+                    new UntestableException(
+                        "the request of task '%s' has no mock; add mock %s => { status: 200 }"
+                            .formatted(assignment.step(), name)));
+    if (answer.fault().isPresent()) {
+      return command(assignment, answer);
+    }
+    try {
+      return request.answered(assignment, answer.result(), core);
+    } catch (IOException e) {
+      throw new UntestableException(
+          "the mock for " + name + " is no response; write it as in { status: 200, body: {} }");
+    }
+  }
+
+  /** Runs a core task. Its secrets have the value that results show in their place. */
+  private Command run(Assignment assignment) {
+    return core.run(
+        assignment.with(assignment.deadline(), assignment.input(), TaskReferences.NONE));
+  }
+
+  private Command command(Assignment assignment, Answer answer) {
+    return answer.fault().isEmpty()
+        ? new Command.CompleteTask(assignment.task(), assignment.attempt(), answer.result())
+        : core.failure(
+            assignment, answer.fault().get(), "the test's mock of " + assignment.type() + " fails");
+  }
+
+  private Command noted(Command report) {
+    if (report instanceof Command.FailTask failure) {
+      exactCodes.put(failure.code(), failure.exactCode());
+    }
+    return report;
+  }
+
+  private Report sleepReport(Assignment assignment, long now) {
+    Object given =
+        new JsonObject(new String(assignment.input(), StandardCharsets.UTF_8)).getValue("duration");
+    Optional<Duration> duration =
+        TaskDuration.parse(given instanceof Number n ? new BigDecimal(n.toString()) : given);
+    return duration.isPresent()
+        ? new Report(
+            now + duration.get().toMillis(),
+            new Command.CompleteTask(assignment.task(), assignment.attempt(), NOTHING))
+        : new Report(now, run(assignment));
+  }
+
+  /** Records the end of the instance. */
+  void end(InstanceRecord instance) {
+    if (trial == null) {
+      trial = ended(instance);
+    }
+  }
+
+  private Trial ended(InstanceRecord instance) {
+    byte[] output = instance.output();
+    return new Trial.Ended(
+        ending(instance.status()),
+        output == null ? Value.Missing.MISSING : Json.trusted(output),
+        Optional.ofNullable(instance.error())
+            .map(
+                error ->
+                    new Trial.Cause(
+                        error.code(),
+                        exactCodes.getOrDefault(error.code(), error.code()),
+                        error.message())),
+        List.copyOf(steps.started()));
+  }
+
+  private static Optional<Test.Ending> ending(Status status) {
+    return switch (status) {
+      case COMPLETED -> Optional.of(Test.Ending.COMPLETED);
+      case FAILED -> Optional.of(Test.Ending.FAILED);
+      case COMPENSATED -> Optional.of(Test.Ending.COMPENSATED);
+      case PENDING, RUNNING, COMPENSATING, CANCELLED, SKIPPED -> Optional.empty();
+    };
+  }
+}
