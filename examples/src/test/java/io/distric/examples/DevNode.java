@@ -43,10 +43,23 @@ public final class DevNode implements AutoCloseable {
    * @param settings in the form {@code key=value}
    */
   public static DevNode start(Path folder, String catalog, String... settings) throws Exception {
+    return start(folder, catalog, List.of("--insecure"), settings);
+  }
+
+  /** Starts a node that needs access keys. The folder can be that of a killed node. */
+  public static DevNode startWithKeys(Path folder, String catalog, String... settings)
+      throws Exception {
+    Files.deleteIfExists(folder.resolve("data/node.json"));
+    return start(folder, catalog, List.of(), settings);
+  }
+
+  private static DevNode start(Path folder, String catalog, List<String> flags, String... settings)
+      throws Exception {
     List<String> command = new ArrayList<>();
     command.add(ProcessHandle.current().info().command().orElseThrow());
     command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-cp", classPath()));
-    command.addAll(List.of("io.distric.verticle.launch.Main", "dev", "--insecure"));
+    command.addAll(List.of("io.distric.verticle.launch.Main", "dev"));
+    command.addAll(flags);
     command.addAll(List.of("--http-port", "0", "--catalog", catalog));
     command.addAll(List.of("--data", folder.resolve("data").toString()));
     for (String setting : settings) {
