@@ -51,6 +51,9 @@ public final class Metrics {
   /** Timer: evaluation of the rules for a message, as the mean of its batch. */
   public static final String RULE_LATENCY = "distric.rule.latency";
 
+  /** Counter: matches of rules and shadow rules, by tag {@link #RULE}. */
+  public static final String RULE_HITS = "distric.rule.hits";
+
   /** Counter: matches of rules. */
   public static final String RULE_MATCHES = "distric.rule.matches";
 
@@ -308,6 +311,9 @@ public final class Metrics {
 
   /** Tag: reason. */
   public static final String REASON = "reason";
+
+  /** Tag: id of a rule. */
+  public static final String RULE = "rule";
 
   /** Tag: number of the partition. */
   public static final String PARTITION = "partition";

@@ -155,7 +155,8 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
             config.coordinate().partitions(),
             config.coordinate().keptSignalBytesMax().each(config.coordinate().partitions()),
             accepted,
-            tracing);
+            tracing,
+            new RuleCounts(registry));
     this.sliceNanos = config.evaluate().slice().toNanos();
     this.batchTime = registry.timer(Metrics.EVALUATE_BATCH);
     this.messageTime = registry.timer(Metrics.RULE_LATENCY);

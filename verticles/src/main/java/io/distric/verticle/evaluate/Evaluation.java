@@ -131,6 +131,7 @@ final class Evaluation {
    * @param keptSignalBytesMax memory that the kept signals of a partition may take
    * @param accepted finds messages that were accepted before
    * @param tracing creates the spans of messages
+   * @param counts counts the matches of each rule
    */
   record Settings(
       IngestConfig config,
@@ -141,7 +142,8 @@ final class Evaluation {
       int partitions,
       long keptSignalBytesMax,
       AcceptedIds accepted,
-      Tracing tracing) {
+      Tracing tracing,
+      RuleCounts counts) {
 
     int partition(InboundMessage message, String id) {
       String key = message.key();
@@ -325,6 +327,7 @@ final class Evaluation {
       return;
     }
     matched += matches.size();
+    settings.counts().add(matches);
     if (span.isRecording()) {
       MessageSpan.matched(span, catalog.version(), results.ruleIds());
     }

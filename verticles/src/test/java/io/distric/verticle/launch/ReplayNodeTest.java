@@ -28,6 +28,7 @@ final class ReplayNodeTest {
       rule many { when w.count > 2  reply { seen: w.count }  emit "many" { n: n } }
       rule order { when order is present  run check { at: now() } }
       rule closed { when blocked[shop] is present  emit "closed" { n: n } }
+      rule tryout { shadow true  when n > 1  emit "tried" }
       workflow check { input { at: timestamp }  task look: core.echo { a: 1 } }
       """;
 
@@ -121,6 +122,13 @@ final class ReplayNodeTest {
     assertTrue(report.startsWith("2 of 4 decisions change"), report);
     assertTrue(report.contains("reply: none -> {\"seen\":2}"), report);
     assertTrue(report.contains("1 messages could not be read; the first is line 3"), report);
+  }
+
+  @Test
+  void shouldCountRulesAndShadowRules() throws Exception {
+    List<String> lines = node.get("/metrics").body().lines().toList();
+    assertTrue(lines.contains("distric_rule_hits_total{rule=\"many\"} 2.0"), lines::toString);
+    assertTrue(lines.contains("distric_rule_hits_total{rule=\"tryout\"} 3.0"), lines::toString);
   }
 
   private static Path write(String rules) throws Exception {
