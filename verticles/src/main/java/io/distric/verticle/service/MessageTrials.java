@@ -11,6 +11,7 @@ import io.distric.catalog.runs.MatchedRuns;
 import io.distric.command.Command;
 import io.distric.config.IngestConfig;
 import io.distric.config.NodeConfig;
+import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.explain.Explainer;
 import io.distric.dsl.explain.Explanation;
@@ -19,6 +20,7 @@ import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.match.Violation;
 import io.distric.dsl.source.SourceText;
+import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.window.Facts;
 import io.distric.protocol.Refusals;
 import io.distric.verticle.RefusedException;
@@ -137,6 +139,9 @@ public final class MessageTrials {
   private MessageTrial evaluate(Request request, CatalogDraft.Compiled rules)
       throws MalformedMessage {
     ActiveCatalog catalog = rules.catalog();
+    if (request.endpoint() != null) {
+      checkEndpoint(request.endpoint(), catalog);
+    }
     long now = request.now().orElseGet(clock::millis);
     MessageView view = catalog.matcher().newView();
     view.readJson(request.message(), 0, request.message().length, now, request.type());
@@ -164,6 +169,15 @@ public final class MessageTrials {
         request.explain() ? explain(request, catalog, now, seen) : List.of();
     return new MessageTrial(
         catalog, now, rules.warnings(), matches, violations, runs, refusal, explanations);
+  }
+
+  private static void checkEndpoint(String name, ActiveCatalog catalog) {
+    List<String> names = catalog.model().endpoints().stream().map(Configured::name).toList();
+    if (!names.contains(name)) {
+      String hint = names.isEmpty() ? "the rules declare none" : Suggestion.hint(name, names);
+      throw new RefusedException(
+          ProblemCode.BAD_PARAMETER.problem("there is no endpoint '%s'; %s".formatted(name, hint)));
+    }
   }
 
   private List<Explanation> explain(Request request, ActiveCatalog catalog, long now, Facts seen)

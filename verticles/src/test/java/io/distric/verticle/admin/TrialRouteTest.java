@@ -149,6 +149,26 @@ class TrialRouteTest {
   }
 
   @Test
+  void shouldRefuseAnUnknownEndpoint() {
+    // given
+    apply(RULES);
+    String rules =
+        """
+        endpoint checkout { verify stripe(secret("hook")) }
+        rule paid { when from_endpoint("checkout")  emit "paid" }
+        """;
+
+    // when
+    Reply known = trial("message", JsonObject.of(), "rules", rules, "endpoint", "checkout");
+    Reply misspelt = trial("message", JsonObject.of(), "rules", rules, "endpoint", "chekout");
+
+    // then
+    assertEquals(JsonArray.of("paid"), known.json().getJsonArray("matched"));
+    assertEquals(400, misspelt.status());
+    assertTrue(misspelt.json().getString("detail").contains("checkout"));
+  }
+
+  @Test
   void shouldAcceptRulesOnlyFromAuthors() {
     // given
     apply(RULES);
