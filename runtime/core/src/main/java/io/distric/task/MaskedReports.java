@@ -12,6 +12,7 @@ import io.distric.dsl.expand.SecretCalls;
 import io.distric.secret.Mask;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,9 @@ final class MaskedReports {
 
   /** A shorter number, such as a status, equals a secret only by chance. */
   private static final int DIGITS_MIN = 4;
+
+  /** Longer numbers are compared only as they are written. */
+  private static final int DIGITS_MAX = 100;
 
   private static final int CAUSES_MAX = 10;
 
@@ -87,10 +91,30 @@ final class MaskedReports {
 
   private static void number(String digits, UnaryOperator<String> hide, JsonGenerator out)
       throws IOException {
-    if (digits.length() >= DIGITS_MIN && hide.apply(digits).equals(SecretCalls.HIDDEN)) {
+    if (isSecret(digits, hide) || isSecret(plain(digits), hide)) {
       out.writeString(SecretCalls.HIDDEN);
     } else {
       out.writeNumber(digits);
+    }
+  }
+
+  private static boolean isSecret(String digits, UnaryOperator<String> hide) {
+    return digits.length() >= DIGITS_MIN && hide.apply(digits).equals(SecretCalls.HIDDEN);
+  }
+
+  /**
+   * Returns a number without its sign, exponent and final zeros: a server can repeat 1234 as 1234.0
+   * or 1.234E3. Empty if the number is too long.
+   */
+  private static String plain(String number) {
+    if (number.length() > DIGITS_MAX) {
+      return "";
+    }
+    try {
+      BigDecimal value = new BigDecimal(number).abs().stripTrailingZeros();
+      return Math.abs((long) value.scale()) > DIGITS_MAX ? "" : value.toPlainString();
+    } catch (NumberFormatException | ArithmeticException e) {
+      return "";
     }
   }
 
