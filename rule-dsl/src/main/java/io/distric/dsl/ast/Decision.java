@@ -2,6 +2,7 @@ package io.distric.dsl.ast;
 
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Functions;
+import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
@@ -182,7 +183,10 @@ public record Decision(
     private static Value typed(Value given, Schema.Type.Scalar scalar) {
       Value converted =
           switch (scalar) {
-            case TIMESTAMP -> Functions.timestampOrSame(given);
+            case TIMESTAMP ->
+                given instanceof Value.Text(var text)
+                    ? Times.instant(text).<Value>map(Value.Time::new).orElse(given)
+                    : given;
             case DURATION -> Functions.durationOrSame(given);
             case STRING, INT, DECIMAL, BOOLEAN, ANY -> given;
           };

@@ -90,8 +90,9 @@ final class DecisionTest {
     assertEquals(expected, reply(COMPILER.compile(checked(SMALL + rules), 1), "{\"n\":1,\"d\":3}"));
   }
 
-  @Test
-  void shouldReadWindowsTimesAndOtherDecisions() throws MalformedMessage {
+  @ParameterizedTest
+  @CsvSource({"2026-01-31T23:59:59Z", "2026-01-05", "2026-02-01T00:30:00+01:00"})
+  void shouldReadWindowsTimesAndOtherDecisions(String time) throws MalformedMessage {
     Model model =
         checked(
             SMALL
@@ -110,7 +111,7 @@ final class DecisionTest {
         "{\"wait\":\"5m\"}",
         reply(
             COMPILER.compile(model, 1),
-            "{\"n\":1,\"card\":\"a\",\"at\":\"2026-01-31T23:59:59Z\",\"idle\":\"61m\"}"));
+            "{\"n\":1,\"card\":\"a\",\"at\":\"" + time + "\",\"idle\":\"61m\"}"));
   }
 
   @Test
