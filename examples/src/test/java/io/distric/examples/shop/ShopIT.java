@@ -110,7 +110,11 @@ final class ShopIT {
     assertTrue(refused.body().contains("DC-3020"), refused.body());
     assertFalse(payments.toString().contains("o-2"));
     succeeded(approve("o-2", finance));
-    await(() -> stock(database), "lamp|4\npiano|0");
+    for (String order : orders.subList(0, 3)) {
+      // This field is in the result of the reservation.
+      await(() -> instance(order), "\"results\":");
+    }
+    assertEquals("lamp|4\npiano|0", stock(database));
     return orders;
   }
 
