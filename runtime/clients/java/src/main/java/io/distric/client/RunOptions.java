@@ -8,15 +8,20 @@ import org.jspecify.annotations.Nullable;
 public final class RunOptions {
 
   /** No options. */
-  public static final RunOptions NONE = new RunOptions(null, null, null);
+  public static final RunOptions NONE = new RunOptions(null, null, null, null);
 
   private final @Nullable String id;
+  private final @Nullable String key;
   private final @Nullable String businessKey;
   private final Request.@Nullable ResultWait wait;
 
   private RunOptions(
-      @Nullable String id, @Nullable String businessKey, Request.@Nullable ResultWait wait) {
+      @Nullable String id,
+      @Nullable String key,
+      @Nullable String businessKey,
+      Request.@Nullable ResultWait wait) {
     this.id = id;
+    this.key = key;
     this.businessKey = businessKey;
     this.wait = wait;
   }
@@ -26,17 +31,26 @@ public final class RunOptions {
    * Default: a new key for each call.
    */
   public RunOptions id(@Nullable String id) {
-    return new RunOptions(id, businessKey, wait);
+    return new RunOptions(id, key, businessKey, wait);
+  }
+
+  /**
+   * Sets the partition key, as {@link Message#key} does. The signals of rules reach the instance if
+   * their messages have the same one.
+   */
+  public RunOptions key(@Nullable String key) {
+    String valid = key == null ? null : Parameters.printable("the partition key", key);
+    return new RunOptions(id, valid, businessKey, wait);
   }
 
   /** Sets the business key, by which lists and signals can find the instance. */
   public RunOptions businessKey(@Nullable String businessKey) {
-    return new RunOptions(id, businessKey, wait);
+    return new RunOptions(id, key, businessKey, wait);
   }
 
   /** Waits up to 30 s for the {@linkplain Receipt#results result}. */
   public RunOptions awaitingResult() {
-    return new RunOptions(id, businessKey, new Request.ResultWait(null));
+    return new RunOptions(id, key, businessKey, new Request.ResultWait(null));
   }
 
   /**
@@ -45,10 +59,13 @@ public final class RunOptions {
    * @param timeout at most 5 minutes
    */
   public RunOptions awaitingResult(Duration timeout) {
-    return new RunOptions(id, businessKey, new Request.ResultWait(timeout));
+    return new RunOptions(id, key, businessKey, new Request.ResultWait(timeout));
   }
 
   Request addTo(Request request, Transport transport) {
+    if (key != null) {
+      request.headers(Parameters.NONE.with("Message-Key", key));
+    }
     return request.awaiting(wait).query("business_key", businessKey).id(transport.idOrNew(id));
   }
 }

@@ -48,7 +48,7 @@ final class ApiContractTest {
 
   private static List<?> messages(Client client) {
     Message message = Message.of(Map.of()).id("m").type("t").key("k").source("s").time(TIME);
-    RunOptions options = RunOptions.NONE.id("r").businessKey("b");
+    RunOptions options = RunOptions.NONE.id("r").key("k").businessKey("b");
     return List.of(
         client.send(message.explained().awaitingResults(WAIT)),
         client.send(Message.encoded("application/octet-stream", new byte[1]).awaitingResults()),

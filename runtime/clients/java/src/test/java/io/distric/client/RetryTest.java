@@ -44,6 +44,19 @@ final class RetryTest {
   }
 
   @Test
+  void shouldRepeatAStartWithItsPartitionKey() {
+    // given
+    first.drops().answers(202, RECEIPT);
+
+    // when
+    one.instances().start("order", ORDER, RunOptions.NONE.key("o-7").businessKey("b"));
+
+    // then
+    assertEquals(
+        List.of("o-7", "o-7"), first.seen.stream().map(it -> it.header("Message-Key")).toList());
+  }
+
+  @Test
   void shouldRepeatAMessageWithTheSameIdAndGiveTheNextOneAnotherId() {
     // given
     first.drops().doesNotKnowTheOutcome().answers(502, "Bad Gateway");
