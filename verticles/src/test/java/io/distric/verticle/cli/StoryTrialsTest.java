@@ -95,6 +95,6 @@ final class StoryTrialsTest {
 
     // then
     assertEquals(0, code, () -> tests.out() + tests.err());
-    assertTrue(tests.out().contains("10 tests, 0 failed"), tests::out);
+    assertTrue(tests.out().contains("11 tests, 0 failed"), tests::out);
   }
 }
