@@ -8,6 +8,9 @@ public final class Addresses {
   /** Receives {@link MessageBatch}es, which are distributed among the evaluate verticles. */
   public static final String EVALUATE = "distric.evaluate";
 
+  /** Answers a {@link RuleUse.Query}; question and answer are bytes. */
+  public static final String RULE_USES = "distric.rule-uses";
+
   /** Receives {@link WorkerHello}s. */
   public static final String WORKERS = "distric.workers";
 

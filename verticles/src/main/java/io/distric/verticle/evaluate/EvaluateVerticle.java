@@ -135,6 +135,7 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
       UnmatchedMessages unmatched,
       AcceptedIds accepted,
       FactsAccess facts,
+      RuleCounts counts,
       MeterRegistry registry,
       Tracing tracing) {
     this.instance = instance;
@@ -156,7 +157,7 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
             config.coordinate().keptSignalBytesMax().each(config.coordinate().partitions()),
             accepted,
             tracing,
-            new RuleCounts(registry));
+            counts);
     this.sliceNanos = config.evaluate().slice().toNanos();
     this.batchTime = registry.timer(Metrics.EVALUATE_BATCH);
     this.messageTime = registry.timer(Metrics.RULE_LATENCY);
@@ -184,6 +185,10 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
         Tags.of("instance", "evaluate-" + instance),
         expansions,
         Expansions::held);
+    vertx
+        .eventBus()
+        .<byte[]>localConsumer(
+            Addresses.RULE_USES, query -> query.reply(settings.counts().answer(query.body())));
     Tags tags = Tags.of("instance", Integer.toString(instance));
     registry.gauge(Metrics.EVALUATE_QUEUE, tags, this, evaluator -> evaluator.queued);
     return vertx

@@ -105,6 +105,7 @@ final class Evaluation {
     this.sender = sender;
     this.catalog = catalog;
     this.settings = settings;
+    settings.counts().retain(catalog.model().rules());
     this.liveKeys =
         catalog.model().tables().stream()
             .filter(Table::live)
@@ -327,12 +328,12 @@ final class Evaluation {
       return;
     }
     matched += matches.size();
-    settings.counts().add(matches);
     if (span.isRecording()) {
       MessageSpan.matched(span, catalog.version(), results.ruleIds());
     }
     String sentId = sentId(message, view);
     String id = id(sentId);
+    settings.counts().add(matches, id, now);
     if (sender.keeps()) {
       keepForReplay(message, id, now, windows, rows);
     }

@@ -1,52 +1,150 @@
 package io.distric.verticle.evaluate;
 
+import io.distric.dsl.ast.Rule;
 import io.distric.dsl.match.Matches;
+import io.distric.protocol.RuleUse;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
 
-/** Counts the matches of each rule, including shadow rules. Confined to the evaluator's context. */
-final class RuleCounts {
+/**
+ * Counts the matches of each rule on this node, and keeps examples of shadow rules. Thread-safe.
+ */
+public final class RuleCounts {
 
-  private static final int RULES_MAX = 500;
+  private static final int TAGS_MAX = 500;
 
   /** The tag of all rules beyond the limit. */
   private static final String OTHER = "(other)";
 
-  private final MeterRegistry registry;
-  private final Map<String, Counter> counters = new HashMap<>();
+  private static final int EXAMPLE_BYTES_MAX = 8 << 10;
+  private static final int ALL_EXAMPLES_BYTES_MAX = 8 << 20;
 
-  RuleCounts(MeterRegistry registry) {
-    this.registry = registry;
+  /** Memory of an example besides its message, with the longest id. */
+  private static final int EXAMPLE_OVERHEAD = 384;
+
+  /** The counts of so many deleted rules may stay. */
+  private static final int DELETED_MAX = 1000;
+
+  private final MeterRegistry registry;
+  private final boolean keepsMessages;
+  private final Map<String, Count> counts = new ConcurrentHashMap<>();
+
+  /** Guarded by itself. */
+  private final Map<String, Counter> tags = new HashMap<>();
+
+  /** Guarded by this object, like the examples. */
+  private int exampleBytes;
+
+  private static final class Count {
+    final Counter metric;
+    final LongAdder matches = new LongAdder();
+    final Deque<RuleUse.Example> examples = new ArrayDeque<>(0);
+    volatile long lastMatch;
+    volatile long lastExample;
+
+    Count(Counter metric) {
+      this.metric = metric;
+    }
   }
 
-  void add(Matches matches) {
+  /**
+   * Creates the counts of a node.
+   *
+   * @param keepsMessages whether examples have their message, or only its id
+   */
+  public RuleCounts(MeterRegistry registry, boolean keepsMessages) {
+    this.registry = registry;
+    this.keepsMessages = keepsMessages;
+  }
+
+  void add(Matches matches, String messageId, long now) {
     for (int i = 0; i < matches.size(); i++) {
-      counter(matches.ruleId(i)).increment();
+      var _ = add(matches.ruleId(i), now);
     }
     for (int i = 0; i < matches.shadows(); i++) {
-      counter(matches.shadowId(i)).increment();
+      Count count = add(matches.shadowId(i), now);
+      // One example in a millisecond is enough, and keeps a busy shadow rule cheap.
+      if (count.lastExample != now) {
+        count.lastExample = now;
+        byte[] message = keepsMessages ? matches.payload() : null;
+        boolean fits = message != null && message.length <= EXAMPLE_BYTES_MAX;
+        keep(count, new RuleUse.Example(messageId, now, fits ? message : null));
+      }
     }
   }
 
-  private Counter counter(String rule) {
-    Counter known = counters.get(rule);
-    if (known == null) {
-      known = counters.get(OTHER);
+  private Count add(String rule, long now) {
+    Count count = counts.get(rule);
+    if (count == null) {
+      count = counts.computeIfAbsent(rule, id -> new Count(metric(id)));
     }
-    return known == null ? register(rule) : known;
+    count.metric.increment();
+    count.matches.increment();
+    if (count.lastMatch < now) {
+      count.lastMatch = now;
+    }
+    return count;
   }
 
-  /** The evaluators share the limit. If they reach it together, each can exceed it by one. */
-  private Counter register(String rule) {
-    for (Counter counter : registry.find(Metrics.RULE_HITS).counters()) {
-      counters.put(Objects.requireNonNull(counter.getId().getTag(Metrics.RULE)), counter);
+  private Counter metric(String rule) {
+    synchronized (tags) {
+      return tags.computeIfAbsent(
+          tags.containsKey(rule) || tags.size() < TAGS_MAX ? rule : OTHER,
+          tag -> registry.counter(Metrics.RULE_HITS, Metrics.RULE, tag));
     }
-    return counters.computeIfAbsent(
-        counters.containsKey(rule) || counters.size() < RULES_MAX ? rule : OTHER,
-        tag -> registry.counter(Metrics.RULE_HITS, Metrics.RULE, tag));
+  }
+
+  private synchronized void keep(Count count, RuleUse.Example example) {
+    if (count.examples.size() == RuleUse.EXAMPLES_MAX) {
+      exampleBytes -= bytes(count.examples.removeLast());
+    }
+    if (exampleBytes + bytes(example) <= ALL_EXAMPLES_BYTES_MAX) {
+      exampleBytes += bytes(example);
+      count.examples.addFirst(example);
+    }
+  }
+
+  private static int bytes(RuleUse.Example example) {
+    byte[] message = example.message();
+    return EXAMPLE_OVERHEAD + (message == null ? 0 : message.length);
+  }
+
+  /** Forgets deleted rules, if there are many. */
+  synchronized void retain(List<Rule> rules) {
+    if (counts.size() > rules.size() + DELETED_MAX || exampleBytes > ALL_EXAMPLES_BYTES_MAX / 2) {
+      counts.keySet().retainAll(rules.stream().map(Rule::id).collect(Collectors.toSet()));
+      exampleBytes =
+          counts.values().stream()
+              .flatMap(it -> it.examples.stream())
+              .mapToInt(RuleCounts::bytes)
+              .sum();
+    }
+  }
+
+  /** Answers a {@link RuleUse.Query}. */
+  public synchronized byte[] answer(byte[] question) {
+    RuleUse.Query query = RuleUse.Query.of(question);
+    return RuleUse.toBytes(
+        query.rules().stream().map(rule -> use(rule, query.examples())).toList());
+  }
+
+  private RuleUse use(String rule, boolean withExamples) {
+    Count count = counts.get(rule);
+    if (count == null) {
+      return RuleUse.NONE;
+    }
+    return new RuleUse(
+        count.matches.sum(),
+        count.lastMatch,
+        withExamples ? List.copyOf(count.examples) : List.of());
   }
 }

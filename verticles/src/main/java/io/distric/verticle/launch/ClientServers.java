@@ -32,6 +32,7 @@ import io.distric.verticle.admin.MoveAllRoute;
 import io.distric.verticle.admin.NodeRoutes;
 import io.distric.verticle.admin.OperatorRoutes;
 import io.distric.verticle.admin.ReleaseRoute;
+import io.distric.verticle.admin.RuleStatisticsRoute;
 import io.distric.verticle.admin.SecretRoute;
 import io.distric.verticle.admin.SignalRoutes;
 import io.distric.verticle.admin.StoredMessageRoute;
@@ -65,6 +66,7 @@ import io.distric.verticle.service.FactsReads;
 import io.distric.verticle.service.Instances;
 import io.distric.verticle.service.Limits;
 import io.distric.verticle.service.PartitionGateway;
+import io.distric.verticle.service.RuleUses;
 import io.distric.verticle.service.Signals;
 import io.distric.verticle.service.StoredMessages;
 import io.distric.verticle.service.Tables;
@@ -102,6 +104,7 @@ record ClientServers(
     PartitionGateway gateway,
     FactsLog facts,
     Tables tables,
+    RuleUses ruleUses,
     CatalogService catalog,
     TaskRegistry tasks,
     UnmatchedMessages unmatched,
@@ -245,6 +248,7 @@ record ClientServers(
         new SecretRoute(
             identity.nodeId(), tasks.secrets(), () -> catalog.reference().get().model(), workers),
         new CatalogRoutes(catalog, new FactsReads(facts), config, registry),
+        new RuleStatisticsRoute(ruleUses, catalog.reference(), reads),
         new TableRoutes(tables, reads),
         new WindowRoutes(new FactsReads(facts), catalog.reference(), reads),
         new StoredMessageRoute(

@@ -28,10 +28,12 @@ import io.distric.verticle.cluster.ReplicaComparison;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.DiskWatch;
 import io.distric.verticle.data.Partitions;
+import io.distric.verticle.evaluate.RuleCounts;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.process.EventLoops;
+import io.distric.verticle.service.RuleUses;
 import io.distric.verticle.stream.EventStreams;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -40,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -227,5 +230,15 @@ final class Cluster {
   void close() throws Exception {
     missingEvents.close();
     deployed.close();
+  }
+
+  /** Returns the sums of the matches at this coordinator and at the others. */
+  RuleUses ruleUses(Replicas replicas, RuleCounts own) {
+    return new RuleUses(
+        () -> replicas.group(Partitions.group(0)).status().members(),
+        (node, query) ->
+            node.equals(folder.identity().nodeId())
+                ? CompletableFuture.completedFuture(own.answer(query))
+                : link.ruleUses(node, query));
   }
 }

@@ -32,6 +32,7 @@ import io.distric.verticle.data.Partitions;
 import io.distric.verticle.data.StoredData;
 import io.distric.verticle.evaluate.EvaluateVerticle;
 import io.distric.verticle.evaluate.FactsAccess;
+import io.distric.verticle.evaluate.RuleCounts;
 import io.distric.verticle.execute.ExecuteVerticle;
 import io.distric.verticle.gossip.GossipMember;
 import io.distric.verticle.gossip.GossipParts;
@@ -103,6 +104,7 @@ public final class Node implements RunningNode {
   private ClientPorts ports;
   private ClusterTable table;
   private FactsLog facts;
+  private RuleCounts ruleCounts;
   private volatile boolean handsOver = true;
 
   @SuppressWarnings("NullAway.Init") // run() sets the fields before start() returns
@@ -246,6 +248,7 @@ public final class Node implements RunningNode {
             gateway,
             facts,
             new Tables(facts, catalog.reference(), disk),
+            cluster.ruleUses(replicas, ruleCounts),
             catalog,
             tasks,
             unmatched,
@@ -378,6 +381,7 @@ public final class Node implements RunningNode {
             cluster::clockIsWrong,
             partitions::isHeld,
             p -> partitions.isFull(p, config.coordinate()));
+    ruleCounts = new RuleCounts(registry, config.journal().messages());
     for (int i = 0; i < config.evaluate().instances(); i++) {
       EvaluateVerticle evaluator =
           new EvaluateVerticle(
@@ -387,6 +391,7 @@ public final class Node implements RunningNode {
               unmatched,
               partitions::hasAccepted,
               access,
+              ruleCounts,
               registry,
               tracing);
       resources.add("evaluate", loops.deploy(evaluator));

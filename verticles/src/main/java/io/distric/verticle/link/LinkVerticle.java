@@ -286,6 +286,11 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     return ask(coordinator, (peer, read) -> peer.read(partition, from, to, read));
   }
 
+  /** Asks another coordinator how often rules have matched. The result may never complete. */
+  public CompletableFuture<byte[]> ruleUses(String coordinator, byte[] query) {
+    return ask(coordinator, (peer, answer) -> peer.askForRuleUses(query, answer));
+  }
+
   private <T> CompletableFuture<T> ask(
       String coordinator, BiConsumer<PeerClient, CompletableFuture<T>> request) {
     CompletableFuture<T> done = new CompletableFuture<>();

@@ -1,5 +1,6 @@
 package io.distric.verticle.link;
 
+import com.google.protobuf.ByteString;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.api.Reply;
@@ -23,6 +24,7 @@ import io.distric.replica.ReplicaGroup;
 import io.distric.verticle.Delivery;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.Message;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -58,6 +60,8 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
 
   /** The event-bus requests with commands of operators that have no answer yet. */
   private final Map<Long, Message<?>> commandRequests = new HashMap<>();
+
+  private final Map<Long, CompletableFuture<byte[]>> ruleQueries = new HashMap<>();
 
   private final ClientStream<PeerRequest, PeerResponse> stream;
   private @Nullable PeerStatus status;
@@ -206,6 +210,20 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
     }
   }
 
+  /**
+   * Asks how often rules have matched. An older release never answers, so the caller sets a time
+   * limit.
+   */
+  void askForRuleUses(byte[] query, CompletableFuture<byte[]> answer) {
+    long id = ++lastId;
+    ruleQueries.values().removeIf(CompletableFuture::isDone);
+    if (send(PeerRequest.newBuilder().setId(id).setRuleUses(ByteString.copyFrom(query)).build())) {
+      ruleQueries.put(id, answer);
+    } else {
+      answer.completeExceptionally(new IOException("there is no connection to the coordinator"));
+    }
+  }
+
   private void send(PeerRequest.Builder request, CompletableFuture<Void> submitted) {
     long id = ++lastId;
     if (send(request.setId(id).build())) {
@@ -241,6 +259,12 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
       case REPLIES -> onReplies(response.getId(), response.getReplies());
       case SUBMITTED -> onSubmitted(response.getId(), response.getSubmitted());
       case CONNECTED_WORKERS -> onWorkers.accept(response.getConnectedWorkers().getSessionsList());
+      case RULE_USES -> {
+        CompletableFuture<byte[]> answer = ruleQueries.remove(response.getId());
+        if (answer != null) {
+          answer.complete(response.getRuleUses().toByteArray());
+        }
+      }
       case JOURNAL -> {
         if (response.getId() == readingId) {
           reading.complete(PeerMessages.decode(response.getJournal()));

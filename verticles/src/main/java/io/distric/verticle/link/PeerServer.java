@@ -1,5 +1,6 @@
 package io.distric.verticle.link;
 
+import com.google.protobuf.ByteString;
 import io.distric.grpc.v1.JournalRange;
 import io.distric.grpc.v1.MessageBatch;
 import io.distric.grpc.v1.PeerRequest;
@@ -15,6 +16,7 @@ import io.distric.protocol.ReplyBatch;
 import io.distric.verticle.Delivery;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.grpc.server.GrpcServerRequest;
@@ -115,6 +117,7 @@ final class PeerServer {
                 .build());
       }
       case WORKERS -> workerNames = Set.copyOf(request.getWorkers().getNamesList());
+      case RULE_USES -> onRuleUses(request.getId(), request.getRuleUses().toByteArray());
       case JOURNAL -> onJournal(request.getId(), request.getJournal());
       case CONTENT_NOT_SET -> {
         // A newer release may send messages that this one does not know.
@@ -135,6 +138,19 @@ final class PeerServer {
                     PeerResponse.newBuilder()
                         .setId(id)
                         .setSubmitted(PeerMessages.submitted(result))
+                        .build()));
+  }
+
+  private void onRuleUses(long id, byte[] query) {
+    vertx
+        .eventBus()
+        .<byte[]>request(Addresses.RULE_USES, query, new DeliveryOptions().setLocalOnly(true))
+        .onSuccess(
+            answer ->
+                stream.send(
+                    PeerResponse.newBuilder()
+                        .setId(id)
+                        .setRuleUses(ByteString.copyFrom(answer.body()))
                         .build()));
   }
 

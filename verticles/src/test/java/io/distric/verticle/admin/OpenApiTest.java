@@ -27,6 +27,7 @@ import io.distric.verticle.http.RequestGate;
 import io.distric.verticle.http.Routes;
 import io.distric.verticle.service.FactsReads;
 import io.distric.verticle.service.PartitionGateway;
+import io.distric.verticle.service.RuleUses;
 import io.distric.verticle.service.StoredMessages;
 import io.distric.verticle.service.Tables;
 import io.distric.verticle.service.Webhooks;
@@ -248,6 +249,10 @@ final class OpenApiTest {
         new CatalogRoutes(catalog.service, facts, config, catalog.meters),
         new TableRoutes(
             new Tables(FactsLog.absent(), catalog.service.reference(), () -> false),
+            new BlockingReads(1)),
+        new RuleStatisticsRoute(
+            new RuleUses(List::of, (_, _) -> null),
+            catalog.service.reference(),
             new BlockingReads(1)),
         new WindowRoutes(facts, catalog.service.reference(), new BlockingReads(1)),
         new StoredMessageRoute(

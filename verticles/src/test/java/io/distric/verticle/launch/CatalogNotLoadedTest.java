@@ -1,5 +1,6 @@
 package io.distric.verticle.launch;
 
+import io.distric.verticle.evaluate.RuleCounts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -51,6 +52,7 @@ final class CatalogNotLoadedTest {
             (partition, client, messageId) -> false,
             new FactsAccess(
                 FactsLog.absent(), () -> false, () -> false, () -> false, partition -> false),
+ new RuleCounts(new SimpleMeterRegistry(), true),
             new SimpleMeterRegistry(),
             Tracing.OFF);
     vertx.deployVerticle(evaluator).await();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows live tables through the life of one cluster. */
+/** Follows live tables, and the counts of rules, through the life of one cluster. */
 @Tag("system")
 final class LiveTablesTest {
 
@@ -36,6 +36,8 @@ final class LiveTablesTest {
           when: {expr: "blocked[card] is present"}
           actions: [{reply: {reason: {expr: "blocked[card].reason"}}}]
         - {id: fee, when: code is present, actions: [{reply: {fee: {expr: "fees[[country, code]].fee"}}}]}
+        - {id: watch, shadow: true, when: watch is present}
+        - {id: hide, when: watch is present, actions: [{remove: pan}]}
         - {id: block, when: block is present, actions: [{workflow: block}]}
       workflows:
         - id: block
@@ -55,6 +57,7 @@ final class LiveTablesTest {
       Tables tables = Client.builder().url(cluster.urls().getFirst()).build().tables();
       changeSingleRows(cluster, tables);
       loadFromAFile(cluster, tables);
+      countShadowRule(cluster);
 
       assertEquals("completed", cluster.node(1).result("{\"block\": 978}").getString("status"));
       assertTrue(tables.find("blocked", 978).orElseThrow().expiresAt().isPresent());
@@ -108,6 +111,22 @@ final class LiveTablesTest {
     assertEquals("file", reason(cluster.node(1), "c11999"));
     assertFalse(tables.find("blocked", "replaced").isPresent());
     assertEquals(12_000, tables.rows("blocked").pageSize(1000).stream().count());
+  }
+
+  private static void countShadowRule(LocalCluster cluster) throws Exception {
+    for (int i = 0; i < 70; i++) {
+      cluster.node(i % 3).send("{\"watch\": 1, \"pan\": \"hidden\"}");
+    }
+    Console console = new Console();
+
+    console.run("get rules watch --stats -o json --url " + cluster.urls().get(2));
+
+    JsonObject watch = new JsonObject(console.out());
+    assertEquals(70, watch.getInteger("matches"), console::err);
+    assertEquals(5, watch.getJsonArray("examples").size());
+    assertEquals(
+        JsonObject.of("watch", 1),
+        watch.getJsonArray("examples").getJsonObject(0).getJsonObject("message"));
   }
 
   private static ProblemException refusal(Runnable call) {

@@ -76,6 +76,7 @@ final class OpenApiAnswersTest {
       200 GET /api/v1/dead-letters
       200 GET /api/v1/dead-letters/instances
       200 POST /api/v1/dead-letters/retry {"instances": ["FAILED"]}
+      200 GET /api/v1/rule-statistics
       200 GET /api/v1/rules
       200 GET /api/v1/rules/greet
       200 GET /api/v1/workflows

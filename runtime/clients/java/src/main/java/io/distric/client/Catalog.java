@@ -4,9 +4,11 @@ import io.distric.client.model.CatalogChange;
 import io.distric.client.model.CatalogItem;
 import io.distric.client.model.CatalogVersion;
 import io.distric.client.model.ItemDifference;
+import io.distric.client.model.RuleStatistics;
 import io.distric.client.model.TrialResult;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Reads and changes the rules, workflows and schedules of a cluster. */
 public final class Catalog {
@@ -33,6 +35,20 @@ public final class Catalog {
   /** Lists the rules that pass a filter. */
   public Listing<CatalogItem> searchRules(RuleFilter filter) {
     return rules().list().where(filter.conditions());
+  }
+
+  /**
+   * Lists how often the rules have matched in the whole cluster. The field {@code
+   * missing_coordinators} of each page names those that have not answered.
+   *
+   * @param rule only this rule, with its examples; null: all rules
+   */
+  public Listing<RuleStatistics> ruleStatistics(@Nullable String rule) {
+    return Listing.of(
+        transport,
+        () -> Request.get("/rule-statistics").query("rule", rule),
+        "rules",
+        RuleStatistics::new);
   }
 
   /** Returns the calls for single workflows. */

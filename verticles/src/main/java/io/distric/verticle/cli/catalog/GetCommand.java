@@ -3,8 +3,11 @@ package io.distric.verticle.cli.catalog;
 import io.distric.client.Catalog;
 import io.distric.client.CatalogItems;
 import io.distric.client.Listing;
+import io.distric.client.Page;
 import io.distric.client.RuleFilter;
+import io.distric.client.json.Json;
 import io.distric.client.model.CatalogItem;
+import io.distric.client.model.RuleStatistics;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
@@ -15,6 +18,10 @@ import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,6 +59,13 @@ public final class GetCommand implements CliCommand {
       description = "Only rules that start this workflow.")
   private @Nullable String workflow;
 
+  @Option(
+      names = "--stats",
+      description =
+          "How often each rule has matched in the cluster. With an ID, also the examples of a"
+              + " shadow rule.")
+  private boolean stats;
+
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
@@ -61,6 +75,13 @@ public final class GetCommand implements CliCommand {
           "--tag, --text and --workflow are only for the list of rules: distric get rules");
     }
     Catalog catalog = node.client().catalog();
+    if (stats) {
+      if (kind != Kind.rules || searches) {
+        throw CliException.usage("--stats is for all rules or one: distric get rules [ID] --stats");
+      }
+      printStatistics(catalog, terminal);
+      return ExitCode.OK;
+    }
     CatalogItems items =
         switch (kind) {
           case rules -> catalog.rules();
@@ -78,5 +99,26 @@ public final class GetCommand implements CliCommand {
             : items.list();
     new ItemList("id", "title", "version", "origin").print(terminal, output, list.pageSize(1000));
     return ExitCode.OK;
+  }
+
+  private void printStatistics(Catalog catalog, Terminal terminal) {
+    List<RuleStatistics> all = new ArrayList<>();
+    Set<String> missing = new TreeSet<>();
+    for (Page<RuleStatistics> page : catalog.ruleStatistics(id).pageSize(1000).pages()) {
+      all.addAll(page.items());
+      missing.addAll(page.json().texts("missing_coordinators"));
+    }
+    new ItemList("id", "matches", "last_match", "shadow").print(terminal, output, all);
+    if (!output.json() && !output.names()) {
+      all.stream()
+          .flatMap(rule -> rule.examples().stream())
+          .forEach(example -> terminal.print("example: " + Json.write(example)));
+    }
+    if (!missing.isEmpty()) {
+      terminal.printError(
+          "warning: the matches at these coordinators are not included, because they did not"
+              + " answer: "
+              + String.join(", ", missing));
+    }
   }
 }
