@@ -246,7 +246,10 @@ public final class Explainer {
       FactValues facts = new FactValues(rule, evaluator);
       reason += facts.text();
       reason += DecisionRows.text(rule, inRule(rule, names), !rule.shadow());
-      reason += rule.shadow() ? "" : results(rule, inRule(rule, names));
+      reason +=
+          rule.shadow()
+              ? "; it is a shadow rule, so its actions do not run"
+              : results(rule, inRule(rule, names));
       List<Explanation.Seen> values =
           facts.after(rule.when().map(wording::values).orElse(List.of()));
       List<Explanation.Share> shares =

@@ -12,6 +12,7 @@ import io.distric.dsl.expand.ResultReads;
 import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.source.Span;
+import io.distric.dsl.value.Value;
 import io.distric.workflow.PlanNode.Guard;
 import io.distric.workflow.PlanNode.Part;
 import java.time.Duration;
@@ -336,8 +337,26 @@ final class PlanBuilder {
   private PlanDraft draft(Step step, Part part, @Nullable Guard guard) {
     PlanDraft draft = draft(step.id(), part, step.after(), guard);
     draft.optional = step.optional();
-    draft.condition = compile(draft, step.condition());
+    draft.condition = compile(draft, condition(step));
     return draft;
+  }
+
+  /** An approval is skipped only by a false condition, so that bad input cannot avoid it. */
+  private static Optional<Expr> condition(Step step) {
+    boolean isApproval = step instanceof Step.Wait pause && !pause.answer().roles().isEmpty();
+    return isApproval ? step.condition().map(PlanBuilder::notFalse) : step.condition();
+  }
+
+  private static Expr notFalse(Expr condition) {
+    Span span = condition.span();
+    Expr differs =
+        new Expr.Binary(
+            Expr.BinaryOperator.NOT_EQUAL,
+            condition,
+            new Expr.Literal(Value.Bool.FALSE, span),
+            span);
+    return new Expr.Binary(
+        Expr.BinaryOperator.COALESCE, differs, new Expr.Literal(Value.Bool.TRUE, span), span);
   }
 
   private PlanDraft draft(String id, Part part, List<String> after, @Nullable Guard guard) {

@@ -63,6 +63,21 @@ final class ApprovalsTest {
   }
 
   @Test
+  void shouldNeedApprovalIfTheConditionIsUnknown() {
+    for (String input : List.of("{}", "{\"amount\":\"9000\"}", "{\"amount\":null}")) {
+      // given
+      EngineRig rig = rig(ORDER);
+      Applied started = rig.start("order", input);
+
+      // when
+      Applied reserved = rig.complete(only(started), "{}");
+
+      // then
+      assertEquals(List.of(), steps(reserved), input);
+    }
+  }
+
+  @Test
   void shouldFailAndCompensateAfterARefusal() {
     // given
     EngineRig rig = rig(ORDER);

@@ -9,6 +9,7 @@ import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.runs.InvalidStartException;
 import io.distric.catalog.runs.MatchedRuns;
 import io.distric.catalog.runs.MatchedSignals;
+import io.distric.catalog.runs.RuleCounts;
 import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.command.Command;
 import io.distric.command.TaggedFields;

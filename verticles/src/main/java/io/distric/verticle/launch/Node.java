@@ -3,6 +3,7 @@ package io.distric.verticle.launch;
 import io.distric.catalog.CatalogMachine;
 import io.distric.catalog.CatalogReference;
 import io.distric.catalog.CatalogService;
+import io.distric.catalog.runs.RuleCounts;
 import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.command.EngineFeature;
 import io.distric.config.HostPort;
@@ -32,7 +33,6 @@ import io.distric.verticle.data.Partitions;
 import io.distric.verticle.data.StoredData;
 import io.distric.verticle.evaluate.EvaluateVerticle;
 import io.distric.verticle.evaluate.FactsAccess;
-import io.distric.verticle.evaluate.RuleCounts;
 import io.distric.verticle.execute.ExecuteVerticle;
 import io.distric.verticle.gossip.GossipMember;
 import io.distric.verticle.gossip.GossipParts;
@@ -210,9 +210,7 @@ public final class Node implements RunningNode {
     DiskWatch disk = openFolder();
     identify();
     TaskRegistry tasks = loadTasks();
-    // The journals close last, but open after the decision whether the data is used.
-    OpenResources journals = new OpenResources();
-    resources.add("journals", journals::close);
+    OpenResources journals = closedLast();
     Cluster cluster = connect(disk);
     LocalMember.Start start = cluster.decideStart();
     Partitions partitions = Partitions.open(folder, config, engineLevelMax, health, registry);
@@ -265,6 +263,13 @@ public final class Node implements RunningNode {
     servers.startSources(this::giveUp);
     writeNodeFile(startedAt, replicas, cluster.port(), gossip);
     awaitReady(readiness, onWaiting);
+  }
+
+  /** The journals close last, but open after the decision whether the data is used. */
+  private OpenResources closedLast() {
+    OpenResources journals = new OpenResources();
+    resources.add("journals", journals::close);
+    return journals;
   }
 
   private TaskRegistry loadTasks() throws IOException {

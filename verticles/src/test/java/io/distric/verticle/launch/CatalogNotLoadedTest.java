@@ -1,11 +1,11 @@
 package io.distric.verticle.launch;
 
-import io.distric.verticle.evaluate.RuleCounts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.distric.api.Problem;
+import io.distric.catalog.runs.RuleCounts;
 import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.config.ConfigLoader;
 import io.distric.facts.FactsLog;
@@ -52,7 +52,7 @@ final class CatalogNotLoadedTest {
             (partition, client, messageId) -> false,
             new FactsAccess(
                 FactsLog.absent(), () -> false, () -> false, () -> false, partition -> false),
- new RuleCounts(new SimpleMeterRegistry(), true),
+            new RuleCounts(new SimpleMeterRegistry(), true),
             new SimpleMeterRegistry(),
             Tracing.OFF);
     vertx.deployVerticle(evaluator).await();

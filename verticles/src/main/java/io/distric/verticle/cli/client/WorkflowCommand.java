@@ -70,6 +70,12 @@ public final class WorkflowCommand implements CliCommand {
       description = "For run: business key of the instance, by which signals can find it.")
   private @Nullable String businessKey;
 
+  @Option(
+      names = "--message-key",
+      paramLabel = "KEY",
+      description = "For run: selects the partition, as the header Message-Key does.")
+  private @Nullable String messageKey;
+
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
@@ -92,7 +98,7 @@ public final class WorkflowCommand implements CliCommand {
 
   /** Starts a workflow. The exit code is 1 if it was awaited and did not complete. */
   private int start(Terminal terminal, Client client) throws CliException, IOException {
-    RunOptions options = RunOptions.NONE.businessKey(businessKey);
+    RunOptions options = RunOptions.NONE.businessKey(businessKey).key(messageKey);
     Receipt receipt =
         client
             .instances()

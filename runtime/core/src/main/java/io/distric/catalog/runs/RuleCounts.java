@@ -1,4 +1,4 @@
-package io.distric.verticle.evaluate;
+package io.distric.catalog.runs;
 
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.match.Matches;
@@ -66,7 +66,8 @@ public final class RuleCounts {
     this.keepsMessages = keepsMessages;
   }
 
-  void add(Matches matches, String messageId, long now) {
+  /** Counts the rules that have matched a message. */
+  public void add(Matches matches, String messageId, long now) {
     for (int i = 0; i < matches.size(); i++) {
       var _ = add(matches.ruleId(i), now);
     }
@@ -119,7 +120,7 @@ public final class RuleCounts {
   }
 
   /** Forgets deleted rules, if there are many. */
-  synchronized void retain(List<Rule> rules) {
+  public synchronized void retain(List<Rule> rules) {
     if (counts.size() > rules.size() + DELETED_MAX || exampleBytes > ALL_EXAMPLES_BYTES_MAX / 2) {
       counts.keySet().retainAll(rules.stream().map(Rule::id).collect(Collectors.toSet()));
       exampleBytes =
