@@ -72,6 +72,13 @@ public final class TableRoutes implements Routes {
   }
 
   private void clear(Call call) {
+    // The router also leads "/rows/" and "/rows/." here, which were meant to delete a single row.
+    if (!Objects.requireNonNullElse(call.request().path(), "").endsWith("/rows")) {
+      throw RefusedException.badParameter(
+          "the path has no key after /rows/; add the key, or end the path with /rows to delete all"
+              + " rows",
+          "key");
+    }
     String table = call.pathParam("id");
     threads.json(
         call,

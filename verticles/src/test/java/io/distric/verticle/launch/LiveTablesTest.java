@@ -10,6 +10,9 @@ import io.distric.client.ProblemException;
 import io.distric.client.Tables;
 import io.distric.verticle.cli.Console;
 import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,6 +85,10 @@ final class LiveTablesTest {
     LocalCluster.await("the row", () -> "stolen".equals(reason(cluster.node(1), key)));
     cluster.node(0).send(JsonObject.of("message_id", "past", "card", key).encode());
 
+    assertEquals(400, delete(cluster, "/api/v1/tables/blocked/rows/"));
+    assertEquals(400, delete(cluster, "/api/v1/tables/blocked/rows/%2E"));
+    assertEquals("stolen", reason(cluster.node(0), key));
+
     tables.delete("blocked", key);
     assertEquals(null, reason(cluster.node(0), key));
     String explained = cluster.node(0).get("/api/v1/messages/past/explain").body();
@@ -127,6 +134,14 @@ final class LiveTablesTest {
     assertEquals(
         JsonObject.of("watch", 1),
         watch.getJsonArray("examples").getJsonObject(0).getJsonObject("message"));
+  }
+
+  private static int delete(LocalCluster cluster, String path) throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(cluster.urls().getFirst() + path)).DELETE().build();
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      return client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+    }
   }
 
   private static ProblemException refusal(Runnable call) {
