@@ -64,6 +64,8 @@ final class FactChecker {
     checker.facts.windows().forEach(window -> checker.checkNames(window, fresh.setters()));
     Model expanded = Expansion.of(model.withRules(fresh.readers()));
     expanded.rules().forEach(it -> checker.checkRule(it, to.apply(Part.RULE, it.id())));
+    RemovedKeys.check(
+        model, expanded.rules(), checker.received, it -> to.apply(Part.RULE, it.id()));
     checker.checkOtherParts(expanded);
     model.tests().forEach(checker::checkConditions);
   }

@@ -99,6 +99,7 @@ public enum DiagnosticCode {
   NOT_LIVE("R356", "the table is not a live table"),
   WINDOW_EMPTIED("R357", "the change empties a window"),
   STILL_READ("R358", "a rule reads a window or live table that the change removes"),
+  KEY_REMOVED("R359", "a rule reads a live table by a field that an earlier rule removes"),
 
   DUPLICATE_STEP("R401", "two tasks have the same id"),
   UNKNOWN_AFTER("R402", "'after' names an unknown task"),
