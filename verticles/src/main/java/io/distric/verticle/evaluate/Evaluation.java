@@ -442,7 +442,7 @@ final class Evaluation {
       return;
     }
     TaggedFields fields =
-        Command.AcceptMessage.fields(message.sender(), view.violations())
+        Command.AcceptMessage.fields(message.sender(), results.storable(view.violations()))
             .with(TaggedFields.Field.REPLY, results.reply())
             .with(message.start());
     Command.AcceptMessage command =

@@ -3,6 +3,7 @@ package io.distric.verticle.evaluate;
 import io.distric.command.Command;
 import io.distric.command.FieldChanges;
 import io.distric.dsl.match.Matches;
+import io.distric.dsl.match.Violation;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.protocol.InboundMessage;
@@ -10,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +46,32 @@ final class MatchResults {
     }
     Value sent = Json.trusted(message.bytes(), message.offset(), message.length());
     return FieldChanges.of((Value.Fields) sent, matches.edits());
+  }
+
+  /** Returns the violations without the values that rules have removed or overwritten. */
+  List<Violation> storable(List<Violation> violations) {
+    if (violations.isEmpty() || !matches.rewritten()) {
+      return violations;
+    }
+    List<String> changed =
+        matches.edits().stream()
+            .map(edit -> edit.path().stream().map(Json::pointerTo).collect(Collectors.joining()))
+            .toList();
+    return violations.stream().map(it -> withoutValue(it, changed)).distinct().toList();
+  }
+
+  private static Violation withoutValue(Violation violation, List<String> changed) {
+    String reason = violation.reason();
+    for (String pointer : changed) {
+      // The pointer to a part of the field can contain the keys of a map.
+      if (violation.pointer().startsWith(pointer + "/")) {
+        return new Violation(pointer, "has a part that does not fit the schema");
+      }
+    }
+    int value = reason.indexOf(", not ");
+    return value >= 0 && changed.contains(violation.pointer())
+        ? new Violation(violation.pointer(), reason.substring(0, value))
+        : violation;
   }
 
   /** Returns the reply as JSON, or null. */

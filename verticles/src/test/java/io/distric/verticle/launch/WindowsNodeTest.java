@@ -137,6 +137,29 @@ final class WindowsNodeTest {
   }
 
   @Test
+  void shouldNotStoreARemovedValueInAViolation(@TempDir Path dir) throws Exception {
+    try (LocalNode flagging = start(dir, RULES)) {
+      // given
+      String card = "4111222233334444";
+
+      // when
+      JsonObject receipt =
+          flagging.result("{\"type\": \"payment\", \"card\": " + card + ", \"amount\": 2000.5}");
+
+      // then
+      assertEquals("completed", receipt.getString("status"));
+      StringBuilder stored = new StringBuilder();
+      try (Stream<Path> files = Files.walk(flagging.node().data())) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          stored.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+        }
+      }
+      assertEquals(-1, stored.indexOf(card));
+      assertTrue(stored.indexOf("must be a whole number, not the number 2000.5") >= 0);
+    }
+  }
+
+  @Test
   void shouldKeepWindowsAcrossChangesOfRulesRestartsAndBackups(@TempDir Path dir) throws Exception {
     // given
     String backup = dir.resolve("one.backup").toString();
