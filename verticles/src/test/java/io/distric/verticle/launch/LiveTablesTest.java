@@ -39,7 +39,7 @@ final class LiveTablesTest {
           when: {expr: "blocked[card] is present"}
           actions: [{reply: {reason: {expr: "blocked[card].reason"}}}]
         - {id: fee, when: code is present, actions: [{reply: {fee: {expr: "fees[[country, code]].fee"}}}]}
-        - {id: watch, shadow: true, when: watch is present}
+        - {id: watch, shadow: true, when: watch is present, actions: [{emit: seen}]}
         - {id: hide, when: watch is present, actions: [{remove: pan}]}
         - {id: block, when: block is present, actions: [{workflow: block}]}
       workflows:
@@ -56,7 +56,7 @@ final class LiveTablesTest {
   @Test
   void shouldUseTheRowsAtAllCoordinators() throws Exception {
     try (LocalCluster cluster =
-        LocalCluster.start(dir, RULES, "coordinate.proposalTimeout", "4s")) {
+        LocalCluster.start(dir, RULES, "coordinate.proposalTimeout", "6s")) {
       Tables tables = Client.builder().url(cluster.urls().getFirst()).build().tables();
       changeSingleRows(cluster, tables);
       loadFromAFile(cluster, tables);
@@ -155,6 +155,7 @@ final class LiveTablesTest {
   }
 
   private static HttpResponse<String> send(LocalNode node, String card) throws Exception {
-    return node.send(JsonObject.of("card", card).encode());
+    return node.post(
+        "/api/v1/messages", "application/json", JsonObject.of("card", card).toBuffer().getBytes());
   }
 }

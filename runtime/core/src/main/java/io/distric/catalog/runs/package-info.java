@@ -1,6 +1,6 @@
 /**
- * Turns the rules that match a message into the starts of workflows, and remembers messages that no
- * rule matches.
+ * Turns the rules that match a message into the starts of workflows, counts the matches, and
+ * remembers messages that no rule matches.
  */
 @NullMarked
 package io.distric.catalog.runs;
