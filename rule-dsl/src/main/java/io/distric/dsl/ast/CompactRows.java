@@ -5,6 +5,7 @@ import io.distric.dsl.value.Value;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.RandomAccess;
 import java.util.stream.IntStream;
@@ -96,6 +97,12 @@ public final class CompactRows extends AbstractList<Expr.MapOf> implements Rando
   public Value.@Nullable Fields find(String text) {
     int row = slots[slot(text)] - 1;
     return row < 0 ? null : rows.cells(row);
+  }
+
+  /** Returns the key and the cells of a row, which must have a key. Creates no expressions. */
+  public Map.Entry<String, Value> entry(int index) {
+    String text = key(Objects.checkIndex(index, size()));
+    return Map.entry(Objects.requireNonNull(text, "the row has a key"), rows.cells(index));
   }
 
   @Override

@@ -1,8 +1,6 @@
 package io.distric.dsl.expand;
 
 import io.distric.dsl.ast.CompactRows;
-import io.distric.dsl.ast.Expr;
-import io.distric.dsl.ast.Table;
 import io.distric.dsl.value.Value;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
@@ -11,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,11 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RowsByKey extends AbstractMap<String, Value> implements SequencedMap<String, Value> {
 
-  private final Table table;
   private final CompactRows rows;
 
-  RowsByKey(Table table, CompactRows rows) {
-    this.table = table;
+  RowsByKey(CompactRows rows) {
     this.rows = rows;
   }
 
@@ -41,7 +38,7 @@ final class RowsByKey extends AbstractMap<String, Value> implements SequencedMap
     return new AbstractSet<>() {
       @Override
       public Iterator<Map.Entry<String, Value>> iterator() {
-        return rows.stream().map(RowsByKey.this::entry).iterator();
+        return IntStream.range(0, rows.size()).mapToObj(rows::entry).iterator();
       }
 
       @Override
@@ -49,11 +46,6 @@ final class RowsByKey extends AbstractMap<String, Value> implements SequencedMap
         return rows.size();
       }
     };
-  }
-
-  private Map.Entry<String, Value> entry(Expr.MapOf row) {
-    return Map.entry(
-        TableRows.key(table, row).orElseThrow(), TableRows.constant(row).orElseThrow());
   }
 
   @Override

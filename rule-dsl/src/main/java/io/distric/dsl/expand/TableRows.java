@@ -17,7 +17,7 @@ public final class TableRows {
   /** Returns a table as a map from keys to rows, so that {@code fx[currency]} is a hash lookup. */
   public static Value.Fields of(Table table) {
     if (table.rows() instanceof CompactRows compact && compact.hasUniqueKeys(table.keys())) {
-      return new Value.Fields(new RowsByKey(table, compact));
+      return new Value.Fields(new RowsByKey(compact));
     }
     LinkedHashMap<String, Value> rows = LinkedHashMap.newLinkedHashMap(table.rows().size());
     for (Expr.MapOf row : table.rows()) {

@@ -26,6 +26,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,8 +35,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Reads the rows of a live table from a file, as a map from keys to rows. */
+/** Reads the rows of a live table from a CSV file or a file with JSON lines. */
 final class RowFile {
+
+  /** Small files keep their order, because errors of the node name a row by its position. */
+  private static final int UNSORTED_ROWS_MAX = 10_000;
+
+  /** A row as text, which needs much less memory than its values. */
+  private record Row(String key, String json, long line) {}
+
+  /** Receives the rows of a file. */
+  private interface Sink {
+
+    /** The line is 0 for a CSV file, whose keys are already known to be different. */
+    void add(String key, Value row, long line) throws IOException;
+  }
 
   private RowFile() {}
 
@@ -50,21 +65,67 @@ final class RowFile {
                       ? "the rules declare none"
                       : Suggestion.hint(name, live.stream().map(Table::name).toList())));
     }
-    return read(name, table.get().keys(), file, _ -> {});
+    LinkedHashMap<String, Value> rows = new LinkedHashMap<>();
+    read(
+        name,
+        table.get().keys(),
+        file,
+        _ -> {},
+        (key, row, line) -> {
+          if (rows.put(key, row) != null) {
+            throw repeated(file, key, line);
+          }
+        });
+    return new Value.Fields(rows);
   }
 
   /**
-   * Reads a file for a table with key columns.
+   * Returns the rows of a file as JSON objects. Many rows are sorted by their keys: a node adds
+   * them fastest in this order, because it then changes only the last page of its table.
    *
    * @param warnings gets a line for each kind of cell that is probably misread
    */
-  static Value.Fields read(String name, List<String> keys, Path file, Consumer<String> warnings)
+  static List<String> forLoad(String name, List<String> keys, Path file, Consumer<String> warnings)
+      throws IOException {
+    List<Row> rows = new ArrayList<>();
+    read(
+        name,
+        keys,
+        file,
+        warnings,
+        (key, row, line) -> rows.add(new Row(key, Json.text(row), line)));
+    Row[] sorted = rows.toArray(Row[]::new);
+    // The sort is stable, so the later of two rows with the same key is reported.
+    Arrays.parallelSort(sorted, (one, other) -> one.key().compareTo(other.key()));
+    for (int i = 1; i < sorted.length; i++) {
+      if (sorted[i].key().equals(sorted[i - 1].key())) {
+        throw repeated(file, sorted[i].key(), sorted[i].line());
+      }
+    }
+    return (rows.size() > UNSORTED_ROWS_MAX ? Arrays.asList(sorted) : rows)
+        .stream().map(Row::json).toList();
+  }
+
+  private static IOException repeated(Path file, String key, long line) {
+    return new IOException(place(file, line) + "an earlier row has the key '" + key + "' too");
+  }
+
+  private static String place(Path file, long line) {
+    return file + ":" + line + ": ";
+  }
+
+  private static void read(
+      String name, List<String> keys, Path file, Consumer<String> warnings, Sink sink)
       throws IOException {
     Table table =
         new Table(name, Optional.empty(), keys, true, List.of(), Comments.NONE, Span.NONE);
-    return file.toString().toLowerCase(Locale.ROOT).endsWith(".csv")
-        ? csv(table, file, warnings)
-        : jsonLines(table, file);
+    if (!file.toString().toLowerCase(Locale.ROOT).endsWith(".csv")) {
+      jsonLines(table, file, sink);
+      return;
+    }
+    for (Map.Entry<String, Value> row : csv(table, file, warnings).fields().entrySet()) {
+      sink.add(row.getKey(), row.getValue(), 0);
+    }
   }
 
   /** Reads the file as that of a table in the catalog, so that cells have the same meaning. */
@@ -97,33 +158,31 @@ final class RowFile {
     return TableRows.of(filled.getFirst());
   }
 
-  private static Value.Fields jsonLines(Table table, Path file) throws IOException {
-    LinkedHashMap<String, Value> rows = new LinkedHashMap<>();
+  private static void jsonLines(Table table, Path file, Sink sink) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       MessageLines lines = new MessageLines(in);
       while (lines.next()) {
-        String place = file + ":" + lines.number() + ": ";
-        Value row = parse(lines, place);
-        String key = key(table, row, place);
-        if (rows.put(key, row) != null) {
-          throw new IOException(place + "an earlier row has the key '" + key + "' too");
-        }
+        Value row = parse(lines, file);
+        sink.add(key(table, row, file, lines.number()), row, lines.number());
       }
     }
-    return new Value.Fields(rows);
   }
 
-  private static Value parse(MessageLines lines, String place) throws IOException {
+  private static Value parse(MessageLines lines, Path file) throws IOException {
     try {
       return Json.parse(lines.bytes(), 0, lines.length());
     } catch (MalformedJson e) {
       throw new IOException(
-          place + e.getMessage() + "; the name of a CSV file must end with .csv", e);
+          place(file, lines.number())
+              + e.getMessage()
+              + "; the name of a CSV file must end with .csv",
+          e);
     }
   }
 
-  private static String key(Table table, Value row, String place) throws IOException {
-    Value[] parts = table.keys().stream().map(it -> Paths.field(row, it)).toArray(Value[]::new);
+  private static String key(Table table, Value row, Path file, long line) throws IOException {
+    Value[] parts = new Value[table.keys().size()];
+    Arrays.setAll(parts, i -> Paths.field(row, table.keys().get(i)));
     Value key = parts.length == 1 ? parts[0] : TextFunctions.rowKey(parts);
     if (key instanceof Value.Num(var number)) {
       return JsonWriter.spell(number);
@@ -132,6 +191,8 @@ final class RowFile {
       return text;
     }
     throw new IOException(
-        place + "the row needs a text or a number in " + String.join(" and ", table.keys()));
+        place(file, line)
+            + "the row needs a text or a number in "
+            + String.join(" and ", table.keys()));
   }
 }

@@ -5,7 +5,6 @@ import io.distric.client.json.Json;
 import io.distric.client.model.LiveTable;
 import io.distric.client.model.Row;
 import io.distric.dsl.source.Suggestion;
-import io.distric.dsl.value.Value;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
@@ -18,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -152,11 +150,9 @@ public final class TableCommand implements CliCommand {
 
   private void load(Tables tables, String table, Terminal terminal)
       throws CliException, IOException {
-    Collection<Value> rows =
-        RowFile.read(
-                table, columns(tables, table), Path.of(String.valueOf(file)), terminal::printError)
-            .fields()
-            .values();
+    List<String> rows =
+        RowFile.forLoad(
+            table, columns(tables, table), Path.of(String.valueOf(file)), terminal::printError);
     if (rows.isEmpty()) {
       throw CliException.usage(
           "%s has no rows; to delete all rows, use 'distric table clear %s'"
@@ -164,8 +160,8 @@ public final class TableCommand implements CliCommand {
     }
     Tables.Load load = tables.load(table, ttl);
     int sent = 0;
-    for (Value each : rows) {
-      load.addJson(io.distric.dsl.value.Json.text(each));
+    for (String each : rows) {
+      load.addJson(each);
       if (++sent % PROGRESS_ROWS == 0) {
         terminal.printError("sent %d of %d rows".formatted(sent, rows.size()));
       }

@@ -1,0 +1,67 @@
+package io.distric.verticle.cli.evaluate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class RowFileTest {
+
+  @Test
+  void shouldSortManyRowsByTheirKeys(@TempDir Path folder) throws IOException {
+    // given
+    List<String> starts = List.of("id-", "id-ü", "id-é", "id-z", "id-0000");
+    List<String> keys =
+        IntStream.range(0, 12_000).mapToObj(i -> starts.get(i % 5) + i * 7919 % 12_007).toList();
+    Path lines = Files.write(folder.resolve("a.ndjson"), rows(keys.stream()));
+    Path csv = Files.writeString(folder.resolve("a.csv"), "card\n" + String.join("\n", keys));
+
+    // when
+    List<String> fromLines = forLoad(lines);
+    List<String> fromCsv = forLoad(csv);
+
+    // then
+    assertEquals(rows(keys.stream().sorted()), fromLines);
+    assertEquals(fromLines, fromCsv);
+  }
+
+  @Test
+  void shouldKeepTheOrderOfFewRows(@TempDir Path folder) throws IOException {
+    // given
+    List<String> rows = rows(Stream.of("b", "ab", "a"));
+    Path file = Files.write(folder.resolve("a.ndjson"), rows);
+
+    // when
+    List<String> read = forLoad(file);
+
+    // then
+    assertEquals(rows, read);
+  }
+
+  @Test
+  void shouldNameTheLineThatRepeatsAKey(@TempDir Path folder) throws IOException {
+    // given
+    Path file = Files.write(folder.resolve("a.ndjson"), rows(Stream.of("b", "a", "b", "c")));
+
+    // when
+    IOException error = assertThrows(IOException.class, () -> forLoad(file));
+
+    // then
+    assertEquals(file + ":3: an earlier row has the key 'b' too", error.getMessage());
+  }
+
+  private static List<String> rows(Stream<String> keys) {
+    return keys.map(key -> "{\"card\":\"" + key + "\"}").toList();
+  }
+
+  private static List<String> forLoad(Path file) throws IOException {
+    return RowFile.forLoad("blocked", List.of("card"), file, _ -> {});
+  }
+}
