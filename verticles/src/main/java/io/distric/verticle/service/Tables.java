@@ -26,6 +26,7 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 
 /**
  * Reads and changes the rows of live tables. Thread-safe; the methods block, and throw a {@link
@@ -34,6 +35,10 @@ import java.util.function.BooleanSupplier;
  * @param diskIsFull whether this node has to refuse new rows
  */
 public record Tables(FactsLog log, CatalogReference catalogs, BooleanSupplier diskIsFull) {
+
+  /** A number with an exponent, as a whole key or as one of its columns. */
+  private static final Pattern ROUNDED =
+      Pattern.compile("(?:^|\")[0-9][.,][0-9]+E\\+[0-9]{2}(?:$|\")");
 
   private static final Duration TTL_MAX = Duration.ofDays(3650);
   private static final Duration LEADER_WAIT = Duration.ofSeconds(10);
@@ -103,7 +108,19 @@ public record Tables(FactsLog log, CatalogReference catalogs, BooleanSupplier di
     long expiresAt = expiry(ttl);
     List<LiveRow> part = new ArrayList<>(rows.size());
     rows.forEach(row -> part.add(format.row(row, expiresAt, "row " + (part.size() + 1))));
+    part.forEach(row -> refuseRounded(row.key()));
     return add(new TableCommand.LoadPart(table, load, part));
+  }
+
+  /** A load replaces all rows, so keys that have lost their digits would empty a block list. */
+  private static void refuseRounded(String key) {
+    if (key.indexOf('+') > 0 && ROUNDED.matcher(key).find()) {
+      throw RefusedException.badParameter(
+          ("a spreadsheet has rounded the key '%s'; format the column as text, enter its cells"
+                  + " again, and repeat the load")
+              .formatted(key),
+          "rows");
+    }
   }
 
   /** Replaces the rows of a table by those of a load, if it has the expected number of them. */

@@ -32,6 +32,7 @@ final class WindowsNodeTest {
       rule hide { on Payment  priority 20  remove card }
       rule many { on Payment  when per_card.count > 2  reply { seen: per_card.count } }
       rule large { on Payment  when amount > 1000 and per_card.count > 0  run check { seen: per_card.count } }
+      table blocked key card live
       rule ping { when ping is present  reply { pong: ping } }
       workflow check { input { seen: int }  task look: core.echo { seen: input.seen } }
       """;
@@ -134,6 +135,20 @@ final class WindowsNodeTest {
             Files.readString(file, StandardCharsets.ISO_8859_1).contains(card), file::toString);
       }
     }
+  }
+
+  @Test
+  void shouldKeepALiveTableIfASpreadsheetHasRoundedAKey(@TempDir Path dir) throws Exception {
+    // given
+    run(node, 0, "table put blocked 4111222233334444");
+    Path file = Files.writeString(dir.resolve("blocked.csv"), "card;reason\n4,11122E+15;lost\n");
+
+    // when
+    String refusal = run(node, 1, "table load blocked -f " + file);
+
+    // then
+    assertTrue(refusal.contains("has rounded the key '4,11122E+15'"), refusal);
+    assertTrue(run(node, 0, "table rows blocked").contains("4111222233334444"));
   }
 
   @Test
