@@ -68,7 +68,7 @@ ruleClause
   | REMOVE path                                                             # ruleRemove
   | RUN qualified map? with?                                                # ruleRun
   | EMIT plainText map?                                                     # ruleEmit
-  | SIGNAL qualified (DOT (name | plainText))? map? with?                   # ruleSignal
+  | SIGNAL (qualified (DOT plainText)? | plainText DOT name) map? with?     # ruleSignal
   | REPLY map                                                               # ruleReply
   | ADD id expr                                                             # ruleAdd
   | STOP                                                                    # ruleStop
@@ -119,7 +119,7 @@ testClause
   | EXPECT NO MATCH (plainId (COMMA plainId)*)?                             # expectNoMatch
   | EXPECT RUN plainName map?                                               # expectRun
   | EXPECT EMIT plainText map?                                              # expectEmit
-  | EXPECT SIGNAL plainName (DOT (name | plainText))? map? with?            # expectSignal
+  | EXPECT SIGNAL (plainName (DOT plainText)? | plainText DOT name) map? with? # expectSignal
   | EXPECT REPLY map                                                        # expectReply
   | EXPECT WORKFLOW plainName NAME with?                                    # expectEnded
   | EXPECT NO? NAME plainId plainText map? with?                            # expectRequest

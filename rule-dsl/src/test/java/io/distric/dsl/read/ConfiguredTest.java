@@ -50,6 +50,7 @@ class ConfiguredTest {
         when type == "shipped"
         signal shop.order.shipped { tracking: tracking } with { key: order_id, keep: 1h }
         signal order."payment.done" with { key: id }
+        signal "order-v2".paid with { key: id }
         add risk -5
         reply { decision: "deny", risk: risk }
       }

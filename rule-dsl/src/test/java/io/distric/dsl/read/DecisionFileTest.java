@@ -227,15 +227,18 @@ final class DecisionFileTest {
   private static String workbook(String sheet) throws IOException {
     Map<String, String> parts =
         Map.of(
-            "xl/workbook.xml", "<sheet name='Notes' r:id='n'/><sheet name='Fees' r:id='f'/>",
+            "xl/workbook.xml",
+            "<sheet name='Notes' r:id='n'/><sheet name='Fees' r:id='f'/>",
             "xl/_rels/workbook.xml.rels",
-                "<r Id='f' Target='/xl/f.xml'/><r Type='a/styles' Target='s.xml'/><r"
-                    + " Type='a/sharedStrings' Target='t.xml'/>",
+            "<r Id='f' Target='/xl/f.xml'/><r Type='a/styles' Target='s.xml'/><r"
+                + " Type='a/sharedStrings' Target='t.xml'/>",
             "xl/s.xml",
-                "<numFmt numFmtId='164' formatCode='000'/><cellXfs><xf/><xf numFmtId='14'/><xf"
-                    + " numFmtId='9'/><xf numFmtId='164'/></cellXfs>",
-            "xl/t.xml", "<si><r><t>D</t></r><r><t>_x0045_</t></r><rPh><t>x</t></rPh></si>",
-            "xl/f.xml", sheet);
+            "<numFmt numFmtId='164' formatCode='000'/><cellXfs><xf/><xf numFmtId='14'/><xf"
+                + " numFmtId='9'/><xf numFmtId='164'/></cellXfs>",
+            "xl/t.xml",
+            "<si><r><t>D</t></r><r><t>_x0045_</t></r><rPh><t>x</t></rPh></si>",
+            "xl/f.xml",
+            sheet);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
       for (Map.Entry<String, String> part : parts.entrySet()) {

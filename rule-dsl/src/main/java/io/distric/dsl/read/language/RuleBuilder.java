@@ -134,8 +134,7 @@ final class RuleBuilder {
   }
 
   private Effect signal(DistricParser.RuleSignalContext tree) {
-    SignalName signal =
-        SignalName.of(parts, tree, parts.name(tree.qualified()), tree.qualified().name());
+    SignalName signal = SignalName.of(parts, tree, tree.qualified());
     CheckedMap with = parts.with(tree.with(), "signal", EffectReader.SIGNAL_OPTIONS);
     return new Effect.Signal(
         signal.workflow(),

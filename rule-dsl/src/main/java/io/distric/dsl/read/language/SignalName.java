@@ -5,6 +5,7 @@ import io.distric.dsl.source.DiagnosticCode;
 import io.distric.grammar.DistricParser;
 import java.util.List;
 import org.antlr.v4.runtime.ParserRuleContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The two parts of {@code order.shipped}. The name of the signal is the part after the last dot.
@@ -14,20 +15,23 @@ record SignalName(String workflow, String name) {
   /**
    * Reads the name in a clause.
    *
-   * @param first the names that the parser has taken for the workflow
-   * @param more those of them that follow a dot
+   * @param names the names that the parser has taken for the workflow; null for {@code
+   *     "workflow".name}
    */
   static SignalName of(
-      ClauseParts parts,
-      ParserRuleContext clause,
-      String first,
-      List<DistricParser.NameContext> more) {
+      ClauseParts parts, ParserRuleContext clause, @Nullable ParserRuleContext names) {
     DistricParser.PlainTextContext text =
         clause.getRuleContext(DistricParser.PlainTextContext.class, 0);
-    DistricParser.NameContext name = clause.getRuleContext(DistricParser.NameContext.class, 0);
-    if (text != null || name != null) {
-      return new SignalName(first, text != null ? parts.name(text) : PathBuilder.name(name));
+    if (names == null) {
+      return new SignalName(
+          parts.name(text),
+          PathBuilder.name(clause.getRuleContext(DistricParser.NameContext.class, 0)));
     }
+    String first = parts.name(names);
+    if (text != null) {
+      return new SignalName(first, parts.name(text));
+    }
+    List<DistricParser.NameContext> more = names.getRuleContexts(DistricParser.NameContext.class);
     if (more.isEmpty()) {
       parts.report(
           DiagnosticCode.CLAUSE_SYNTAX,

@@ -178,8 +178,7 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
   }
 
   private Expectation signal(DistricParser.ExpectSignalContext tree) {
-    SignalName signal =
-        SignalName.of(parts, tree, parts.name(tree.plainName()), tree.plainName().name());
+    SignalName signal = SignalName.of(parts, tree, tree.plainName());
     CheckedMap with = parts.with(tree.with(), "expect signal", Set.of("key"));
     return new Expectation.Signal(
         signal.workflow(),
