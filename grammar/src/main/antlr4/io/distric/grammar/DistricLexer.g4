@@ -98,6 +98,7 @@ LIVE: 'live';
 SIGNAL: 'signal';
 REPLY: 'reply';
 ADD: 'add';
+REQUEST: 'request';
 FAIL: 'fail';
 
 EQUAL: '==';

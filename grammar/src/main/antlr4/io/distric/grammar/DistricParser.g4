@@ -122,7 +122,7 @@ testClause
   | EXPECT SIGNAL (plainName (DOT plainText)? | plainText DOT name) map? with? # expectSignal
   | EXPECT REPLY map                                                        # expectReply
   | EXPECT WORKFLOW plainName NAME with?                                    # expectEnded
-  | EXPECT NO? NAME plainId plainText map? with?                            # expectRequest
+  | EXPECT NO? REQUEST plainId plainText map? with?                         # expectRequest
   | EXPECT expr                                                             # expectHolds
   ;
 
@@ -230,7 +230,7 @@ reference
 /** A name after a dot, or a key. It can be any keyword. */
 name: reference | AND | OR | NOT | IN | IS | NULL | TRUE | FALSE;
 
-word: NAME | ENDPOINT | CONNECTION | DECISION | WINDOW | LIVE | SIGNAL | REPLY | ADD | FAIL;
+word: NAME | ENDPOINT | CONNECTION | DECISION | WINDOW | LIVE | SIGNAL | REPLY | ADD | REQUEST | FAIL;
 
 declarationWord
   : PACKAGE | SCHEMA | CONST | LIST | TABLE | MACRO | RULE | CHAIN | WORKFLOW | SCHEDULE | TEST

@@ -178,12 +178,12 @@ public enum Clause {
   /** Keywords that only occur inside clauses. */
   public static final Set<String> INNER_KEYWORDS =
       Set.of(
-          "version from key rows failure compensate case else until zone no match error live"
+          "version from key rows failure compensate case else until zone no match error live request"
               .split(" "));
 
   /** Keywords that are also valid wherever a name is. */
   public static final Set<String> ALSO_NAMES =
-      Set.of("endpoint connection decision window live signal reply add fail".split(" "));
+      Set.of("endpoint connection decision window live signal reply add request fail".split(" "));
 
   /** The clauses of a rule that have a default value. */
   public static final List<Clause> WITH_DEFAULT =

@@ -189,13 +189,6 @@ record TestBuilder(ClauseParts parts, ClauseComments comments) {
   }
 
   private Expectation request(DistricParser.ExpectRequestContext tree) {
-    if (!tree.NAME().getText().equals("request")) {
-      parts.report(
-          DiagnosticCode.BAD_VALUE,
-          tree.NAME().getSymbol(),
-          "expected 'request', or a condition with an operator",
-          "write it as in expect request payments \"POST /charges\", or expect amount == 5");
-    }
     boolean none = tree.NO() != null;
     if (none && tree.with() != null) {
       parts.report(
