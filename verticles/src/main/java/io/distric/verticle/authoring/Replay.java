@@ -14,10 +14,13 @@ import io.distric.dsl.window.LiveRows;
 import io.distric.dsl.window.WindowShape;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +38,10 @@ public final class Replay {
   private final Side after;
   private final LiveRows rows;
   private final int examplesMax;
+
+  /** The names of the windows that are the same in both catalogs. */
+  private final Set<String> unchanged;
+
   private final Map<String, Long> changes = new LinkedHashMap<>();
   private final Map<String, Long> lost = new TreeMap<>();
   private final List<ReplayReport.Example> examples = new ArrayList<>();
@@ -51,6 +58,8 @@ public final class Replay {
    * @param now result of {@code now()}, in milliseconds since the epoch
    * @param time time at which windows count the message
    * @param lost JSON pointers of the fields whose original values are unknown
+   * @param seen the values that windows really had, if lost fields may keep them from being
+   *     computed
    * @param matched the rules of the old catalog that really matched; null if this is unknown
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -62,6 +71,7 @@ public final class Replay {
       long now,
       long time,
       List<String> lost,
+      Value.Fields seen,
       @Nullable List<String> matched) {}
 
   /** Creates a replay whose windows are empty. */
@@ -69,6 +79,13 @@ public final class Replay {
     this.before = new Side(before);
     this.after = new Side(after);
     this.rows = rows;
+    Set<Long> ids =
+        before.windows().shapes().stream().map(WindowShape::id).collect(Collectors.toSet());
+    this.unchanged =
+        after.windows().shapes().stream()
+            .filter(it -> ids.contains(it.id()))
+            .map(WindowShape::name)
+            .collect(Collectors.toSet());
     this.examplesMax = examplesMax;
     PARTS.forEach(part -> changes.put(part, 0L));
   }
@@ -85,8 +102,11 @@ public final class Replay {
     messages++;
     first = Math.min(first, input.time());
     input.lost().forEach(field -> lost.merge(field, 1L, Long::sum));
-    Value.Fields old = before.decide(input, rows);
-    Value.Fields fresh = after.decide(input, rows);
+    Map<String, Value> seen = new HashMap<>(input.seen().fields());
+    // A read by a key has a name such as failures[user].
+    seen.keySet().removeIf(read -> !unchanged.contains(read.replaceFirst("(?s)\\[.*", "")));
+    Value.Fields old = before.decide(input, seen, rows);
+    Value.Fields fresh = after.decide(input, seen, rows);
     if (input.matched() != null && !input.matched().equals(before.matched())) {
       disagreeing.add(input.name());
     }
@@ -130,7 +150,7 @@ public final class Replay {
     lost.forEach(
         (field, count) ->
             notes.add(
-                "a rule removed or overwrote %s in %d messages; rules and windows do not see its original value"
+                "a rule removed or overwrote %s in %d messages; rules, live tables and new or changed windows do not see its original value"
                     .formatted(field, count)));
     disagreeing.report("matched other rules on the node than the same catalog does here", notes);
     unreadable.report("could not be read", notes);
@@ -212,12 +232,14 @@ public final class Replay {
     }
 
     /** Effects do not name their rules, so that renaming a rule changes no decision. */
-    Value.Fields decide(Input input, LiveRows rows) {
+    Value.Fields decide(Input input, Map<String, Value> seen, LiveRows rows) {
       Value.Fields values =
           matcher.windows().isEmpty()
               ? Facts.NONE.windows()
               : windows.count(matcher, view, input.time());
-      view.setFacts(new Facts(values, rows));
+      LinkedHashMap<String, Value> all = new LinkedHashMap<>(values.fields());
+      all.putAll(seen);
+      view.setFacts(new Facts(new Value.Fields(all), rows));
       matcher.match(view, matches);
       List<String> matched = matched();
       Stream.concat(

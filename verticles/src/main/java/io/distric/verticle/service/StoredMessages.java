@@ -6,6 +6,7 @@ import io.distric.codec.JsonText;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.window.ValueBytes;
 import io.distric.facts.KeptMessage;
 import io.distric.facts.KeptMessages;
 import io.distric.facts.UsedRows;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -247,6 +249,10 @@ public final class StoredMessages {
       out.name("catalog_version").number(message.catalogVersion());
       out.name("matched").texts(message.matched());
       out.name("lost").texts(message.changes().lost());
+      if (!message.changes().lost().isEmpty() && !message.windows().fields().isEmpty()) {
+        out.name("window_values")
+            .text(Base64.getEncoder().encodeToString(ValueBytes.write(message.windows())));
+      }
       byte[] sent =
           message.changes().added().isEmpty()
               ? message.payload()

@@ -125,6 +125,31 @@ final class ReplayNodeTest {
   }
 
   @Test
+  void shouldReplayAWindowWhoseKeyIsRemoved(@TempDir Path own) throws Exception {
+    // given
+    String rules =
+        """
+        window w { key card  over 1h }
+        rule hide { priority 20  remove card }
+        rule many { when w.count > 2  reply { deny: true } }
+        """;
+    Path folder = Files.createDirectories(own.resolve("rules"));
+    Files.writeString(folder.resolve("rules.distric"), rules);
+    try (LocalNode other = LocalNode.start(own, "", "catalog.dir", folder.toString())) {
+      other.send("[{\"card\":\"a\"},{\"card\":\"a\"},{\"card\":\"a\"}]");
+      Console console = new Console();
+
+      // when
+      console.run(
+          "replay --since 1h -f %s --url %s"
+              .formatted(write(rules.replace("> 2", "> 1")), other.node().url()));
+
+      // then
+      assertTrue(console.out().startsWith("1 of 3 decisions"), console.out() + console.err());
+    }
+  }
+
+  @Test
   void shouldCountRulesAndShadowRules() throws Exception {
     List<String> lines = node.get("/metrics").body().lines().toList();
     assertTrue(lines.contains("distric_rule_hits_total{rule=\"many\"} 2.0"), lines::toString);

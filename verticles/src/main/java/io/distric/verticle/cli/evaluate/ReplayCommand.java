@@ -13,7 +13,9 @@ import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.window.Facts;
 import io.distric.dsl.window.LiveRows;
+import io.distric.dsl.window.ValueBytes;
 import io.distric.verticle.authoring.Replay;
 import io.distric.verticle.authoring.ReplayReport;
 import io.distric.verticle.cli.author.OfflineModel;
@@ -34,6 +36,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -202,6 +205,11 @@ public final class ReplayCommand implements CliCommand {
               stored.receivedAt().toEpochMilli(),
               stored.time().toEpochMilli(),
               stored.lost(),
+              stored
+                  .json()
+                  .findText("window_values")
+                  .map(it -> (Value.Fields) ValueBytes.read(Base64.getDecoder().decode(it)))
+                  .orElse(Facts.NONE.windows()),
               stored.catalogVersion() == version ? stored.matched() : null));
       progress.show(replay.messages());
     }
@@ -221,7 +229,16 @@ public final class ReplayCommand implements CliCommand {
         check.readJson(json, 0, json.length, now, null);
         long time = facts.hasTimeField() ? facts.time(json, json.length) : now;
         replay.add(
-            new Replay.Input(name, json, stamp.type(), endpoint, time, time, List.of(), null));
+            new Replay.Input(
+                name,
+                json,
+                stamp.type(),
+                endpoint,
+                time,
+                time,
+                List.of(),
+                Facts.NONE.windows(),
+                null));
       } catch (MalformedMessage e) {
         replay.skip(name, e);
       }
