@@ -38,7 +38,7 @@ final class PlainRequestTest {
     // then
     assertEquals(MessageHeaders.of("i", "t", "k", "s"), plain.headers());
     assertEquals(12, plain.length());
-    assertEquals("dev", plain.client());
+    assertEquals("dev", plain.client().name());
   }
 
   @ParameterizedTest
