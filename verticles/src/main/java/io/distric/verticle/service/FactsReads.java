@@ -35,6 +35,9 @@ public final class FactsReads {
   /** The pauses before a message counts as not kept. It is stored shortly after its receipt. */
   private static final List<Long> PAUSES_MILLIS = List.of(0L, 120L, 200L, 500L);
 
+  private static final long LEADER_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
   private final FactsLog log;
 
   public FactsReads(FactsLog log) {
@@ -136,16 +139,23 @@ public final class FactsReads {
     return found;
   }
 
-  /** Without the log, nothing was counted yet. */
+  /**
+   * Without the log, nothing was counted yet. Waits while the log is new, or changes its leader.
+   */
   void catchUp() {
-    try {
-      if (log.exists()) {
+    long deadline = System.nanoTime() + LEADER_WAIT_NANOS;
+    while (log.exists()) {
+      try {
         log.catchUp().join();
+        return;
+      } catch (CompletionException failed) {
+        if (!log.expectsLeader() || System.nanoTime() - deadline > 0) {
+          throw new RefusedException(
+              FactsLog.unreachable(
+                  FailureText.of(Objects.requireNonNullElse(failed.getCause(), failed))));
+        }
       }
-    } catch (CompletionException failed) {
-      throw new RefusedException(
-          FactsLog.unreachable(
-              FailureText.of(Objects.requireNonNullElse(failed.getCause(), failed))));
+      LockSupport.parkNanos(RETRY_NANOS);
     }
   }
 }
