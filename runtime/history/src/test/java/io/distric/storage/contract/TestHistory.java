@@ -116,7 +116,8 @@ public final class TestHistory implements AutoCloseable {
   public void awaitStored() {
     if (store instanceof DatabaseHistory database) {
       long began = System.nanoTime();
-      await(() -> database.lagSeconds() * 1e9 < System.nanoTime() - began);
+      // The clock is read first, so that a pause between the two readings cannot end the wait.
+      await(() -> System.nanoTime() - began > database.lagSeconds() * 1e9);
     }
   }
 
