@@ -54,7 +54,7 @@ final class LetInliner {
   }
 
   private Expr fieldOf(Expr variable, Expr.Path path) {
-    // In a comparison, a variable with [*] is a list, but the path itself stands for any element.
+    // A variable with [*] is compared as a list. Inlined, it would be compared element by element.
     possible &= !(variable instanceof Expr.Path own && PathSteps.hasAny(own));
     Expr value = variable;
     for (Expr.Segment segment : path.segments().subList(1, path.segments().size())) {

@@ -194,7 +194,7 @@ final class DocumentScanner {
 
   /**
    * Scans the name of an element in a list expression; false for other names. Such a name refers to
-   * no declaration. It stands for the path of its list, so that its fields are found.
+   * no declaration. Its fields are looked up below the path of the list.
    */
   private boolean element(Lexeme lexeme) {
     if (block().kind == OpenBlock.Kind.PARENTHESES && ahead(1).is("=>")) {

@@ -25,7 +25,7 @@ public final class ColumnScale {
 
   private final Decision.Column column;
 
-  /** In a column of type string, {@link #UNBOUNDED} stands for the texts that no cell names. */
+  /** In a column of type string, {@link #UNBOUNDED} means every text that is in no cell. */
   private final List<Cell.Range> parts = new ArrayList<>();
 
   private final Map<Value, Integer> numbers = new HashMap<>();

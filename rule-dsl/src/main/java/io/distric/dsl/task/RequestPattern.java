@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * Selects requests of a connection in a test: {@code POST /charges}, or {@code /charges} for all
- * methods. The segment {@code *} stands for any one segment.
+ * methods. The segment {@code *} matches exactly one segment of a path.
  *
  * @param method empty for all methods
  */

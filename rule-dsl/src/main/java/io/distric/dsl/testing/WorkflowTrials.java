@@ -18,7 +18,7 @@ public interface WorkflowTrials {
   Story run(List<Arrival> messages);
 
   /**
-   * A message, with what its rules do.
+   * A message and the effects of the rules that match it.
    *
    * @param now receive time, in milliseconds since the epoch
    * @param message the message with all changes that rules made
@@ -52,7 +52,7 @@ public interface WorkflowTrials {
    * An instance that a rule has started.
    *
    * @param message position of its message
-   * @param requests what it and its children have sent through connections, with retries
+   * @param requests each attempt that the instance or a child has sent through a connection
    */
   record Run(int message, String workflow, Trial trial, List<Request> requests) {}
 

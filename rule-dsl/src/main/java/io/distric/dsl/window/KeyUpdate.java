@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Confined to one thread. Writes the {@link KeyRecord} that results from counting a message, and
- * leaves out the steps that the window does not hold any more.
+ * leaves out the steps that lie outside the window.
  */
 final class KeyUpdate {
 

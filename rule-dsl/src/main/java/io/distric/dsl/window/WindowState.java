@@ -47,7 +47,7 @@ public final class WindowState {
   }
 
   /**
-   * Counts a message if the access says so, and returns the values of its key. An access that only
+   * Returns the values of a key. An access that counts adds its message first. An access that only
    * reads changes nothing.
    *
    * @param timeMillis time of the message; a time far in the future hides all earlier messages of

@@ -63,7 +63,7 @@ final class EngineTrial {
       new PriorityQueue<>(
           Comparator.comparingLong((Due due) -> due.report().at()).thenComparingLong(Due::number));
 
-  /** By the id of a message. Each start has its own, so that all its events can be told apart. */
+  /** Runs by message id. Each start gets its own id, so an event belongs to one run. */
   private final Map<String, TrialRun> runs = new LinkedHashMap<>();
 
   private final Map<UUID, TrialRun> runsByInstance = new HashMap<>();

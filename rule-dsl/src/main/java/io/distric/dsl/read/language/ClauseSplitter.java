@@ -118,7 +118,7 @@ final class ClauseSplitter {
     }
     int next = index + 1 < tokens.size() ? tokens.get(index + 1).getType() : Token.EOF;
     boolean operand = TokenTypes.isName(next) || TokenTypes.isOperand(next);
-    // Authors who know tables write "rows" in a decision.
+    // "rows" is a clause of tables, so authors may also try it in a decision.
     boolean rows = kind == Kind.DECISION && ownLine && token.getType() == DistricLexer.ROWS;
     if (rows || isUnknownClause(index, next)) {
       return true;

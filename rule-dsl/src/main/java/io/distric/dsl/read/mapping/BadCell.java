@@ -6,7 +6,7 @@ public final class BadCell extends Exception {
 
   private final String hint;
 
-  /** Takes what is wrong, and what the author can do. */
+  /** The problem says what is wrong. The hint says how to mend it. */
   public BadCell(String problem, String hint) {
     super(problem, null, false, false);
     this.hint = hint;
