@@ -6,14 +6,16 @@ umask 022
 # The tests wait for 10 minutes.
 limit=$(command -v timeout) && limit="$limit 240"
 
-# from_conda NAME PACKAGE installs a package of conda-forge in $cache/NAME. This needs micromamba, and no root rights.
+# from_conda NAME PACKAGE... installs packages of conda-forge in $cache/NAME. This needs micromamba, and no root rights.
 from_conda() {
   command -v micromamba >/dev/null && mkdir -p "$cache" && new=$(mktemp -d -p "$cache") && chmod 755 "$new" || return 1
+  link=$cache/$1
+  shift
   trap 'rm -rf "$new"' EXIT
   trap 'exit 1' HUP INT TERM
   # Programs from conda-forge contain their path. So they stay there, and a link shows that they are complete.
-  $limit micromamba create -y -q -p "$new" -c conda-forge --override-channels "$2" >&2 &&
-    ln -sfn "$new" "$cache/$1" && trap - EXIT
+  $limit micromamba create -y -q -p "$new" -c conda-forge --override-channels "$@" >&2 &&
+    ln -sfn "$new" "$link" && trap - EXIT
 }
 
 # from_debian PACKAGE... installs packages of Debian or Ubuntu. Only root can do this.
