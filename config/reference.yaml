@@ -568,6 +568,43 @@ tls:
   # such as `finance`, allow to answer waits with this role.
   clients: ""
 
+# The web console that coordinators serve at `/`.
+console:
+  # Serve the console and its login.
+  enabled: true
+  # Address of the console as browsers see it, such as `https://ops.example.com/distric/`. Single
+  # sign-on needs it, and so does a node with `http.insecure` behind a proxy.
+  url: ""
+  # Time after which a login ends; from 1s to 30d.
+  loginDuration: 8h
+
+# Single sign-on with a provider of OpenID Connect.
+oidc:
+  # URL of the provider, exactly as in the claim `iss` of its tokens; empty: no single sign-on. It
+  # needs `https`, except on a loopback address.
+  issuer: ""
+  # Id under which the console is registered at the provider; empty: the console has no single
+  # sign-on.
+  clientId: ""
+  # Secret of this client; empty: a public client. Prefer `DISTRIC_OIDC_CLIENT_SECRET_FILE`, which
+  # names a file.
+  clientSecret: ""
+  # Name of the provider on the login page.
+  name: single sign-on
+  # Scopes that a login requests besides `openid`, separated by commas.
+  scopes: profile, email
+  # Value of the claim `aud` in access tokens for the API; empty: the API accepts no access tokens.
+  # It must differ from `oidc.clientId`.
+  audience: ""
+  # Claim with the groups of a person; dots lead into nested claims, as in `realm_access.roles`.
+  groupsClaim: groups
+  # Roles of the groups, as `ROLE=GROUP` separated by commas: `admin=platform, viewer=*,
+  # finance=accounting`. The group `*` has everyone.
+  roles: ""
+  # PEM file with the authorities that sign the certificate of the provider; empty: those of the
+  # JDK.
+  authoritiesFile: ""
+
 # The clustered event bus of `distric run VERTICLE -cluster`. Nodes do not use it.
 bus:
   # Address of this machine, to bind for Hazelcast and the event bus. It must be a private address,

@@ -29,7 +29,7 @@ record Layers(String parent, List<Set<String>> layers) {
         List.of(
             Set.of("launch"),
             Set.of("admin", "cli"),
-            Set.of("ingest", "stream"),
+            Set.of("console", "ingest", "login", "stream"),
             Set.of("http"),
             Set.of("news"),
             Set.of("service"),

@@ -45,6 +45,20 @@ final class CrossSectionLimits {
         settings.fault(settings.get(pair.smaller), pair.sentence(settings.get(pair.larger)));
       }
     }
+    checkSingleSignOn(settings, values);
+  }
+
+  private static void checkSingleSignOn(ConfigSettings settings, Map<String, Object> values) {
+    Setting issuer = settings.get("oidc.issuer");
+    if (!issuer.value().isEmpty() && Boolean.TRUE.equals(values.get("http.insecure"))) {
+      settings.fault(issuer, "has no effect with http.insecure; remove one of them");
+    }
+    Setting client = settings.get("oidc.clientId");
+    if (!client.value().isEmpty()
+        && Boolean.TRUE.equals(values.get("console.enabled"))
+        && settings.get("console.url").value().isEmpty()) {
+      settings.fault(client, "needs console.url, to which the provider sends browsers back");
+    }
   }
 
   private static long amount(Object value) {

@@ -44,7 +44,12 @@ public record LoadedConfig(NodeConfig config, Map<String, Setting> settings) {
   public record Setting(String key, String value, Origin origin) {
 
     private static final Set<String> SECRETS =
-        Set.of("http.key", "history.password", "mqtt.password", "tracing.headers");
+        Set.of(
+            "http.key",
+            "history.password",
+            "mqtt.password",
+            "oidc.clientSecret",
+            "tracing.headers");
     private static final Pattern PASSWORD_IN_URL = Pattern.compile("(://[^:/]*:).*@");
     private static final String HIDDEN = "***";
 

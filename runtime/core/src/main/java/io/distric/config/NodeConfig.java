@@ -25,6 +25,8 @@ import java.util.Map;
  * @param gossip section {@code gossip}
  * @param cluster section {@code cluster}
  * @param tls section {@code tls}
+ * @param console section {@code console}
+ * @param oidc section {@code oidc}
  * @param bus section {@code bus}
  * @param telemetry section {@code telemetry}
  * @param tracing section {@code tracing}
@@ -50,6 +52,8 @@ public record NodeConfig(
     GossipConfig gossip,
     ClusterConfig cluster,
     TlsConfig tls,
+    ConsoleConfig console,
+    OidcConfig oidc,
     BusConfig bus,
     TelemetryConfig telemetry,
     TracingConfig tracing) {
@@ -82,6 +86,8 @@ public record NodeConfig(
         gossip,
         cluster,
         tls,
+        console,
+        oidc,
         bus,
         telemetry,
         tracing);

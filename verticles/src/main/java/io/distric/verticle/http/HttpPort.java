@@ -47,7 +47,7 @@ public final class HttpPort {
       Handler<HttpConnection> opened) {
     this.config = config;
     this.pages = new CrossOrigin(config.http().originNames());
-    this.origins = new OriginGate(gate, pages, config.http().host(), this::actualPort);
+    this.origins = new OriginGate(gate, pages, config, this::actualPort);
     this.routes = routes;
     this.opened = opened;
     this.server =

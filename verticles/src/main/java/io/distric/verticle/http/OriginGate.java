@@ -1,8 +1,10 @@
 package io.distric.verticle.http;
 
+import io.distric.config.NodeConfig;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.HostAndPort;
 import java.net.URI;
 import java.util.Locale;
 import java.util.Set;
@@ -29,6 +31,7 @@ final class OriginGate {
   private final KeyGate gate;
   private final CrossOrigin allowed;
   private final String host;
+  private final @Nullable URI console;
   private final IntSupplier port;
 
   /**
@@ -36,13 +39,14 @@ final class OriginGate {
    *
    * @param gate finds the keys of requests, which foreign pages do not have
    * @param allowed origins of other web pages that may use the node
-   * @param host configured address of the node
+   * @param config has the addresses of the node and its console
    * @param port port of the node
    */
-  OriginGate(KeyGate gate, CrossOrigin allowed, String host, IntSupplier port) {
+  OriginGate(KeyGate gate, CrossOrigin allowed, NodeConfig config, IntSupplier port) {
     this.gate = gate;
     this.allowed = allowed;
-    this.host = host.toLowerCase(Locale.ROOT);
+    this.host = config.http().host().toLowerCase(Locale.ROOT);
+    this.console = config.console().address().orElse(null);
     this.port = port;
   }
 
@@ -64,14 +68,15 @@ final class OriginGate {
           request,
           this::leadsHere,
           "a node without keys refuses requests for the host name '%s', because a foreign web page"
-              + " could use this name to read data; use localhost or an IP address");
+              + " could use this name to read data; use localhost or an IP address, or set"
+              + " console.url");
     }
     return foreign(
         HttpHeaders.ORIGIN,
         request,
-        origin -> allowed.allows(origin) || isOwn(origin),
+        origin -> allowed.allows(origin) || isOwn(origin, certificate ? request.authority() : null),
         "requests from web pages of '%s' are not allowed; if you trust this site, add it to"
-            + " http.origins");
+            + " http.origins. For the console behind a proxy, set console.url");
   }
 
   private static @Nullable String foreign(
@@ -90,10 +95,17 @@ final class OriginGate {
     return name.indexOf('.') < 0
         || name.endsWith(".localhost")
         || name.equals(host)
+        || (console != null && name.equals(console.getHost()))
         || ADDRESS.matcher(name).matches();
   }
 
-  private boolean isOwn(String origin) {
+  /**
+   * Returns whether a page comes from this node.
+   *
+   * @param certified the address of the request, if the browser has compared it with the
+   *     certificate of the node
+   */
+  private boolean isOwn(String origin, @Nullable HostAndPort certified) {
     try {
       URI uri = new URI(origin);
       String name = uri.getHost();
@@ -101,10 +113,22 @@ final class OriginGate {
         return false;
       }
       String lower = name.toLowerCase(Locale.ROOT);
+      if (console != null && isSameOrigin(uri, console)) {
+        return true;
+      }
+      if (certified != null && isSameOrigin(uri, new URI("https://" + certified))) {
+        return true;
+      }
       return port(uri) == port.getAsInt() && (LOOPBACK.contains(lower) || lower.equals(host));
     } catch (java.net.URISyntaxException e) {
       return false;
     }
+  }
+
+  private static boolean isSameOrigin(URI page, URI other) {
+    return page.getScheme().equals(other.getScheme())
+        && page.getHost().equalsIgnoreCase(other.getHost())
+        && port(page) == port(other);
   }
 
   private static int port(URI uri) {

@@ -42,6 +42,7 @@ import io.distric.verticle.admin.WebhookRoutes;
 import io.distric.verticle.admin.WindowRoutes;
 import io.distric.verticle.admin.WorkerRoutes;
 import io.distric.verticle.cluster.ClusterUpgrade;
+import io.distric.verticle.console.ConsoleFiles;
 import io.distric.verticle.data.AfterRelease;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.Partitions;
@@ -77,12 +78,16 @@ import io.distric.verticle.stream.StreamParts;
 import io.distric.verticle.stream.TicketRoute;
 import io.distric.workflow.InstanceQueries;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -148,7 +153,7 @@ record ClientServers(
             access::record,
             gateway::reach,
             NodeRoutes.operations());
-    ClientPorts ports = openPorts(gate, evaluators, new ApiRouter(requests, routes));
+    ClientPorts ports = openPorts(gate, evaluators, withConsole(new ApiRouter(requests, routes)));
     resources.add(
         "gRPC services", cluster.serveClients(gate, evaluators, streams, registry, tracing));
     return ports;
@@ -270,13 +275,30 @@ record ClientServers(
         sources.routes());
   }
 
-  private ClientPorts openPorts(KeyGate gate, List<? extends Evaluator> evaluators, ApiRouter api)
+  /** Returns a function that creates the handler of an event loop for the console and the API. */
+  private Function<Vertx, Handler<HttpServerRequest>> withConsole(ApiRouter api)
+      throws IOException {
+    ConsoleFiles files = config.console().enabled() ? ConsoleFiles.load() : ConsoleFiles.NONE;
+    return vertx -> {
+      Handler<HttpServerRequest> router = api.create(vertx);
+      return request -> {
+        if (!files.answers(request)) {
+          router.handle(request);
+        }
+      };
+    };
+  }
+
+  private ClientPorts openPorts(
+      KeyGate gate,
+      List<? extends Evaluator> evaluators,
+      Function<Vertx, Handler<HttpServerRequest>> routes)
       throws IOException, InterruptedException {
     ClientPorts ports = ClientPorts.of(config);
     if (config.ports().hasAdmin()) {
       // The first one to open is the last one to close, so that operators see a shutdown.
       OperatorVerticle server =
-          new OperatorVerticle(config, ports, gate, api::create, IngestVerticle::takes);
+          new OperatorVerticle(config, ports, gate, routes, IngestVerticle::takes);
       resources.add("port for operators", loops.deployAlone(server));
       ports = server.actualPorts();
     }
@@ -292,7 +314,7 @@ record ClientServers(
               catalog.reference(),
               tasks.secrets(),
               new FactsReads(facts),
-              api::create,
+              routes,
               registry,
               tracing);
       resources.add("ingest", loops.deploy(server));

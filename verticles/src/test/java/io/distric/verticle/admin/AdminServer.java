@@ -254,6 +254,8 @@ final class AdminServer implements AutoCloseable {
         plain.gossip(),
         plain.cluster(),
         plain.tls(),
+        plain.console(),
+        plain.oidc(),
         plain.bus(),
         plain.telemetry(),
         plain.tracing());

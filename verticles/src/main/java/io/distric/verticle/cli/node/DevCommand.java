@@ -10,6 +10,7 @@ import io.distric.verticle.cli.session.Terminal;
 import io.distric.verticle.cli.session.VersionCommand;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,6 +78,11 @@ public final class DevCommand implements CliCommand {
 
   private static void welcome(Terminal terminal, NodeConfig config, RunningNode node) {
     terminal.print("DistriC " + VersionCommand.version() + " is ready: " + node.url());
+    if (config.console().enabled()) {
+      String address = config.console().address().map(URI::toString).orElse(node.url() + "/");
+      terminal.print(
+          "  console  " + address + (node.key().isPresent() ? "  (log in with the key)" : ""));
+    }
     printKey(terminal, node);
     terminal.print("  data     " + node.data());
     if (!config.catalog().dir().isEmpty()) {

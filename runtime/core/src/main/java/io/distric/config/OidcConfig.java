@@ -1,0 +1,115 @@
+package io.distric.config;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Single sign-on with a provider of OpenID Connect. Section {@code oidc}.
+ *
+ * @param issuer URL of the provider, exactly as in the claim {@code iss} of its tokens; empty: no
+ *     single sign-on. It needs {@code https}, except on a loopback address
+ * @param clientId id under which the console is registered at the provider; empty: the console has
+ *     no single sign-on
+ * @param clientSecret secret of this client; empty: a public client. Prefer {@code
+ *     DISTRIC_OIDC_CLIENT_SECRET_FILE}, which names a file
+ * @param name name of the provider on the login page
+ * @param scopes scopes that a login requests besides {@code openid}, separated by commas
+ * @param audience value of the claim {@code aud} in access tokens for the API; empty: the API
+ *     accepts no access tokens. It must differ from {@code oidc.clientId}
+ * @param groupsClaim claim with the groups of a person; dots lead into nested claims, as in {@code
+ *     realm_access.roles}
+ * @param roles roles of the groups, as {@code ROLE=GROUP} separated by commas: {@code
+ *     admin=platform, viewer=*, finance=accounting}. The group {@code *} has everyone
+ * @param authoritiesFile PEM file with the authorities that sign the certificate of the provider;
+ *     empty: those of the JDK
+ */
+public record OidcConfig(
+    @Default("") String issuer,
+    @Default("") String clientId,
+    @Default("") String clientSecret,
+    @Default("single sign-on") String name,
+    @Default("profile, email") String scopes,
+    @Default("") String audience,
+    @Default("groups") String groupsClaim,
+    @Default("") String roles,
+    @Default("") String authoritiesFile) {
+
+  private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
+  private static final Pattern GRANT = Pattern.compile("[a-z][a-z0-9._-]{0,63}\\s*=.+");
+  private static final int ROLES_MAX = 32;
+
+  /**
+   * A role that the members of a group have.
+   *
+   * @param role a built-in role, or one that users have named
+   * @param group name of the group; {@code *}: everyone
+   */
+  public record Grant(String role, String group) {}
+
+  public OidcConfig {
+    boolean used = !clientId.isEmpty() || !audience.isEmpty();
+    boolean readable = ValueParser.list(roles).stream().allMatch(GRANT.asMatchPredicate());
+    new Constraints()
+        .require(
+            issuer.isEmpty() || (isProtected(issuer) && !issuer.matches(".*[?#].*")),
+            "issuer",
+            "must be a URL with https and without a query; http is only for a loopback address")
+        .require(!used || !issuer.isEmpty(), "issuer", "must name the provider")
+        .require(
+            used || issuer.isEmpty(),
+            "issuer",
+            "has no effect without oidc.clientId or oidc.audience; set one of them")
+        .require(
+            audience.isEmpty() || !audience.equals(clientId),
+            "audience",
+            "must differ from oidc.clientId, or the API would accept ID tokens")
+        .filled("name", name)
+        .filled("groupsClaim", groupsClaim)
+        .require(
+            readable && (issuer.isEmpty() || !ValueParser.list(roles).isEmpty()),
+            "roles",
+            "must list ROLE=GROUP, such as admin=platform, viewer=*, with roles in lower case")
+        .require(
+            !readable || grants(roles).stream().map(Grant::role).distinct().count() <= ROLES_MAX,
+            "roles",
+            "can have at most " + ROLES_MAX + " different roles")
+        .verify();
+  }
+
+  /** Returns the entries of {@code roles}. */
+  public List<Grant> grants() {
+    return grants(roles);
+  }
+
+  /** Returns the entries of {@code scopes}. */
+  public List<String> scopeNames() {
+    return ValueParser.list(scopes);
+  }
+
+  /** Returns whether a URL has TLS, or leads to this machine. */
+  public static boolean isProtected(String url) {
+    String host = host(url);
+    return host != null
+        && (url.startsWith("https://") || (url.startsWith("http://") && LOOPBACK.contains(host)));
+  }
+
+  /** Returns the host of a URL, or null if the URL is invalid. */
+  static @Nullable String host(String url) {
+    try {
+      return new URI(url).getHost();
+    } catch (URISyntaxException e) {
+      return null;
+    }
+  }
+
+  private static List<Grant> grants(String roles) {
+    return ValueParser.list(roles).stream()
+        .map(entry -> entry.split("=", 2))
+        .map(parts -> new Grant(parts[0].strip(), parts[1].strip()))
+        .toList();
+  }
+}
