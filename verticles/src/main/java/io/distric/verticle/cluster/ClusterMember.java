@@ -233,6 +233,11 @@ public final class ClusterMember implements LocalCoordinator {
   }
 
   @Override
+  public int resultBytesMax() {
+    return config.execute().resultBytesMax();
+  }
+
+  @Override
   public String leader(int partition) {
     Replicas open = replicas;
     return open == null ? "" : open.group(Partitions.group(partition)).status().leader();

@@ -316,6 +316,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
         .addAllLeads(leads)
         .setLeaseMillis((int) lease.toMillis())
         .putAllCoordinators(members.addresses())
+        .setResultBytesMax(local == null ? 0 : local.resultBytesMax())
         .build();
   }
 

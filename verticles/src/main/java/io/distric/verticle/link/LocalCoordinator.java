@@ -14,6 +14,9 @@ public interface LocalCoordinator {
 
   int partitions();
 
+  /** The maximum size of the result of a task, in bytes. */
+  int resultBytesMax();
+
   /** The node that leads a partition; empty if none is known. */
   String leader(int partition);
 

@@ -38,6 +38,11 @@ public final class CoordinatorWithoutLogs implements LocalCoordinator {
   }
 
   @Override
+  public int resultBytesMax() {
+    return 1 << 20;
+  }
+
+  @Override
   public String leader(int partition) {
     return leader;
   }
