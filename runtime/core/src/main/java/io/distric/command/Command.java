@@ -107,13 +107,37 @@ public sealed interface Command {
    */
   record Emit(String ruleId, String topic, byte[] data) {}
 
+  /** The report of an attempt that has run, with the lines that it has logged. */
+  sealed interface EndAttempt extends Command {
+    UUID task();
+
+    int attempt();
+
+    /** Returns the log of the attempt, see {@link EngineFeature#TASK_LOGS}. */
+    LogLines log();
+
+    /** Returns the same report with another log. */
+    EndAttempt withLog(LogLines lines);
+  }
+
   /**
    * Reports that a task attempt has completed.
    *
    * @param attempt number of the attempt; reports of earlier attempts are rejected
    * @param result result of the task as JSON
    */
-  record CompleteTask(UUID task, int attempt, byte[] result) implements Command {}
+  record CompleteTask(UUID task, int attempt, byte[] result, LogLines log) implements EndAttempt {
+
+    /** Reports an attempt that has logged nothing. */
+    public CompleteTask(UUID task, int attempt, byte[] result) {
+      this(task, attempt, result, LogLines.NONE);
+    }
+
+    @Override
+    public CompleteTask withLog(LogLines lines) {
+      return new CompleteTask(task, attempt, result, lines);
+    }
+  }
 
   /**
    * Reports that a task attempt has failed.
@@ -135,11 +159,34 @@ public sealed interface Command {
       String message,
       boolean retryable,
       long retryAfterMillis,
-      String details)
-      implements Command {
+      String details,
+      LogLines log)
+      implements EndAttempt {
 
     /** Maximum length of {@code details}. The engine ignores longer ones. */
     public static final int DETAILS_MAX = 64 << 10;
+
+    /** Reports an attempt that has logged nothing. */
+    public FailTask(
+        UUID task,
+        int attempt,
+        String code,
+        String exactCode,
+        String message,
+        boolean retryable,
+        long retryAfterMillis,
+        String details) {
+      this(
+          task,
+          attempt,
+          code,
+          exactCode,
+          message,
+          retryable,
+          retryAfterMillis,
+          details,
+          LogLines.NONE);
+    }
 
     /** Reports a failure without more fields. */
     public FailTask(
@@ -161,7 +208,13 @@ public sealed interface Command {
     /** Returns the same failure with other details. */
     public FailTask withDetails(String json) {
       return new FailTask(
-          task, attempt, code, exactCode, message, retryable, retryAfterMillis, json);
+          task, attempt, code, exactCode, message, retryable, retryAfterMillis, json, log);
+    }
+
+    @Override
+    public FailTask withLog(LogLines lines) {
+      return new FailTask(
+          task, attempt, code, exactCode, message, retryable, retryAfterMillis, details, lines);
     }
   }
 

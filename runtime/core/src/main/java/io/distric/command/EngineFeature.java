@@ -192,6 +192,9 @@ public enum EngineFeature {
   /** The error of a task keeps the fields that its worker reports, such as an HTTP status. */
   ERROR_DETAILS(6),
 
+  /** The lines that an attempt has logged are kept with its instance. */
+  TASK_LOGS(6),
+
   /** Rules can add to scores and reply. The engine stores the reply with the message id. */
   REPLIES(6),
   /** {@code notify.webhook} can have the options {@code sign} and {@code ok}. */

@@ -52,6 +52,10 @@ public final class TaggedFields {
     SIGNAL_KEY(41),
     /** More fields of the error of a failed attempt, as a JSON object. */
     ERROR_DETAILS(61),
+    /** The lines that a reported attempt has logged, see {@link LogLines}. */
+    LOG(90),
+    /** The logs of the attempts of an instance, see {@code AttemptLogs}. */
+    ATTEMPT_LOGS(91),
     /** Number of tasks {@code message.send} that have led to a message. */
     CHAIN_DEPTH(62),
     /** The message of a compensated or cancelled instance as JSON, for its retry. */

@@ -33,7 +33,7 @@ final class MaskedReports {
     if (mask.isEmpty()) {
       return report;
     }
-    if (report instanceof Command.CompleteTask(var task, int attempt, byte[] result)) {
+    if (report instanceof Command.CompleteTask(var task, int attempt, byte[] result, _)) {
       try {
         return new Command.CompleteTask(task, attempt, json(result, mask::inData));
       } catch (IOException e) {

@@ -6,6 +6,7 @@ import io.distric.dsl.ast.TaskError;
 import io.distric.protocol.Assignment;
 import io.distric.secret.Mask;
 import io.distric.task.api.TaskContext;
+import io.distric.task.api.TaskLog;
 import io.distric.task.api.TaskOutcome;
 import io.distric.task.api.TaskPlugin;
 import io.distric.tracing.LogIds;
@@ -62,8 +63,17 @@ public final class TaskRunner {
 
   /** Runs an attempt and returns its report. Never throws an exception. */
   public Command run(Assignment assignment) {
+    return run(assignment, new AttemptLog());
+  }
+
+  /**
+   * Runs an attempt and returns its report. Never throws an exception.
+   *
+   * @param log collects the lines of the task, which are also in the report
+   */
+  public Command run(Assignment assignment, AttemptLog log) {
     if (assignment.trace() == null) {
-      return run(assignment, Span.getInvalid(), false);
+      return log.addTo(run(assignment, Span.getInvalid(), false, log));
     }
     Span span = tracing.start("run " + assignment.type(), SpanKind.INTERNAL, assignment.trace());
     span.setAttribute("distric.instance.id", assignment.instance().toString());
@@ -72,7 +82,7 @@ public final class TaskRunner {
     span.setAttribute("distric.task.step", assignment.step());
     span.setAttribute("distric.task.attempt", assignment.attempt());
     try (LogIds _ = LogIds.of(Tracing.reference(span))) {
-      Command report = run(assignment, span, false);
+      Command report = log.addTo(run(assignment, span, false, log));
       if (report instanceof Command.FailTask failed) {
         span.setAttribute("error.type", failed.exactCode());
         span.setStatus(StatusCode.ERROR, failed.message());
@@ -88,15 +98,16 @@ public final class TaskRunner {
    * the receiver itself has answered with a status from 200 to 299.
    */
   public Command deliver(Assignment request) {
-    return run(request, Span.getInvalid(), true);
+    return run(request, Span.getInvalid(), true, new AttemptLog());
   }
 
-  private Command run(Assignment assignment, Span span, boolean event) {
+  private Command run(Assignment assignment, Span span, boolean event, AttemptLog log) {
     if (assignment.references().isEmpty()) {
-      return execute(assignment, span, event, HttpAccess.PLAIN);
+      return execute(assignment, span, event, HttpAccess.PLAIN, log);
     }
     try {
-      return resolving.run(assignment, (filled, access) -> execute(filled, span, event, access));
+      return resolving.run(
+          assignment, (filled, access) -> execute(filled, span, event, access, log));
     } catch (InterruptedException e) {
       return interrupted(assignment);
     } catch (RuntimeException | StackOverflowError e) {
@@ -106,7 +117,8 @@ public final class TaskRunner {
     }
   }
 
-  private Command execute(Assignment assignment, Span span, boolean event, HttpAccess access) {
+  private Command execute(
+      Assignment assignment, Span span, boolean event, HttpAccess access, AttemptLog log) {
     TaskPlugin plugin = registry.find(assignment.type());
     if (plugin == null) {
       return failure(
@@ -115,6 +127,8 @@ public final class TaskRunner {
     try {
       Context context = new Context(assignment, tracing, span, resultBytesMax, event);
       context.access = access;
+      context.log = log;
+      log.hide(access.mask());
       TaskOutcome outcome = plugin.execute(context);
       Command report = report(assignment, outcome, context.retryAfter);
       if (report instanceof Command.FailTask failed && !context.details.isEmpty()) {
@@ -136,6 +150,7 @@ public final class TaskRunner {
           assignment.task(),
           assignment.type(),
           MaskedReports.of(e, access.mask()));
+      log.error(assignment.type() + " threw an exception", e);
       return failure(assignment, "plugin_error", assignment.type() + " threw " + e);
     }
   }
@@ -237,6 +252,7 @@ public final class TaskRunner {
     private final int resultBytesMax;
     private final boolean event;
     private HttpAccess access = HttpAccess.PLAIN;
+    private TaskLog log = TaskLog.NONE;
     private boolean effectPossible;
     private @Nullable Map<String, Object> input;
     private Duration retryAfter = Duration.ZERO;
@@ -283,6 +299,11 @@ public final class TaskRunner {
     @Override
     public int resultBytesMax() {
       return resultBytesMax;
+    }
+
+    @Override
+    public TaskLog log() {
+      return log;
     }
 
     @Override

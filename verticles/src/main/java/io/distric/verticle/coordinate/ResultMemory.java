@@ -41,7 +41,7 @@ final class ResultMemory {
   }
 
   private Command withoutLongResult(Command report) {
-    return report instanceof Command.CompleteTask(var task, var attempt, var result)
+    return report instanceof Command.CompleteTask(var task, var attempt, var result, _)
             && result.length > SHORT_BYTES
         ? new Command.FailTask(
             task,

@@ -179,7 +179,7 @@ final class WorkerMessages {
 
   private static Report encode(Command command, String releaseReason) {
     return switch (command) {
-      case Command.CompleteTask(var task, var attempt, var result) ->
+      case Command.CompleteTask(var task, var attempt, var result, _) ->
           Report.newBuilder()
               .setTask(encode(task))
               .setAttempt(attempt)

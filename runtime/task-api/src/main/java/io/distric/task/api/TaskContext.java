@@ -43,6 +43,11 @@ public interface TaskContext {
   /** Time at which the attempt times out. */
   Instant deadline();
 
+  /** The log whose last lines the cluster keeps with this attempt. */
+  default TaskLog log() {
+    return TaskLog.NONE;
+  }
+
   /**
    * Maximum size of the result as JSON, in bytes: the setting {@code execute.resultBytesMax}. A
    * task can stop to collect data when it has more.

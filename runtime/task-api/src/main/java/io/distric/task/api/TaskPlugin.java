@@ -2,6 +2,7 @@ package io.distric.task.api;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Implements a task type. Workers find plugins with {@link java.util.ServiceLoader}. Each worker
@@ -11,6 +12,16 @@ public interface TaskPlugin {
 
   /** The task type that workflows use, such as {@code http.get}. */
   String name();
+
+  /**
+   * Declares the parameters of the task type, so that workflows are checked against them. The
+   * worker calls this method once, when it loads the plugin.
+   *
+   * @return empty if the plugin does not declare its parameters
+   */
+  default Optional<TaskSignature> signature() {
+    return Optional.empty();
+  }
 
   /**
    * Checks the constant parameters of a task when its workflow is applied.

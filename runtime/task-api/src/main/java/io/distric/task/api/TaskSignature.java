@@ -1,0 +1,83 @@
+package io.distric.task.api;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The parameters of a task type. {@code distric apply} and editors check workflows against them,
+ * and warn about parameters that are missing, unknown or of another shape.
+ *
+ * <pre>{@code
+ * TaskSignature.of("Computes the tax.").required("amount", Shape.NUMBER).optional("country", Shape.TEXT)
+ * }</pre>
+ *
+ * @param summary what the task does, in one or two sentences; can be empty
+ * @param parameters the parameters that the task reads
+ * @param acceptsOthers whether the task also accepts parameters with other names
+ */
+public record TaskSignature(String summary, List<Parameter> parameters, boolean acceptsOthers) {
+
+  /** The kind of a parameter's JSON value. */
+  public enum Shape {
+    /** Every value. */
+    ANY,
+    /** A text. */
+    TEXT,
+    /** A number. */
+    NUMBER,
+    /** True or false. */
+    BOOLEAN,
+    /** A list. */
+    LIST,
+    /** A map. */
+    MAP
+  }
+
+  /**
+   * A parameter.
+   *
+   * @param name its key in the input
+   * @param shape the kind of its value
+   * @param required whether the task fails without it
+   */
+  public record Parameter(String name, Shape shape, boolean required) {
+    /** Checks that no component is null. */
+    public Parameter {
+      Objects.requireNonNull(name, "name");
+      Objects.requireNonNull(shape, "shape");
+    }
+  }
+
+  /** Copies the parameters. */
+  public TaskSignature {
+    Objects.requireNonNull(summary, "summary");
+    parameters = List.copyOf(parameters);
+  }
+
+  /** Returns the signature of a task without parameters. */
+  public static TaskSignature of(String summary) {
+    return new TaskSignature(summary, List.of(), false);
+  }
+
+  /** Returns a copy with one more parameter, which the task needs. */
+  public TaskSignature required(String name, Shape shape) {
+    return with(new Parameter(name, shape, true));
+  }
+
+  /** Returns a copy with one more parameter, which workflows can leave out. */
+  public TaskSignature optional(String name, Shape shape) {
+    return with(new Parameter(name, shape, false));
+  }
+
+  /** Returns a copy that also accepts parameters with other names. */
+  public TaskSignature acceptingOthers() {
+    return new TaskSignature(summary, parameters, true);
+  }
+
+  private TaskSignature with(Parameter parameter) {
+    List<Parameter> all = new ArrayList<>(parameters);
+    all.add(parameter);
+    return new TaskSignature(summary, all, acceptsOthers);
+  }
+}
