@@ -1,0 +1,81 @@
+import { Button, Choice } from '../ui/controls.tsx';
+import { Problem } from '../ui/feedback.tsx';
+import { Icon } from '../ui/icon.tsx';
+import { url } from './api.ts';
+import { interrupted } from './events.ts';
+import { useAction } from './load.ts';
+import { SECTIONS, type PageEntry } from './pages.ts';
+import { theme, timeZone } from './preferences.ts';
+import { href } from './router.ts';
+import { identity, login, logOut, may } from './session.ts';
+
+export function Brand() {
+  return (
+    <div class="brand">
+      <img src={url('/console/icon.svg')} alt="" width={22} height={22} />
+      DistriC
+    </div>
+  );
+}
+
+export function Navigation({ current }: { current: PageEntry | undefined }) {
+  const sections = SECTIONS.map((it) => ({ ...it, pages: it.pages.filter((page) => may(page.needs)) }));
+  return (
+    <header class="sidebar">
+      <button class="skip" onClick={() => document.querySelector('main')?.focus()}>
+        Skip to the content
+      </button>
+      <Brand />
+      <nav aria-label="Pages">
+        {sections.map(({ title, pages }) => (
+          <div key={title}>
+            {title && pages.length > 0 && <div class="sidebar-section">{title}</div>}
+            {pages.map((page) => (
+              <a key={page.id} href={href([page.id])} aria-current={page === current ? 'page' : undefined}>
+                <Icon name={page.icon} />
+                {page.title}
+              </a>
+            ))}
+          </div>
+        ))}
+      </nav>
+      <div role="status">{interrupted.value && <p class="callout warn">No live updates. Connecting again…</p>}</div>
+      <Preferences />
+      <User />
+    </header>
+  );
+}
+
+function Preferences() {
+  const other = theme.value === 'dark' ? 'light' : 'dark';
+  return (
+    <div class="row spread">
+      <Choice
+        label="Time zone"
+        options={{ local: 'Local', utc: 'UTC' }}
+        value={timeZone.value}
+        onChange={(zone) => (timeZone.value = zone)}
+      />
+      <Button kind="quiet" icon={other} label={`Use the ${other} theme`} onClick={() => (theme.value = other)} />
+    </div>
+  );
+}
+
+function User() {
+  const leave = useAction(logOut);
+  const roles = identity.value?.roles.join(', ');
+  return (
+    <>
+      <div class="user row spread">
+        <div class="clip">
+          <div class="clip strong">{login.value?.name ?? identity.value?.client}</div>
+          <div class="clip muted small" title={roles}>
+            {roles}
+          </div>
+        </div>
+        {login.value?.token && <Button kind="quiet" icon="leave" label="Log out" onClick={() => leave.run()} />}
+      </div>
+      <Problem error={leave.error} />
+    </>
+  );
+}

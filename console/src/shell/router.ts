@@ -1,0 +1,85 @@
+// The address of a page is in the fragment of the URL, so that it works under any path prefix.
+import { signal } from '@preact/signals';
+import { useLayoutEffect } from 'preact/hooks';
+import { confirm } from '../ui/dialog.tsx';
+
+export interface Route {
+  readonly path: readonly string[];
+  readonly query: URLSearchParams;
+}
+
+/** Parameters of a URL. Empty ones are left out. */
+export type Query = Record<string, string | number | boolean | null | undefined>;
+
+export const route = signal(parse(location.hash));
+
+let shownHash = location.hash;
+let unsavedForms = 0;
+
+function decode(segment: string): string {
+  try {
+    return decodeURIComponent(segment);
+  } catch {
+    return segment;
+  }
+}
+
+function parse(hash: string): Route {
+  const [path = '', ...query] = hash.slice(1).split('?');
+  return { path: path.split('/').filter(Boolean).map(decode), query: new URLSearchParams(query.join('?')) };
+}
+
+export function queryText(query: Query): string {
+  const given = Object.entries(query).filter(([, value]) => value != null && value !== '');
+  return given.length === 0 ? '' : `?${new URLSearchParams(given.map(([name, value]) => [name, String(value)]))}`;
+}
+
+/** Returns the link to a page. The segments of the path can contain any character. */
+export function href(path: readonly string[], query: Query = {}): string {
+  return `#/${path.map(encodeURIComponent).join('/')}${queryText(query)}`;
+}
+
+export function navigate(path: readonly string[], query: Query = {}): void {
+  location.hash = href(path, query);
+}
+
+/** Returns a parameter of the current page, or an empty text. */
+export function parameter(name: string): string {
+  return route.value.query.get(name) ?? '';
+}
+
+/** Changes parameters of the current page, without a new entry in the browser's history. */
+export function setParameters(changes: Query): void {
+  const { path, query } = route.peek();
+  show(href(path, { ...Object.fromEntries(query), ...changes }));
+}
+
+/** Asks before the user leaves the path of the page, while `unsaved` is true. */
+export function useUnsavedChanges(unsaved: boolean): void {
+  useLayoutEffect(() => {
+    if (!unsaved) return;
+    unsavedForms++;
+    return () => void unsavedForms--;
+  }, [unsaved]);
+}
+
+function show(hash: string): void {
+  history.replaceState(null, '', hash || '#/');
+  shownHash = hash;
+  route.value = parse(hash);
+}
+
+async function followHash(): Promise<void> {
+  const wanted = location.hash;
+  if (unsavedForms > 0 && href(parse(wanted).path) !== href(route.peek().path)) {
+    history.pushState(null, '', shownHash);
+    const question = { title: 'Leave this page?', text: 'Your changes are not saved.', action: 'Discard changes' };
+    if (!(await confirm({ ...question, danger: true }))) return;
+  }
+  show(wanted);
+}
+
+addEventListener('hashchange', () => void followHash());
+addEventListener('beforeunload', (event) => {
+  if (unsavedForms > 0) event.preventDefault();
+});

@@ -1,0 +1,120 @@
+import { signal } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
+import { useId, useLayoutEffect, useRef } from 'preact/hooks';
+import { useAction } from '../shell/load.ts';
+import { Button } from './controls.tsx';
+import { Problem } from './feedback.tsx';
+
+interface DialogProps {
+  title: string;
+  wide?: boolean;
+  /** Without it, the user cannot close the dialog. */
+  onClose?: () => void;
+  children?: ComponentChildren;
+}
+
+/** A modal dialog, which is open while it is rendered. */
+export function Dialog({ title, wide, onClose, children }: DialogProps) {
+  const element = useRef<HTMLDialogElement>(null);
+  const id = useId();
+  useLayoutEffect(() => {
+    const dialog = element.current;
+    dialog?.showModal();
+    return () => dialog?.close();
+  }, []);
+  function cancel(event: Event): void {
+    event.preventDefault();
+    onClose?.();
+  }
+  return (
+    <dialog ref={element} class={wide ? 'wide' : ''} aria-labelledby={id} onCancel={cancel}>
+      <div class="dialog-body stack">
+        <h2 id={id}>{title}</h2>
+        {children}
+      </div>
+    </dialog>
+  );
+}
+
+interface FormDialogProps extends DialogProps {
+  /** Text of the button that submits the form. */
+  action: string;
+  danger?: boolean;
+  onClose: () => void;
+  /** Gets the inputs by their `name`. The dialog closes after a success, and shows an error otherwise. */
+  onSubmit: (value: (name: string) => string) => Promise<unknown>;
+}
+
+export function FormDialog({ action, danger, onSubmit, children, ...dialog }: FormDialogProps) {
+  const submit = useAction(async (form: HTMLFormElement) => {
+    await onSubmit(formValues(form));
+    dialog.onClose();
+  });
+  return (
+    <Dialog {...dialog}>
+      <form
+        class="stack"
+        onSubmit={(event) => {
+          event.preventDefault();
+          submit.run(event.currentTarget);
+        }}
+      >
+        {children}
+        <Problem error={submit.error} />
+        <div class="row dialog-buttons">
+          <Button onClick={dialog.onClose}>Close</Button>
+          <Button submit kind={danger ? 'danger' : 'primary'} disabled={submit.busy}>
+            {action}
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+/** Returns a function that reads an input of a form by its name. A checkbox that is not checked has an empty text. */
+export function formValues(form: HTMLFormElement): (name: string) => string {
+  const data = new FormData(form);
+  return (name) => {
+    const value = data.get(name);
+    return typeof value === 'string' ? value : '';
+  };
+}
+
+interface Question {
+  title: string;
+  text: string;
+  action: string;
+  danger?: boolean;
+}
+
+const asked = signal<(Question & { answer: (yes: boolean) => void }) | undefined>(undefined);
+
+/** Asks the user, and returns whether the answer is the action. */
+export function confirm(question: Question): Promise<boolean> {
+  asked.peek()?.answer(false);
+  return new Promise((resolve) => {
+    const answer = (yes: boolean) => {
+      asked.value = undefined;
+      resolve(yes);
+    };
+    asked.value = { ...question, answer };
+  });
+}
+
+/** Shows the question of `confirm`. */
+export function Questions() {
+  const question = asked.value;
+  if (!question) return null;
+  return (
+    <Dialog title={question.title} onClose={() => question.answer(false)}>
+      <p>{question.text}</p>
+      <div class="row dialog-buttons">
+        <Button onClick={() => question.answer(false)}>Cancel</Button>
+        <Button kind={question.danger ? 'danger' : 'primary'} onClick={() => question.answer(true)}>
+          {question.action}
+        </Button>
+      </div>
+    </Dialog>
+  );
+}
