@@ -182,7 +182,9 @@ record DependencyRules(String root) {
         .should()
         .dependOnClassesThat(
             resideInAPackage(packageOf("verticle.*"))
-                .and(resideOutsideOfPackages(packages("verticle.cli", "verticle.authoring"))))
+                .and(
+                    resideOutsideOfPackages(
+                        packages("verticle.cli", "verticle.authoring", "verticle.diagnosis"))))
         .because("commands reach a node through its API");
   }
 

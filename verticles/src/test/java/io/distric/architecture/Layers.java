@@ -33,7 +33,7 @@ record Layers(String parent, List<Set<String>> layers) {
             Set.of("http"),
             Set.of("news"),
             Set.of("service"),
-            Set.of("authoring"),
+            Set.of("authoring", "diagnosis"),
             Set.of("cluster"),
             Set.of("data"),
             Set.of("coordinate", "evaluate", "execute", "gossip", "link"),

@@ -2,15 +2,20 @@ package io.distric.catalog;
 
 import io.distric.access.Proposal;
 import io.distric.dsl.ast.RulesById;
+import io.distric.dsl.print.LanguagePrinter;
+import io.distric.dsl.source.SourceText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Queries on one state of the catalog. Immutable. Answers may take some time. */
 public final class CatalogQueries {
+
+  private static final int PRINTED_CHARS_MAX = 1 << 20;
 
   private final CatalogView view;
   private final CatalogLanguage language;
@@ -40,6 +45,23 @@ public final class CatalogQueries {
   /** Returns an item of the active version. */
   public Optional<CatalogItem> find(ItemKey key) {
     return CatalogItems.current(view).find(key);
+  }
+
+  /** Returns an item of a stored version. */
+  public Optional<CatalogItem> find(ItemKey key, long number) {
+    return view.version(number).flatMap(it -> new CatalogItems(view, view.manifest(it)).find(key));
+  }
+
+  /** Prints an item in the rule language. Null if it is too large for this. */
+  public @Nullable String inRuleLanguage(CatalogItem item) {
+    return inRuleLanguage(language.join(List.of(item)));
+  }
+
+  /** Does the same for a JSON text with stored items. */
+  public @Nullable String inRuleLanguage(String items) {
+    return items.length() > PRINTED_CHARS_MAX
+        ? null
+        : LanguagePrinter.print(language.read(new SourceText("catalog.json", items)).model());
   }
 
   /** Returns active items with ids after {@code after}, in order. */

@@ -8,9 +8,6 @@ public final class Addresses {
   /** Receives {@link MessageBatch}es, which are distributed among the evaluate verticles. */
   public static final String EVALUATE = "distric.evaluate";
 
-  /** Answers a {@link RuleUse.Query}; question and answer are bytes. */
-  public static final String RULE_USES = "distric.rule-uses";
-
   /** Receives {@link WorkerHello}s. */
   public static final String WORKERS = "distric.workers";
 
@@ -98,5 +95,10 @@ public final class Addresses {
    */
   public static String secrets(String worker) {
     return worker + ".secrets";
+  }
+
+  /** Answers a {@link Question} with a topic. The message and its reply are bytes. */
+  public static String question(String topic) {
+    return "distric.question." + topic;
   }
 }

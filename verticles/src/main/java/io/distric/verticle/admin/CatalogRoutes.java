@@ -74,6 +74,7 @@ public final class CatalogRoutes implements Routes {
     handlers.on("changeInEmergency", new EmergencyRoute(writes, budget)::handle);
     new ItemRollbackRoute(writes, budget).bind(handlers);
     new DifferenceRoute(new VersionDifferences(service), reads).bind(handlers);
+    new ItemSourceRoutes(service, reads).bind(handlers);
     trials.bind(handlers);
     new ProposalRoutes(service, writes, reads).bind(handlers);
   }

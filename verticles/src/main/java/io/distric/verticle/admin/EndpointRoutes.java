@@ -13,6 +13,7 @@ import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.Routes;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.util.Comparator;
 import java.util.List;
 
@@ -34,7 +35,13 @@ public final class EndpointRoutes implements Routes {
   }
 
   private void list(Call call) {
-    Context context = call.vertx().getOrCreateContext();
+    report(call.vertx())
+        .onSuccess(report -> HttpResponses.json(call.request(), 200, report))
+        .onFailure(call::fail);
+  }
+
+  Future<JsonText> report(Vertx vertx) {
+    Context context = vertx.getOrCreateContext();
     List<Endpoint> endpoints =
         catalogs.get().model().endpoints().stream()
             .map(EndpointSettings::of)
@@ -44,9 +51,7 @@ public final class EndpointRoutes implements Routes {
         endpoints.stream()
             .map(it -> Future.fromCompletionStage(EndpointKeys.read(it, secrets), context))
             .toList();
-    Future.all(keys)
-        .onSuccess(all -> HttpResponses.json(call.request(), 200, json(endpoints, all.list())))
-        .onFailure(call::fail);
+    return Future.all(keys).map(all -> json(endpoints, all.list()));
   }
 
   private static JsonText json(List<Endpoint> endpoints, List<EndpointKeys> keys) {

@@ -85,7 +85,15 @@ public final class MonitoringRoutes {
     send(call, health.report());
   }
 
+  JsonText readiness() {
+    return json(health.report());
+  }
+
   private static void send(Call call, Health.Report report) {
+    HttpResponses.json(call.request(), report.up() ? 200 : 503, json(report));
+  }
+
+  private static JsonText json(Health.Report report) {
     JsonText out = new JsonText(256);
     out.object().name("status").text(word(report.up())).name("checks").list();
     for (Health.Check check : report.checks()) {
@@ -95,8 +103,12 @@ public final class MonitoringRoutes {
       out.name("detail").text(check.result().detail());
       out.endObject();
     }
-    out.endList().endObject();
-    HttpResponses.json(call.request(), report.up() ? 200 : 503, out);
+    return out.endList().endObject();
+  }
+
+  /** Returns the metrics in the text format of Prometheus. Blocks. */
+  String metrics() {
+    return registry.scrape(PROMETHEUS);
   }
 
   void metrics(Call call) {

@@ -36,26 +36,24 @@ public final class NodeRoutes implements Routes {
 
   @Override
   public void bind(Handlers handlers) {
-    handlers.on("getClusterStatus", call -> cluster(call, false));
-    handlers.on("listNodes", call -> cluster(call, true));
+    handlers.on("getClusterStatus", call -> reads.json(call, this::status));
+    handlers.on("listNodes", call -> reads.json(call, this::members));
     handlers.on("getOpenApi", call -> sendJson(call, openApi));
     handlers.on(
         "getAsyncApi", call -> reads.run(call, AsyncApi::document, text -> sendJson(call, text)));
   }
 
-  private void cluster(Call call, boolean nodes) {
-    reads.json(
-        call,
-        () -> {
-          ClusterStatus status = cluster.get();
-          JsonText out = new JsonText(1024);
-          if (nodes) {
-            ClusterJson.nodes(out, allNodes(status), status.pausedWorkers());
-          } else {
-            ClusterJson.status(out, status);
-          }
-          return out;
-        });
+  JsonText status() {
+    JsonText out = new JsonText(1024);
+    ClusterJson.status(out, cluster.get());
+    return out;
+  }
+
+  JsonText members() {
+    ClusterStatus status = cluster.get();
+    JsonText out = new JsonText(1024);
+    ClusterJson.nodes(out, allNodes(status), status.pausedWorkers());
+    return out;
   }
 
   private List<ClusterStatus.Node> allNodes(ClusterStatus status) {

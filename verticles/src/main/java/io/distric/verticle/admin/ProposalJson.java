@@ -3,6 +3,7 @@ package io.distric.verticle.admin;
 import io.distric.access.Proposal;
 import io.distric.access.Proposal.Status;
 import io.distric.catalog.CatalogOutcome.Waiting;
+import io.distric.catalog.CatalogQueries;
 import io.distric.catalog.ItemKey;
 import io.distric.catalog.ProposalDifference;
 import io.distric.codec.JsonText;
@@ -33,7 +34,10 @@ final class ProposalJson {
     return out;
   }
 
-  static void difference(JsonText out, ProposalDifference difference) {
+  static void difference(JsonText out, CatalogQueries queries, Proposal proposal) {
+    ProposalDifference difference = queries.difference(proposal);
+    out.optional("before_source", queries.inRuleLanguage(difference.before()));
+    out.optional("after_source", queries.inRuleLanguage(difference.after()));
     out.name("outdated").texts(difference.outdated().stream().map(ItemKey::toString).toList());
     out.name("before").raw(difference.before().strip().getBytes(StandardCharsets.UTF_8));
     out.name("after").raw(difference.after().strip().getBytes(StandardCharsets.UTF_8));

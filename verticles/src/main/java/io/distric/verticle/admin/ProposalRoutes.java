@@ -71,7 +71,7 @@ final class ProposalRoutes implements Routes {
           Proposal proposal = find(id);
           JsonText out = ProposalJson.write(new JsonText(1024), proposal, clock.millis());
           if (proposal.status(clock.millis()) == Status.OPEN) {
-            ProposalJson.difference(out, service.queries().difference(proposal));
+            ProposalJson.difference(out, service.queries(), proposal);
           }
           return out.endObject();
         });

@@ -60,32 +60,36 @@ public final class SecretRoute implements Routes {
   }
 
   private void list(Call call) {
+    report(call.vertx())
+        .onSuccess(report -> HttpResponses.json(call.request(), 200, report))
+        .onFailure(call::fail);
+  }
+
+  Future<JsonText> report(Vertx vertx) {
     Model model = catalog.get();
     List<SecretUses.Use> uses = SecretUses.of(model);
     List<WorkerHello> connected = workers.all(System.nanoTime());
     List<Future<Answer>> answers = new ArrayList<>();
     List<String> own = names(uses, String::isEmpty);
     answers.add(
-        Future.fromCompletionStage(secrets.problems(own), call.vertx().getOrCreateContext())
+        Future.fromCompletionStage(secrets.problems(own), vertx.getOrCreateContext())
             .map(problems -> new Answer(node, own, new JsonObject(new TreeMap<>(problems)))));
     for (WorkerHello worker : connected) {
       List<String> needed =
           names(uses, type -> worker.features(type).stream().anyMatch(RESOLVING::contains));
       if (!needed.isEmpty()) {
-        answers.add(ask(call.vertx(), worker, needed));
+        answers.add(ask(vertx, worker, needed));
       }
     }
-    Future.all(answers)
-        .onFailure(call::fail)
-        .onSuccess(
+    return Future.all(answers)
+        .map(
             all -> {
               JsonText out = new JsonText(1024);
               out.object().name("secrets").list();
               names(uses, _ -> true).forEach(name -> write(out, name, uses, all.list()));
               out.endList().name("unsupported").list();
               SecretUses.needs(model).forEach(need -> write(out, need, connected));
-              out.endList().endObject();
-              HttpResponses.json(call.request(), 200, out);
+              return out.endList().endObject();
             });
   }
 

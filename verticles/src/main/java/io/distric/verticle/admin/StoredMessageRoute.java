@@ -32,7 +32,7 @@ public final class StoredMessageRoute implements Routes {
     reads.json(call, () -> messages.page(millis(since), cursor));
   }
 
-  private static long millis(@Nullable String since) {
+  static long millis(@Nullable String since) {
     try {
       return since == null ? 0 : Math.max(0, Instant.parse(since).toEpochMilli());
     } catch (DateTimeParseException | ArithmeticException e) {

@@ -84,7 +84,7 @@ final class TrialRoute implements Routes {
   }
 
   private static MessageTrials.@Nullable Rules rules(Client client, JsonBody body) {
-    String format = choice(body, "format", List.of("distric", "yaml", "json"));
+    String format = format(body);
     Value alone = value(body, "alone");
     if (alone != null && !(alone instanceof Value.Bool)) {
       throw RefusedException.badParameter("\"alone\" must be true or false", "alone");
@@ -96,6 +96,11 @@ final class TrialRoute implements Routes {
     // Only authors are trusted with the work that compiling and evaluating new rules can cause.
     RefusedException.ifPresent(client.refusal(AUTHORS));
     return new MessageTrials.Rules(new SourceText("rules." + format, body.text("rules")), isAlone);
+  }
+
+  /** Returns the format of the rules in a body, as the extension of a file. */
+  static String format(JsonBody body) {
+    return choice(body, "format", List.of("distric", "yaml", "json"));
   }
 
   /** Returns one of some words. The first one is the default. */

@@ -74,10 +74,15 @@ public final class Replay {
       Value.Fields seen,
       @Nullable List<String> matched) {}
 
-  /** Creates a replay whose windows are empty. */
-  public Replay(Matcher before, Matcher after, LiveRows rows, int examplesMax) {
-    this.before = new Side(before);
-    this.after = new Side(after);
+  /**
+   * Creates a replay whose windows are empty.
+   *
+   * @param windowBytesMax memory for the windows of each catalog
+   */
+  public Replay(
+      Matcher before, Matcher after, LiveRows rows, int examplesMax, long windowBytesMax) {
+    this.before = new Side(before, windowBytesMax);
+    this.after = new Side(after, windowBytesMax);
     this.rows = rows;
     Set<Long> ids =
         before.windows().shapes().stream().map(WindowShape::id).collect(Collectors.toSet());
@@ -208,11 +213,12 @@ public final class Replay {
     private final Matcher matcher;
     private final MessageView view;
     private final Matches matches;
-    private final LocalWindows windows = new LocalWindows(Runtime.getRuntime().maxMemory() / 6);
+    private final LocalWindows windows;
     private final Map<String, Long> counts = new TreeMap<>();
     private final JsonText out = new JsonText(1 << 10);
 
-    Side(Matcher matcher) {
+    Side(Matcher matcher, long windowBytesMax) {
+      this.windows = new LocalWindows(windowBytesMax);
       this.matcher = matcher;
       this.view = matcher.newView();
       this.matches = matcher.newMatches();

@@ -14,6 +14,7 @@ import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.Evaluator;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
+import io.distric.protocol.Question;
 import io.distric.protocol.ReplyBatch;
 import io.distric.telemetry.EvaluateSpan;
 import io.distric.telemetry.Metrics;
@@ -189,7 +190,8 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
     vertx
         .eventBus()
         .<byte[]>localConsumer(
-            Addresses.RULE_USES, query -> query.reply(settings.counts().answer(query.body())));
+            Addresses.question(Question.RULE_USES),
+            query -> query.reply(settings.counts().answer(query.body())));
     Tags tags = Tags.of("instance", Integer.toString(instance));
     registry.gauge(Metrics.EVALUATE_QUEUE, tags, this, evaluator -> evaluator.queued);
     return vertx

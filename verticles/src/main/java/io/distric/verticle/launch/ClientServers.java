@@ -3,6 +3,8 @@ package io.distric.verticle.launch;
 import io.distric.access.Tickets;
 import io.distric.api.ClusterStatus;
 import io.distric.catalog.AccessService;
+import io.distric.catalog.CatalogDrafts;
+import io.distric.catalog.CatalogReference;
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.MessageExplainer;
 import io.distric.catalog.runs.UnmatchedMessages;
@@ -18,10 +20,13 @@ import io.distric.task.TaskRunner;
 import io.distric.telemetry.Health;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.admin.AccessRoutes;
+import io.distric.verticle.admin.ActivityRoute;
 import io.distric.verticle.admin.BackupRoutes;
 import io.distric.verticle.admin.CatalogRoutes;
 import io.distric.verticle.admin.ConnectedWorkers;
 import io.distric.verticle.admin.DeadLetterRoutes;
+import io.distric.verticle.admin.DoctorRoute;
+import io.distric.verticle.admin.EditorRoute;
 import io.distric.verticle.admin.EndpointRoutes;
 import io.distric.verticle.admin.InstanceRoute;
 import io.distric.verticle.admin.InstanceRoutes;
@@ -32,6 +37,7 @@ import io.distric.verticle.admin.MoveAllRoute;
 import io.distric.verticle.admin.NodeRoutes;
 import io.distric.verticle.admin.OperatorRoutes;
 import io.distric.verticle.admin.ReleaseRoute;
+import io.distric.verticle.admin.ReplayRoute;
 import io.distric.verticle.admin.RuleStatisticsRoute;
 import io.distric.verticle.admin.SecretRoute;
 import io.distric.verticle.admin.SignalRoutes;
@@ -62,11 +68,13 @@ import io.distric.verticle.process.OpenResources;
 import io.distric.verticle.service.AnswerRecorder;
 import io.distric.verticle.service.ClusterHold;
 import io.distric.verticle.service.ClusterTable;
+import io.distric.verticle.service.Coordinators;
 import io.distric.verticle.service.DeadLetters;
 import io.distric.verticle.service.FactsReads;
 import io.distric.verticle.service.Instances;
 import io.distric.verticle.service.Limits;
 import io.distric.verticle.service.PartitionGateway;
+import io.distric.verticle.service.Replays;
 import io.distric.verticle.service.RuleUses;
 import io.distric.verticle.service.Signals;
 import io.distric.verticle.service.StoredMessages;
@@ -109,7 +117,6 @@ record ClientServers(
     PartitionGateway gateway,
     FactsLog facts,
     Tables tables,
-    RuleUses ruleUses,
     CatalogService catalog,
     TaskRegistry tasks,
     UnmatchedMessages unmatched,
@@ -142,7 +149,12 @@ record ClientServers(
     Supplier<ClusterStatus> reported =
         () -> cluster.addReports(status.get()).withHold(partitions.isHeld());
     EventStreams streams = streams(gate);
-    List<Routes> routes = new ArrayList<>(routes(gate, reported));
+    BlockingReads reads = new BlockingReads(config.http().readsInflightMax());
+    ConnectedWorkers workers = new ConnectedWorkers(config.coordinate().leaseDuration());
+    workers.register(registry);
+    List<Routes> routes = new ArrayList<>(routes(reported, reads, workers));
+    routes.addAll(conditionRoutes(gate, reported, reads, workers));
+    routes.addAll(authorRoutes(reads, workers));
     routes.add(streams);
     routes.add(new TicketRoute(tickets, gate::keyOf));
     routes.add(new MemberRoutes(cluster.commands(replicas), upgrade, reported));
@@ -223,18 +235,50 @@ record ClientServers(
             registry));
   }
 
-  private List<Routes> routes(KeyGate gate, Supplier<ClusterStatus> status) {
-    BlockingReads reads = new BlockingReads(config.http().readsInflightMax());
-    ConnectedWorkers workers = new ConnectedWorkers(config.coordinate().leaseDuration());
-    workers.register(registry);
+  /** Returns the route of {@code doctor}, and the routes whose answers it examines. */
+  private List<Routes> conditionRoutes(
+      KeyGate gate, Supplier<ClusterStatus> status, BlockingReads reads, ConnectedWorkers workers) {
+    Coordinators coordinators = cluster.coordinators(replicas);
+    MonitoringRoutes monitoring = new MonitoringRoutes(health, registry, config.tracing(), reads);
+    NodeRoutes nodes = new NodeRoutes(status, reads, workers);
+    EndpointRoutes endpoints = new EndpointRoutes(catalog.reference(), tasks.secrets());
+    SecretRoute secrets =
+        new SecretRoute(
+            identity.nodeId(), tasks.secrets(), () -> catalog.reference().get().model(), workers);
+    Limits limits = new Limits(gateway, partitions.queries());
+    return List.of(
+        monitoring.forClients(gate::identify),
+        nodes,
+        endpoints,
+        secrets,
+        new TaskLimitRoutes(limits, reads),
+        new ActivityRoute(identity.nodeId(), registry, coordinators, reads),
+        new DoctorRoute(
+            coordinators, monitoring, nodes, endpoints, secrets, workers, limits, reads));
+  }
+
+  /** Returns the routes that help to write rules. */
+  private List<Routes> authorRoutes(BlockingReads reads, ConnectedWorkers workers) {
+    CatalogReference catalogs = catalog.reference();
+    FactsReads factsReads = new FactsReads(facts);
+    StoredMessages stored = new StoredMessages(gateway, partitions.journals(), factsReads, config);
+    CatalogDrafts drafts =
+        new CatalogDrafts(config.ingest(), new Dialects(config.catalog().mvel()));
+    return List.of(
+        new RuleStatisticsRoute(new RuleUses(cluster.coordinators(replicas)), catalogs, reads),
+        new StoredMessageRoute(stored, reads),
+        new ReplayRoute(new Replays(catalogs, drafts, stored, factsReads), reads),
+        new EditorRoute(catalogs, workers, reads));
+  }
+
+  private List<Routes> routes(
+      Supplier<ClusterStatus> status, BlockingReads reads, ConnectedWorkers workers) {
     InstanceQueries queries = partitions.queries();
     Instances instances =
         new Instances(gateway, queries, id -> catalog.reference().get().definitions(id));
     InstanceRoutes reading = new InstanceRoutes(queries, instances, reads, workers, status);
     MessageExplainer explainer = catalog.explainer(new Dialects(config.catalog().mvel()));
     return List.of(
-        new MonitoringRoutes(health, registry, config.tracing(), reads).forClients(gate::identify),
-        new NodeRoutes(status, reads, workers),
         reading,
         new InstanceRoute(instances, reading, reads, config.ingest()),
         new MoveAllRoute(
@@ -247,22 +291,14 @@ record ClientServers(
             id -> catalog.reference().get().signals(id),
             reads),
         new DeadLetterRoutes(queries, new DeadLetters(gateway, queries), reads),
-        new TaskLimitRoutes(new Limits(gateway, queries), reads),
         new ReleaseRoute(new ClusterHold(gateway, status), reads),
         new WorkerRoutes(workers),
-        new SecretRoute(
-            identity.nodeId(), tasks.secrets(), () -> catalog.reference().get().model(), workers),
         new CatalogRoutes(catalog, new FactsReads(facts), config, registry),
-        new RuleStatisticsRoute(ruleUses, catalog.reference(), reads),
         new TableRoutes(tables, reads),
         new WindowRoutes(new FactsReads(facts), catalog.reference(), reads),
-        new StoredMessageRoute(
-            new StoredMessages(gateway, partitions.journals(), new FactsReads(facts), config),
-            reads),
         new MessageRoutes(
             gateway, partitions.history(), unmatched, new FactsReads(facts), explainer, config),
         new BackupRoutes(new NodeBackup(identity, replicas, partitions)),
-        new EndpointRoutes(catalog.reference(), tasks.secrets()),
         new AccessRoutes(catalog.access(), startAnswerRecorder()::awaitRecords),
         new WebhookRoutes(
             new Webhooks(

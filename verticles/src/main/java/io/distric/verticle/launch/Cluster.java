@@ -4,7 +4,6 @@ import io.distric.api.ClusterStatus;
 import io.distric.api.NodeResources;
 import io.distric.catalog.CatalogMachine;
 import io.distric.catalog.CatalogService;
-import io.distric.catalog.runs.RuleCounts;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Evaluator;
@@ -33,7 +32,7 @@ import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.process.EventLoops;
-import io.distric.verticle.service.RuleUses;
+import io.distric.verticle.service.Coordinators;
 import io.distric.verticle.stream.EventStreams;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -42,7 +41,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -232,13 +230,8 @@ final class Cluster {
     deployed.close();
   }
 
-  /** Returns the sums of the matches at this coordinator and at the others. */
-  RuleUses ruleUses(Replicas replicas, RuleCounts own) {
-    return new RuleUses(
-        () -> replicas.group(Partitions.group(0)).status().members(),
-        (node, query) ->
-            node.equals(folder.identity().nodeId())
-                ? CompletableFuture.completedFuture(own.answer(query))
-                : link.ruleUses(node, query));
+  Coordinators coordinators(Replicas replicas) {
+    return new Coordinators(
+        () -> replicas.group(Partitions.group(0)).status().members(), link::ask);
   }
 }

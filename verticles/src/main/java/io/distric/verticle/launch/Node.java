@@ -246,7 +246,6 @@ public final class Node implements RunningNode {
             gateway,
             facts,
             new Tables(facts, catalog.reference(), disk),
-            cluster.ruleUses(replicas, ruleCounts),
             catalog,
             tasks,
             unmatched,

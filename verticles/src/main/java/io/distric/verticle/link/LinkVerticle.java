@@ -11,6 +11,7 @@ import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.JournalPart;
 import io.distric.protocol.MemberChange;
 import io.distric.protocol.OperatorCommands;
+import io.distric.protocol.Question;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.WorkerHello;
 import io.distric.replica.Relay;
@@ -286,9 +287,11 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     return ask(coordinator, (peer, read) -> peer.read(partition, from, to, read));
   }
 
-  /** Asks another coordinator how often rules have matched. The result may never complete. */
-  public CompletableFuture<byte[]> ruleUses(String coordinator, byte[] query) {
-    return ask(coordinator, (peer, answer) -> peer.askForRuleUses(query, answer));
+  /** Asks another coordinator, or this one. The result may never complete. */
+  public CompletableFuture<byte[]> ask(String coordinator, Question question) {
+    return coordinator.equals(node)
+        ? PeerServer.answer(vertx, question).toCompletionStage().toCompletableFuture()
+        : ask(coordinator, (peer, answer) -> peer.ask(question, answer));
   }
 
   private <T> CompletableFuture<T> ask(

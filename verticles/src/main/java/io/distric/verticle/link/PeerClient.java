@@ -6,6 +6,7 @@ import io.distric.api.ProblemCode;
 import io.distric.api.Reply;
 import io.distric.command.EntryCodec;
 import io.distric.grpc.v1.JournalRange;
+import io.distric.grpc.v1.PeerQuestion;
 import io.distric.grpc.v1.PeerRequest;
 import io.distric.grpc.v1.PeerResponse;
 import io.distric.grpc.v1.Replies;
@@ -18,6 +19,7 @@ import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.JournalPart;
 import io.distric.protocol.MemberChange;
 import io.distric.protocol.OperatorCommands;
+import io.distric.protocol.Question;
 import io.distric.protocol.ReplyBatch;
 import io.distric.replica.RelayedEntry;
 import io.distric.replica.ReplicaGroup;
@@ -61,7 +63,7 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
   /** The event-bus requests with commands of operators that have no answer yet. */
   private final Map<Long, Message<?>> commandRequests = new HashMap<>();
 
-  private final Map<Long, CompletableFuture<byte[]>> ruleQueries = new HashMap<>();
+  private final Map<Long, CompletableFuture<byte[]>> questions = new HashMap<>();
 
   private final ClientStream<PeerRequest, PeerResponse> stream;
   private @Nullable PeerStatus status;
@@ -210,15 +212,16 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
     }
   }
 
-  /**
-   * Asks how often rules have matched. An older release never answers, so the caller sets a time
-   * limit.
-   */
-  void askForRuleUses(byte[] query, CompletableFuture<byte[]> answer) {
+  /** Sends a question. An older release never answers, so the caller sets a time limit. */
+  void ask(Question question, CompletableFuture<byte[]> answer) {
+    PeerQuestion.Builder asked =
+        PeerQuestion.newBuilder()
+            .setTopic(question.topic())
+            .setBody(ByteString.copyFrom(question.body()));
     long id = ++lastId;
-    ruleQueries.values().removeIf(CompletableFuture::isDone);
-    if (send(PeerRequest.newBuilder().setId(id).setRuleUses(ByteString.copyFrom(query)).build())) {
-      ruleQueries.put(id, answer);
+    questions.values().removeIf(CompletableFuture::isDone);
+    if (send(PeerRequest.newBuilder().setId(id).setQuestion(asked).build())) {
+      questions.put(id, answer);
     } else {
       answer.completeExceptionally(new IOException("there is no connection to the coordinator"));
     }
@@ -259,10 +262,10 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
       case REPLIES -> onReplies(response.getId(), response.getReplies());
       case SUBMITTED -> onSubmitted(response.getId(), response.getSubmitted());
       case CONNECTED_WORKERS -> onWorkers.accept(response.getConnectedWorkers().getSessionsList());
-      case RULE_USES -> {
-        CompletableFuture<byte[]> answer = ruleQueries.remove(response.getId());
+      case ANSWER -> {
+        CompletableFuture<byte[]> answer = questions.remove(response.getId());
         if (answer != null) {
-          answer.complete(response.getRuleUses().toByteArray());
+          answer.complete(response.getAnswer().toByteArray());
         }
       }
       case JOURNAL -> {

@@ -3,6 +3,7 @@ package io.distric.verticle.link;
 import com.google.protobuf.ByteString;
 import io.distric.grpc.v1.JournalRange;
 import io.distric.grpc.v1.MessageBatch;
+import io.distric.grpc.v1.PeerQuestion;
 import io.distric.grpc.v1.PeerRequest;
 import io.distric.grpc.v1.PeerResponse;
 import io.distric.grpc.v1.Replies;
@@ -12,11 +13,12 @@ import io.distric.protocol.Addresses;
 import io.distric.protocol.CommandResult;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.OperatorCommands;
+import io.distric.protocol.Question;
 import io.distric.protocol.ReplyBatch;
 import io.distric.verticle.Delivery;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.grpc.server.GrpcServerRequest;
@@ -117,7 +119,7 @@ final class PeerServer {
                 .build());
       }
       case WORKERS -> workerNames = Set.copyOf(request.getWorkers().getNamesList());
-      case RULE_USES -> onRuleUses(request.getId(), request.getRuleUses().toByteArray());
+      case QUESTION -> onQuestion(request.getId(), request.getQuestion());
       case JOURNAL -> onJournal(request.getId(), request.getJournal());
       case CONTENT_NOT_SET -> {
         // A newer release may send messages that this one does not know.
@@ -141,17 +143,19 @@ final class PeerServer {
                         .build()));
   }
 
-  private void onRuleUses(long id, byte[] query) {
-    vertx
-        .eventBus()
-        .<byte[]>request(Addresses.RULE_USES, query, new DeliveryOptions().setLocalOnly(true))
+  private void onQuestion(long id, PeerQuestion question) {
+    answer(vertx, new Question(question.getTopic(), question.getBody().toByteArray()))
+        .map(ByteString::copyFrom)
         .onSuccess(
-            answer ->
-                stream.send(
-                    PeerResponse.newBuilder()
-                        .setId(id)
-                        .setRuleUses(ByteString.copyFrom(answer.body()))
-                        .build()));
+            answer -> stream.send(PeerResponse.newBuilder().setId(id).setAnswer(answer).build()));
+  }
+
+  /** Returns the answer of this coordinator. */
+  static Future<byte[]> answer(Vertx vertx, Question question) {
+    return vertx
+        .eventBus()
+        .<byte[]>request(Addresses.question(question.topic()), question.body(), Delivery.LOCAL)
+        .map(Message::body);
   }
 
   private void onJournal(long id, JournalRange range) {

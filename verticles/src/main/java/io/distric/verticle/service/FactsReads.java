@@ -9,6 +9,7 @@ import io.distric.dsl.match.WindowRequest;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
+import io.distric.dsl.window.LiveRows;
 import io.distric.dsl.window.WindowHasher;
 import io.distric.dsl.window.WindowShape;
 import io.distric.facts.FactsLog;
@@ -18,6 +19,7 @@ import io.distric.facts.UsedRows;
 import io.distric.facts.WindowedMessage;
 import io.distric.verticle.FailureText;
 import io.distric.verticle.RefusedException;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -106,6 +108,12 @@ public final class FactsReads {
         new WindowedMessage(
             client, id, WindowedMessage.Origin.SENT, 0, time, time, request.accesses());
     return request.values(log.machine().preview(message).results());
+  }
+
+  /** Returns the rows that live tables have now. */
+  LiveRows rows() {
+    catchUp();
+    return log.machine().tables().at(InstantSource.system().millis());
   }
 
   /** Returns the kept messages, including all that were stored before the call. */

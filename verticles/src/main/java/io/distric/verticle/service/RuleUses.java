@@ -1,27 +1,13 @@
 package io.distric.verticle.service;
 
+import io.distric.protocol.Question;
 import io.distric.protocol.RuleUse;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
-import java.util.function.Supplier;
 
-/**
- * Sums the matches of rules over all coordinators. Thread-safe; blocks.
- *
- * @param members the node ids of the coordinators
- * @param ask sends a {@link RuleUse.Query} to a coordinator, also to this one
- */
-public record RuleUses(
-    Supplier<List<String>> members, BiFunction<String, byte[], CompletableFuture<byte[]>> ask) {
-
-  private static final long WAIT_SECONDS = 3;
+/** Sums the matches of rules over all coordinators. Thread-safe; blocks. */
+public record RuleUses(Coordinators coordinators) {
 
   /**
    * The sums.
@@ -32,23 +18,15 @@ public record RuleUses(
   public record Sums(List<RuleUse> uses, List<String> missing) {}
 
   public Sums sum(RuleUse.Query query) throws InterruptedException {
-    byte[] question = query.toBytes();
-    Map<String, CompletableFuture<byte[]>> answers = new TreeMap<>();
-    for (String node : members.get()) {
-      answers.put(node, ask.apply(node, question).orTimeout(WAIT_SECONDS, TimeUnit.SECONDS));
-    }
+    Coordinators.Answers answers =
+        coordinators.ask(new Question(Question.RULE_USES, query.toBytes()));
     List<RuleUse> sums = new ArrayList<>(Collections.nCopies(query.rules().size(), RuleUse.NONE));
-    List<String> missing = new ArrayList<>();
-    for (Map.Entry<String, CompletableFuture<byte[]>> answer : answers.entrySet()) {
-      try {
-        List<RuleUse> uses = RuleUse.listOf(answer.getValue().get());
-        for (int i = 0; i < sums.size(); i++) {
-          sums.set(i, sums.get(i).plus(uses.get(i)));
-        }
-      } catch (ExecutionException silent) {
-        missing.add(answer.getKey());
+    for (byte[] answer : answers.byNode().values()) {
+      List<RuleUse> uses = RuleUse.listOf(answer);
+      for (int i = 0; i < sums.size(); i++) {
+        sums.set(i, sums.get(i).plus(uses.get(i)));
       }
     }
-    return new Sums(sums, missing);
+    return new Sums(sums, answers.missing());
   }
 }

@@ -25,6 +25,7 @@ import io.distric.verticle.http.BlockingReads;
 import io.distric.verticle.http.Operations;
 import io.distric.verticle.http.RequestGate;
 import io.distric.verticle.http.Routes;
+import io.distric.verticle.service.Coordinators;
 import io.distric.verticle.service.FactsReads;
 import io.distric.verticle.service.PartitionGateway;
 import io.distric.verticle.service.RuleUses;
@@ -251,9 +252,13 @@ final class OpenApiTest {
             new Tables(FactsLog.absent(), catalog.service.reference(), () -> false),
             new BlockingReads(1)),
         new RuleStatisticsRoute(
-            new RuleUses(List::of, (_, _) -> null),
+            new RuleUses(new Coordinators(List::of, (_, _) -> null)),
             catalog.service.reference(),
             new BlockingReads(1)),
+        // These need the other parts of a node, and OpenApiAnswersTest calls them.
+        handlers ->
+            Stream.of("replayMessages", "assistEditor", "getActivity", "listFindings")
+                .forEach(id -> handlers.on(id, call -> call.response().end())),
         new WindowRoutes(facts, catalog.service.reference(), new BlockingReads(1)),
         new StoredMessageRoute(
             new StoredMessages(gateway, List.of(), facts, config), new BlockingReads(1)),

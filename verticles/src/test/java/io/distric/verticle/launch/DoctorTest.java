@@ -1,6 +1,7 @@
 package io.distric.verticle.launch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.verticle.cli.Console;
 import java.nio.file.Path;
@@ -34,6 +35,8 @@ final class DoctorTest {
       EntriesTest.await(() -> findsTasksWithoutAWorker(node));
       assertEquals("No problems found.", healthy.out().strip());
       assertEquals(0, before);
+      String findings = node.get("/api/v1/cluster/findings").body();
+      assertTrue(findings.contains("1 tasks of type core.noop wait"), findings);
     }
   }
 

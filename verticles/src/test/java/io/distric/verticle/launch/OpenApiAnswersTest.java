@@ -115,6 +115,15 @@ final class OpenApiAnswersTest {
       200 POST /api/v1/catalog/rollback-items {"to": 2, "items": [{"kind": "rule", "id": "new"}]}
       200 GET /api/v1/catalog/diff
       200 POST /api/v1/catalog/trial {"message": {"kind": "a"}, "rules": "rule b { set c = 1 }"}
+      200 GET /api/v1/catalog/items/window
+      200 GET /api/v1/catalog/items/rule/greet?catalog_version=1
+      400 GET /api/v1/catalog/items/descriptor
+      404 GET /api/v1/catalog/items/rule/greet?catalog_version=999
+      200 POST /api/v1/catalog/replay {"rules": "rule b { reply { c: 1 } }", "since": "2020-01-01T00:00:00Z"}
+      200 POST /api/v1/catalog/assistance {"text": "rule b { run greet }", "offset": 15}
+      400 POST /api/v1/catalog/assistance {"text": "rule", "offset": 5}
+      200 GET /api/v1/cluster/activity
+      200 GET /api/v1/cluster/findings
       200 GET /api/v1/identity
       201 PUT /api/v1/descriptors/shop DESCRIPTORS
       200 GET /api/v1/descriptors

@@ -98,6 +98,25 @@ final class ReplayNodeTest {
   }
 
   @Test
+  void shouldReportTheSameOnTheNode() throws Exception {
+    // given
+    String rules = RULES.replace("> 2", "> 1").replace("order is present", "order > 1");
+    JsonObject body = JsonObject.of("rules", rules, "since", "2020-01-01T00:00:00Z");
+
+    // when
+    JsonObject here = new JsonObject(run(1, "replay -o json --since 1h -f " + write(rules)));
+    JsonObject there =
+        new JsonObject(
+            node.post("/api/v1/catalog/replay", "application/json", body.toBuffer().getBytes())
+                .body());
+
+    // then
+    here.remove("notes");
+    there.remove("notes");
+    assertEquals(here, there);
+  }
+
+  @Test
   void shouldReplayAFileAcrossAQuietPeriod() throws Exception {
     // given
     Path lines =

@@ -7,6 +7,7 @@ import io.distric.client.Subscription;
 import io.distric.client.Trial;
 import io.distric.client.json.Json;
 import io.distric.dsl.source.TextFiles;
+import io.distric.verticle.authoring.StoredPeriod;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -139,7 +140,7 @@ public final class MessageCommand implements CliCommand {
       }
       case export -> {
         StoredPeriod period =
-            StoredPeriod.read(client, since == null ? Instant.EPOCH.toString() : since, terminal);
+            PastMessages.read(client, since == null ? Instant.EPOCH.toString() : since, terminal);
         period.lines().forEach(terminal::print);
         period.notes().forEach(note -> terminal.err().println("note: " + note));
         yield ExitCode.OK;

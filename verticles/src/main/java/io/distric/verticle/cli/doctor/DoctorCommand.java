@@ -4,23 +4,23 @@ import io.distric.client.Client;
 import io.distric.client.Cluster;
 import io.distric.client.ProblemException;
 import io.distric.client.UnreachableException;
+import io.distric.client.model.TaskLimit;
 import io.distric.verticle.cli.client.ClientErrors;
 import io.distric.verticle.cli.client.NodeOption;
-import io.distric.verticle.cli.doctor.Diagnosis.Report;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.diagnosis.Diagnosis.Report;
+import io.distric.verticle.diagnosis.Finding;
+import io.distric.verticle.diagnosis.Findings;
+import io.distric.verticle.diagnosis.Metrics;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,37 +40,23 @@ public final class DoctorCommand implements CliCommand {
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    List<Finding> findings = new ArrayList<>();
-    List<Report> reports = new ArrayList<>();
-    List<Finding> hints = List.of();
-    Set<Finding> secrets = new LinkedHashSet<>();
+    Findings collected = new Findings();
     Client cluster = node.client();
     for (URI url : cluster.urls()) {
       Client client = cluster.at(url);
       try {
-        Report report = report(url, client);
-        if (reports.isEmpty()) {
-          hints = PartitionHints.of(report, client);
-        }
-        reports.add(report);
-        optional(client.workers()::secrets).map(SecretFindings::of).ifPresent(secrets::addAll);
-        optional(client.cluster()::endpoints)
-            .ifPresent(all -> findings.addAll(EndpointFindings.of(url, all)));
+        collected.add(
+            report(url, client),
+            optional(client.cluster()::endpoints).orElse(List.of()),
+            optional(client.workers()::limits).orElse(List.of()).stream()
+                .map(TaskLimit::taskType)
+                .toList());
+        optional(client.workers()::secrets).ifPresent(collected::add);
       } catch (ProblemException | UnreachableException e) {
-        String why = String.valueOf(ClientErrors.of(e).getMessage());
-        findings.add(new Finding(true, url + " gives no report", why));
+        collected.addSilent(url.toString(), String.valueOf(ClientErrors.of(e).getMessage()));
       }
     }
-    if (!reports.isEmpty()) {
-      findings.addAll(Diagnosis.of(reports));
-      findings.addAll(secrets);
-      reports.stream()
-          .flatMap(it -> ReplicaFindings.of(it.health()).stream())
-          .distinct()
-          .forEach(findings::add);
-      findings.sort(Comparator.comparing(finding -> !finding.problem()));
-    }
-    findings.addAll(hints);
+    List<Finding> findings = collected.list();
     findings.forEach(finding -> print(terminal, finding));
     if (findings.isEmpty() && !output.json()) {
       terminal.print("No problems found.");
@@ -104,7 +90,7 @@ public final class DoctorCommand implements CliCommand {
   }
 
   private void print(Terminal terminal, Finding finding) {
-    String kind = finding.problem() ? "problem" : "hint";
+    String kind = finding.kind();
     terminal.print(
         output.json()
             ? new JsonObject()

@@ -1,9 +1,7 @@
 package io.distric.verticle.cli.evaluate;
 
-import io.distric.access.EndpointClients;
 import io.distric.client.Client;
 import io.distric.client.model.Row;
-import io.distric.client.model.StoredMessage;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.match.MalformedMessage;
@@ -15,13 +13,13 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
 import io.distric.dsl.window.LiveRows;
-import io.distric.dsl.window.ValueBytes;
 import io.distric.verticle.authoring.Replay;
 import io.distric.verticle.authoring.ReplayReport;
+import io.distric.verticle.authoring.StoredPeriod;
 import io.distric.verticle.cli.author.OfflineModel;
 import io.distric.verticle.cli.author.RulesOption;
 import io.distric.verticle.cli.client.NodeOption;
-import io.distric.verticle.cli.client.StoredPeriod;
+import io.distric.verticle.cli.client.PastMessages;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -36,7 +34,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,9 +105,10 @@ public final class ReplayCommand implements CliCommand {
             fresh.get().compiler().compile(old.get(), 1),
             fresh.get().compile(),
             rows(old.get(), fresh.get().model(), terminal),
-            examples);
+            examples,
+            Runtime.getRuntime().maxMemory() / 6);
     if (since != null) {
-      addStored(replay, StoredPeriod.read(node.client(), since, terminal), terminal);
+      addStored(replay, PastMessages.read(node.client(), since, terminal), terminal);
     } else if (messages != null) {
       try (InputStream in =
           messages.toString().equals("-") ? terminal.in() : Files.newInputStream(messages)) {
@@ -195,22 +193,7 @@ public final class ReplayCommand implements CliCommand {
     Progress progress =
         new Progress(terminal, "replayed %d of " + period.lines().size() + " messages");
     for (String line : period.lines()) {
-      StoredMessage stored = new StoredMessage(io.distric.client.json.Json.parseObject(line));
-      replay.add(
-          new Replay.Input(
-              stored.id(),
-              stored.message().toString().getBytes(StandardCharsets.UTF_8),
-              stored.type().orElse(null),
-              EndpointClients.endpoint(stored.client()),
-              stored.receivedAt().toEpochMilli(),
-              stored.time().toEpochMilli(),
-              stored.lost(),
-              stored
-                  .json()
-                  .findText("window_values")
-                  .map(it -> (Value.Fields) ValueBytes.read(Base64.getDecoder().decode(it)))
-                  .orElse(Facts.NONE.windows()),
-              stored.catalogVersion() == version ? stored.matched() : null));
+      replay.add(StoredPeriod.input(line, version));
       progress.show(replay.messages());
     }
   }

@@ -1,7 +1,6 @@
-package io.distric.verticle.cli.doctor;
+package io.distric.verticle.diagnosis;
 
 import io.distric.client.model.Endpoint;
-import java.net.URI;
 import java.util.List;
 
 /** Finds endpoints whose secrets a coordinator lacks. */
@@ -9,21 +8,21 @@ final class EndpointFindings {
 
   private EndpointFindings() {}
 
-  static List<Finding> of(URI url, List<Endpoint> endpoints) {
+  static List<Finding> of(String coordinator, List<Endpoint> endpoints) {
     return endpoints.stream()
         .filter(endpoint -> !endpoint.faults().isEmpty())
-        .map(endpoint -> of(url, endpoint))
+        .map(endpoint -> of(coordinator, endpoint))
         .toList();
   }
 
-  private static Finding of(URI url, Endpoint endpoint) {
+  private static Finding of(String coordinator, Endpoint endpoint) {
     String what =
         endpoint.isReady()
             ? "%s has only one of the two secrets of endpoint '%s'"
             : "%s refuses all requests for endpoint '%s'";
     return new Finding(
         !endpoint.isReady(),
-        what.formatted(url, endpoint.name()),
+        what.formatted(coordinator, endpoint.name()),
         String.join("; ", endpoint.faults()));
   }
 }

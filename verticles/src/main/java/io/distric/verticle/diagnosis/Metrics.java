@@ -1,4 +1,4 @@
-package io.distric.verticle.cli.doctor;
+package io.distric.verticle.diagnosis;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,16 +10,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The metrics of a node in the text format of Prometheus. */
-record Metrics(List<Sample> samples) {
+public record Metrics(List<Sample> samples) {
 
   private static final Pattern LINE =
       Pattern.compile("([a-zA-Z_:][\\w:]*)(?:\\{(.*)})? ([^ ]+)(?: \\d+)?");
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"((?:[^\"\\\\]|\\\\.)*)\"");
 
   /** A metric with its labels and value. */
-  record Sample(String name, Map<String, String> labels, double value) {}
+  public record Sample(String name, Map<String, String> labels, double value) {}
 
-  static Metrics parse(String text) {
+  public static Metrics parse(String text) {
     List<Sample> samples = new ArrayList<>();
     for (Matcher line : text.lines().map(LINE::matcher).filter(Matcher::matches).toList()) {
       Map<String, String> labels = new TreeMap<>();

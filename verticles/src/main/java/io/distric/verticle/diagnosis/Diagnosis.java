@@ -1,4 +1,4 @@
-package io.distric.verticle.cli.doctor;
+package io.distric.verticle.diagnosis;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Finds problems of a cluster in the reports of its coordinators. */
-final class Diagnosis {
+public final class Diagnosis {
 
   /** Seconds that the history database can be behind without a finding. */
   private static final int HISTORY_LAG_MAX = 60;
@@ -28,15 +28,15 @@ final class Diagnosis {
   /**
    * Report of a coordinator.
    *
-   * @param url its URL
+   * @param name its URL or its id, for the findings
    * @param health response of {@code /health/ready}
    * @param cluster status of the cluster
    * @param nodes the members that it knows
    * @param workers the workers that are connected to it
    * @param metrics response of {@code /metrics}
    */
-  record Report(
-      String url,
+  public record Report(
+      String name,
       JsonObject health,
       JsonObject cluster,
       JsonArray nodes,
@@ -90,7 +90,7 @@ final class Diagnosis {
                 addProblem(
                     "%s takes no messages: %s: %s"
                         .formatted(
-                            report.url(), check.getString("name"), check.getString("detail")),
+                            report.name(), check.getString("name"), check.getString("detail")),
                     "see 'Recovery from faults' in docs/operations.md, and the log of the"
                         + " node"));
   }
@@ -253,10 +253,10 @@ final class Diagnosis {
         "replace the files that the section tls of its configuration names; the node reads them"
             + " without a restart";
     if (seconds <= 0) {
-      addProblem("the TLS certificate of " + report.url() + " has expired", advice);
+      addProblem("the TLS certificate of " + report.name() + " has expired", advice);
     } else if (days < CERTIFICATE_DAYS_MIN) {
       addHint(
-          "the TLS certificate of %s expires within %d days".formatted(report.url(), days + 1),
+          "the TLS certificate of %s expires within %d days".formatted(report.name(), days + 1),
           advice);
     }
   }
@@ -282,40 +282,40 @@ final class Diagnosis {
       String limit = sample.labels().getOrDefault("limit", "");
       addHint(
           "%s has refused %.0f messages since its start because of the limit %s"
-              .formatted(report.url(), sample.value(), limit),
+              .formatted(report.name(), sample.value(), limit),
           shedAdvice(limit));
     }
     long lag = metrics.sum("distric_history_lag");
     if (lag > HISTORY_LAG_MAX) {
       addHint(
-          "the history database of %s is %d s behind".formatted(report.url(), lag),
+          "the history database of %s is %d s behind".formatted(report.name(), lag),
           "check that the database runs and can be reached; the node catches up by itself");
     }
     if (metrics.sum("distric_history_lost") > 0) {
       addProblem(
-          "some instances will always be missing in the history database of " + report.url(),
+          "some instances will always be missing in the history database of " + report.name(),
           "the event journal deleted them while the database was unavailable; increase"
               + " journal.retentionBytes");
     }
     for (Metrics.Sample sample : metrics.positive("distric_source_failing").toList()) {
       addProblem(
           "%s cannot read all messages from the source %s"
-              .formatted(report.url(), sample.labels().get("source")),
+              .formatted(report.name(), sample.labels().get("source")),
           "'distric source list' says what to correct");
     }
     if (metrics.sum("distric_source_dropped_total") > 0) {
       addHint(
-          report.url() + " has dropped MQTT messages with QoS 0",
+          report.name() + " has dropped MQTT messages with QoS 0",
           "publish with QoS 1, so that the broker keeps messages until the node has stored them");
     }
     if (metrics.sum("distric_source_refused_total") > 0) {
       addHint(
-          report.url() + " has refused records of a source, such as Kafka or MQTT",
+          report.name() + " has refused records of a source, such as Kafka or MQTT",
           "'distric source refused' lists them with the reason");
     }
     if (metrics.sum("distric_log_dropped_total") > 0) {
       addHint(
-          report.url() + " has dropped lines of its log output",
+          report.name() + " has dropped lines of its log output",
           "the program or disk that receives the log is too slow; use a faster one, or set"
               + " telemetry.logLevel to warn");
     }

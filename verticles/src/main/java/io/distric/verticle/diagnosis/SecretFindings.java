@@ -1,4 +1,4 @@
-package io.distric.verticle.cli.doctor;
+package io.distric.verticle.diagnosis;
 
 import io.distric.client.model.SecretReport;
 import java.util.ArrayList;

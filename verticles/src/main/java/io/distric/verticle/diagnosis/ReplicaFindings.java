@@ -1,4 +1,4 @@
-package io.distric.verticle.cli.doctor;
+package io.distric.verticle.diagnosis;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

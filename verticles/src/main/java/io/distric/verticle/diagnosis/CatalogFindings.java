@@ -1,7 +1,7 @@
-package io.distric.verticle.cli.doctor;
+package io.distric.verticle.diagnosis;
 
 import io.distric.catalog.CatalogFolder;
-import io.distric.verticle.cli.doctor.Diagnosis.Report;
+import io.distric.verticle.diagnosis.Diagnosis.Report;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -26,25 +26,25 @@ final class CatalogFindings {
           new Finding(
               true,
               "%s takes no messages, because it does not apply its watched folder: %s"
-                  .formatted(report.url(), detail),
+                  .formatted(report.name(), detail),
               FOLDER_ADVICE));
     } else if (metrics.sum("distric_catalog_folder_rejected") > 0) {
       findings.add(
           new Finding(
               true,
-              "%s does not apply its watched folder: %s".formatted(report.url(), detail),
+              "%s does not apply its watched folder: %s".formatted(report.name(), detail),
               FOLDER_ADVICE));
     } else if (metrics.sum("distric_catalog_folder_skipped") > 0) {
       findings.add(
           new Finding(
               true,
-              "%s skips files of its watched folder: %s".formatted(report.url(), detail),
+              "%s skips files of its watched folder: %s".formatted(report.name(), detail),
               "rename these files; their rules are not active"));
     } else if (metrics.sum("distric_catalog_awaited") > 0) {
       findings.add(
           new Finding(
               false,
-              report.url() + " has no rules yet, and answers messages with status 503",
+              report.name() + " has no rules yet, and answers messages with status 503",
               "add rules with 'distric apply -f DIR', or with a watched folder"));
     }
     return findings;

@@ -1,8 +1,6 @@
-package io.distric.verticle.cli.doctor;
+package io.distric.verticle.diagnosis;
 
-import io.distric.client.Client;
-import io.distric.client.model.TaskLimit;
-import io.distric.verticle.cli.doctor.Diagnosis.Report;
+import io.distric.verticle.diagnosis.Diagnosis.Report;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -18,9 +16,9 @@ final class PartitionHints {
   /**
    * Returns the hints for a cluster.
    *
-   * @param client client of the coordinator that gave the report
+   * @param types the task types that have a limit
    */
-  static List<Finding> of(Report report, Client client) {
+  static List<Finding> of(Report report, List<String> types) {
     long partitions =
         report.cluster().getJsonArray("groups", new JsonArray()).stream()
             .map(group -> ((JsonObject) group).getString("id"))
@@ -39,7 +37,6 @@ final class PartitionHints {
                   .formatted(rules, partitions),
               "send all messages of a business key with the same header Message-Key"));
     }
-    List<String> types = client.workers().limits().stream().map(TaskLimit::taskType).toList();
     if (!types.isEmpty()) {
       hints.add(
           new Finding(

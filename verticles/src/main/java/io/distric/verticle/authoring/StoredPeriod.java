@@ -1,23 +1,23 @@
-package io.distric.verticle.cli.client;
+package io.distric.verticle.authoring;
 
-import io.distric.client.Client;
+import io.distric.access.EndpointClients;
+import io.distric.client.json.Json;
 import io.distric.client.model.StoredMessage;
 import io.distric.client.model.StoredPage;
-import io.distric.task.TaskDuration;
-import io.distric.verticle.cli.session.CliException;
-import io.distric.verticle.cli.session.Progress;
-import io.distric.verticle.cli.session.Terminal;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.time.format.DateTimeParseException;
+import io.distric.dsl.value.Value;
+import io.distric.dsl.window.Facts;
+import io.distric.dsl.window.ValueBytes;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,22 +35,21 @@ public record StoredPeriod(List<String> lines, List<String> notes) {
   private record Entry(String identity, long receivedAt, long sequence, String line) {}
 
   /**
-   * Reads the messages from a node.
+   * Reads the messages. Empty if they need more than {@code bytesMax} of memory.
    *
-   * @param since the value of {@code --since}
+   * @param pages returns the page for a cursor, and the first page for null
+   * @param progress gets the number of messages after each page
    */
-  public static StoredPeriod read(Client client, String since, Terminal terminal)
-      throws CliException {
-    Instant start = start(since);
-    Progress progress = new Progress(terminal, "read %d stored messages");
+  public static Optional<StoredPeriod> read(
+      Function<@Nullable String, StoredPage> pages, long bytesMax, IntConsumer progress) {
     List<Entry> journals = new ArrayList<>();
     List<Entry> kept = new ArrayList<>();
     List<String> notes = new ArrayList<>();
     Set<List<Object>> seen = new HashSet<>();
-    long room = Runtime.getRuntime().maxMemory() / 3;
+    long room = bytesMax;
     @Nullable String cursor = null;
     do {
-      StoredPage page = client.messages().stored(start, cursor);
+      StoredPage page = pages.apply(cursor);
       notes.addAll(page.notes());
       for (StoredMessage message : page.items()) {
         Entry entry =
@@ -68,27 +67,36 @@ public record StoredPeriod(List<String> lines, List<String> notes) {
         }
       }
       if (room < 0) {
-        throw CliException.usage(
-            "the messages since %s do not fit into memory; give a shorter --since, or Java a larger -Xmx"
-                .formatted(start));
+        return Optional.empty();
       }
-      progress.show(journals.size() + kept.size());
+      progress.accept(journals.size() + kept.size());
       cursor = page.next().orElse(null);
     } while (cursor != null);
     noteGaps(kept, notes);
-    return new StoredPeriod(merge(journals, kept), notes);
+    return Optional.of(new StoredPeriod(merge(journals, kept), notes));
   }
 
-  private static Instant start(String since) throws CliException {
-    Optional<Duration> length = TaskDuration.parse(since);
-    try {
-      return length.isPresent()
-          ? InstantSource.system().instant().minus(length.get())
-          : Instant.parse(since);
-    } catch (DateTimeParseException e) {
-      throw CliException.usage(
-          "--since must be a duration such as 24h, or a time such as 2026-01-15T12:00:00Z");
-    }
+  /**
+   * Converts one of the {@link #lines} for a replay.
+   *
+   * @param version the catalog version of the old rules; -1 if they are not from the node
+   */
+  public static Replay.Input input(String line, long version) {
+    StoredMessage stored = new StoredMessage(Json.parseObject(line));
+    return new Replay.Input(
+        stored.id(),
+        stored.message().toString().getBytes(StandardCharsets.UTF_8),
+        stored.type().orElse(null),
+        EndpointClients.endpoint(stored.client()),
+        stored.receivedAt().toEpochMilli(),
+        stored.time().toEpochMilli(),
+        stored.lost(),
+        stored
+            .json()
+            .findText("window_values")
+            .map(it -> (Value.Fields) ValueBytes.read(Base64.getDecoder().decode(it)))
+            .orElse(Facts.NONE.windows()),
+        stored.catalogVersion() == version ? stored.matched() : null);
   }
 
   private static void noteGaps(List<Entry> kept, List<String> notes) {

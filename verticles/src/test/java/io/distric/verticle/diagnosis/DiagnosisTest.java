@@ -1,8 +1,8 @@
-package io.distric.verticle.cli.doctor;
+package io.distric.verticle.diagnosis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.distric.verticle.cli.doctor.Diagnosis.Report;
+import io.distric.verticle.diagnosis.Diagnosis.Report;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -1,0 +1,22 @@
+package io.distric.protocol;
+
+/**
+ * A question that each coordinator answers with bytes from its own memory. A release that does not
+ * know the topic gives no answer.
+ */
+public record Question(String topic, byte[] body) {
+
+  /** How often rules have matched. The body is a {@link RuleUse.Query}. */
+  public static final String RULE_USES = "rule-uses";
+
+  /** The counts of messages and instances, as JSON. */
+  public static final String ACTIVITY = "activity";
+
+  /** The health checks, metrics and endpoints, as JSON. */
+  public static final String CONDITION = "condition";
+
+  /** Creates a question without a body. */
+  public Question(String topic) {
+    this(topic, new byte[0]);
+  }
+}

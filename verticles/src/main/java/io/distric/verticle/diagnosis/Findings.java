@@ -1,0 +1,43 @@
+package io.distric.verticle.diagnosis;
+
+import io.distric.client.model.Endpoint;
+import io.distric.client.model.SecretReport;
+import io.distric.verticle.diagnosis.Diagnosis.Report;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Collects the answers of coordinators, and lists the findings. Confined to one thread. */
+public final class Findings {
+
+  private final List<Finding> found = new ArrayList<>();
+  private final List<Report> reports = new ArrayList<>();
+
+  /**
+   * Adds the answer of a coordinator.
+   *
+   * @param limitedTypes the task types that have a limit
+   */
+  public void add(Report report, List<Endpoint> endpoints, List<String> limitedTypes) {
+    reports.add(report);
+    found.addAll(EndpointFindings.of(report.name(), endpoints));
+    found.addAll(ReplicaFindings.of(report.health()));
+    found.addAll(PartitionHints.of(report, limitedTypes));
+  }
+
+  public void add(SecretReport secrets) {
+    found.addAll(SecretFindings.of(secrets));
+  }
+
+  /** Adds a coordinator that has not answered. */
+  public void addSilent(String coordinator, String advice) {
+    found.add(new Finding(true, coordinator + " gives no report", advice));
+  }
+
+  /** Returns each finding once, problems before hints. */
+  public List<Finding> list() {
+    List<Finding> all = new ArrayList<>(reports.isEmpty() ? List.of() : Diagnosis.of(reports));
+    all.addAll(found);
+    return all.stream().distinct().sorted(Comparator.comparing(it -> !it.problem())).toList();
+  }
+}

@@ -1,0 +1,104 @@
+package io.distric.verticle.service;
+
+import io.distric.api.ProblemCode;
+import io.distric.catalog.ActiveCatalog;
+import io.distric.catalog.CatalogDraft;
+import io.distric.catalog.CatalogDrafts;
+import io.distric.catalog.CatalogReference;
+import io.distric.client.json.Json;
+import io.distric.client.model.StoredPage;
+import io.distric.dsl.source.SourceText;
+import io.distric.verticle.RefusedException;
+import io.distric.verticle.authoring.Replay;
+import io.distric.verticle.authoring.ReplayReport;
+import io.distric.verticle.authoring.StoredPeriod;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evaluates stored messages with the active catalog and with changed rules, without any effect.
+ * Thread-safe. A replay blocks, and a node runs only one at a time.
+ */
+public final class Replays {
+
+  /** The limit for the messages of a replay, and for the windows of each catalog. */
+  private static final long BYTES_MAX = Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 32);
+
+  private static final int EXAMPLES = 20;
+
+  private final CatalogReference catalogs;
+  private final CatalogDrafts drafts;
+  private final StoredMessages messages;
+  private final FactsReads facts;
+  private final Semaphore room = new Semaphore(1);
+
+  public Replays(
+      CatalogReference catalogs, CatalogDrafts drafts, StoredMessages messages, FactsReads facts) {
+    this.catalogs = catalogs;
+    this.drafts = drafts;
+    this.messages = messages;
+    this.facts = facts;
+  }
+
+  /**
+   * Replays the messages since a time. Throws a {@link RefusedException} if it cannot.
+   *
+   * @param rules are added to the active catalog, and replace items with the same id
+   */
+  public ReplayReport run(SourceText rules, Instant since) {
+    if (!catalogs.isLoaded()) {
+      throw new RefusedException(
+          ProblemCode.CATALOG_UNAVAILABLE.retry(
+              "this node is still loading the catalog; try again", 1));
+    }
+    if (!room.tryAcquire()) {
+      throw new RefusedException(
+          ProblemCode.OVERLOADED.retry("this node already runs a replay; try again", 1));
+    }
+    try {
+      ActiveCatalog active = catalogs.get();
+      return switch (drafts.over(active, rules)) {
+        case CatalogDraft.Compiled draft -> compare(active, draft.catalog(), period(since));
+        case CatalogDraft.Invalid invalid -> throw new RefusedException(invalid.problem());
+      };
+    } finally {
+      room.release();
+    }
+  }
+
+  private ReplayReport compare(ActiveCatalog active, ActiveCatalog draft, StoredPeriod period) {
+    Replay replay =
+        new Replay(active.matcher(), draft.matcher(), facts.rows(), EXAMPLES, BYTES_MAX);
+    period.lines().forEach(line -> replay.add(StoredPeriod.input(line, active.version())));
+    List<String> notes = new ArrayList<>(period.notes());
+    if (!draft.matcher().windows().liveTables().isEmpty()) {
+      notes.add("live tables have their current rows, not those of then");
+    }
+    return replay.report(notes);
+  }
+
+  private StoredPeriod period(Instant since) {
+    return StoredPeriod.read(cursor -> page(since, cursor), BYTES_MAX, _ -> {})
+        .orElseThrow(
+            () ->
+                RefusedException.badParameter(
+                    ("the messages since %s have more than %d MiB, the limit of a replay on this"
+                            + " node; choose a shorter period, or use 'distric replay'")
+                        .formatted(since, BYTES_MAX >> 20),
+                    "since"));
+  }
+
+  private StoredPage page(Instant since, @Nullable String cursor) {
+    try {
+      return new StoredPage(
+          Json.parseObject(messages.page(since.toEpochMilli(), cursor).toString()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
