@@ -2,9 +2,9 @@ package io.distric.verticle.cli.demo;
 
 import io.distric.client.Client;
 import io.distric.config.ConfigLoader;
-import io.distric.config.NodeConfig;
 import io.distric.verticle.cli.node.Nodes;
 import io.distric.verticle.cli.session.CliCommand;
+import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.RunningNode;
 import io.distric.verticle.cli.session.Session;
@@ -12,6 +12,9 @@ import io.distric.verticle.cli.session.Terminal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -26,6 +29,13 @@ public final class DemoCommand implements CliCommand {
   private boolean keep;
 
   @Option(
+      names = "--stay",
+      description =
+          "Run a simulated shop instead, until Ctrl-C: with live traffic, failures and approvals"
+              + " to look at in the console.")
+  private boolean stay;
+
+  @Option(
       names = "--http-port",
       paramLabel = "N",
       description = "HTTP port; default: 0, a free port.")
@@ -38,27 +48,77 @@ public final class DemoCommand implements CliCommand {
               + " after half of the messages.")
   private boolean cluster;
 
+  private Runnable removeHook = () -> {};
+
   @Override
   public int run(Session session) throws Exception {
+    if (cluster && stay) {
+      throw CliException.usage("--stay runs a single node; use --cluster with --keep");
+    }
     if (cluster) {
       return new ClusterDemo(session.terminal()).run(keep);
     }
     Path folder = Files.createTempDirectory("distric-demo-");
-    Runnable removeHook = Nodes.addShutdownHook(() -> PaymentsExample.delete(folder));
-    try (Bank bank = Bank.open()) {
-      PaymentsExample.writeCatalog(folder.resolve("catalog"), bank.url());
-      NodeConfig config =
-          ConfigLoader.load(null, Map.of(), PaymentsExample.settings(folder, httpPort)).config();
-      RunningNode node = Nodes.launch(session, config);
-      // From now on, a signal must also stop the node.
-      Runnable removeNewHook = Nodes.addShutdownHook(() -> stopAndDelete(node, folder));
-      removeHook.run();
-      removeHook = removeNewHook;
-      return run(session.terminal(), node, bank);
+    removeHook = Nodes.addShutdownHook(() -> PaymentsExample.delete(folder));
+    try {
+      return stay ? runShop(session, folder) : runPayments(session, folder);
     } finally {
       removeHook.run();
       PaymentsExample.delete(folder);
     }
+  }
+
+  private int runPayments(Session session, Path folder) throws Exception {
+    try (Bank bank = Bank.open()) {
+      PaymentsExample.writeCatalog(folder.resolve("catalog"), bank.url());
+      RunningNode node =
+          launch(session, folder, PaymentsExample.settings(folder, httpPort), () -> {});
+      return run(session.terminal(), node, bank);
+    }
+  }
+
+  private int runShop(Session session, Path folder) throws Exception {
+    Terminal terminal = session.terminal();
+    try (ShopServices services = ShopServices.open();
+        ExecutorService traffic = Executors.newSingleThreadExecutor()) {
+      RunningNode node =
+          launch(session, folder, Shop.prepare(folder, httpPort), traffic::shutdownNow);
+      try {
+        Shop shop = Shop.open(node, services.url());
+        traffic.execute(
+            () ->
+                shop.run(
+                    e -> terminal.printError("a request of the shop failed: " + e.getMessage())));
+        terminal.print("A simulated shop is running, with orders, payments and some failures.");
+        terminal.print("  console  " + node.url() + "/");
+        terminal.print("  key      " + node.key().orElseThrow() + "  (log in with it; all roles)");
+        terminal.print("  maria    " + shop.clerkKey() + "  (reads, and answers approvals)");
+        terminal.print("Ctrl-C stops it and deletes its data.");
+        Optional<String> fault = node.awaitStop();
+        fault.ifPresent(terminal::printError);
+        return fault.isEmpty() ? ExitCode.OK : ExitCode.BROKEN;
+      } finally {
+        traffic.shutdownNow();
+        node.stop();
+      }
+    }
+  }
+
+  /** Starts the node. After that, a signal stops the senders of messages and the node. */
+  private RunningNode launch(
+      Session session, Path folder, Map<String, String> settings, Runnable stopSenders)
+      throws Exception {
+    RunningNode node = Nodes.launch(session, ConfigLoader.load(null, Map.of(), settings).config());
+    Runnable removeNewHook =
+        Nodes.addShutdownHook(
+            () -> {
+              stopSenders.run();
+              node.stop();
+              PaymentsExample.delete(folder);
+            });
+    removeHook.run();
+    removeHook = removeNewHook;
+    return node;
   }
 
   private int run(Terminal terminal, RunningNode node, Bank bank) throws Exception {
@@ -80,10 +140,5 @@ public final class DemoCommand implements CliCommand {
     } finally {
       node.stop();
     }
-  }
-
-  private static void stopAndDelete(RunningNode node, Path folder) {
-    node.stop();
-    PaymentsExample.delete(folder);
   }
 }
