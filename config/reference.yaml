@@ -199,11 +199,14 @@ execute:
   pluginsDir: ""
   # Whether plugins in JAR files run in processes of their own, as those in shared libraries do.
   isolatedJars: false
-  # Maximum number of tasks of each isolated type that run at the same time. Each runs in a process
+  # Maximum number of isolated tasks of each type that run at the same time. Each runs in a process
   # of its own.
   isolatedTasks: 4
   # Maximum memory of the process of an isolated task. The JVM in it needs about 64 MiB.
   isolatedBytesMax: 256Mi
+  # Whether a task fails with `isolation_unavailable` if this worker cannot provide its options
+  # `isolation` and `limits`. If false, it runs without them, and the log has a warning.
+  isolationRequired: false
   # Time limit of a task attempt if the workflow does not set one.
   timeout: 5m
   # Interval at which a worker sends heartbeats. If five are missing and gossip declares the worker

@@ -30,5 +30,7 @@ execute:
   capacity: 256
   # folder with task plugins; empty: only the built-in tasks
   pluginsDir: ""
+  # tasks fail if they ask for isolation that this node cannot provide
+  isolationRequired: true
   # labels by which tasks choose workers
   labels: ""

@@ -151,6 +151,7 @@ data:
       insecure: false
     execute:
       capacity: 256
+      isolationRequired: true
     gossip:
       host: 0.0.0.0
       keyringFile: /etc/distric/keys/gossip-keys

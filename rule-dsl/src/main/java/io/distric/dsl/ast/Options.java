@@ -17,8 +17,7 @@ import java.util.Optional;
  * @param affinity tasks with the same key prefer the same worker
  * @param idempotencyKey lets external systems recognise repeated attempts
  * @param more other options in the order of the source, such as {@code locality} and {@code
- *     exclusive}; also those that this release keeps and does not act on, such as {@code isolation}
- *     and {@code limits}
+ *     exclusive}; also those that this release keeps and does not act on, such as {@code capacity}
  */
 public record Options(
     Optional<Duration> timeout,

@@ -1,6 +1,7 @@
 package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Isolation;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskError;
@@ -46,6 +47,8 @@ record OptionsChecker(ExpressionChecker expressions, ItemDiagnostics diagnostics
       }
       if (option.key().equals(Options.AT_MOST_ONCE)) {
         checkAtMostOnce(option, options, type);
+      } else if (option.key().equals(Isolation.OPTION) || option.key().equals(Isolation.LIMITS)) {
+        new IsolationChecker(diagnostics).check(option, options, type);
       } else {
         checkEffect(option);
       }

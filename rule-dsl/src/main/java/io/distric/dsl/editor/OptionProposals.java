@@ -40,7 +40,7 @@ final class OptionProposals {
         proposals.function(
             "require", "require(${1:gpu}: \"$2\")", "Only workers with these labels.");
       }
-      case "exclusive", "optional", "at_most_once" ->
+      case "exclusive", "optional", "at_most_once", "network", "processes" ->
           proposals.words(Vocabulary.CONSTANTS, Kind.CONSTANT, 0);
       default -> {
         return false;
@@ -64,6 +64,8 @@ final class OptionProposals {
       case "retry" -> "{ attempts: ${1:3}, backoff: exponential(${2:1s}, ${3:1m}) }";
       case "roles" -> "[\"${1:finance}\"]";
       case "payload" -> "{ ${1:ok}: \"${2:boolean}\" }";
+      case "isolation" -> "\"${1:process}\"";
+      case "limits" -> "{ memory: ${1:64Mi}, cpu: ${2:500ms} }";
       case "jitter" -> "${1:20%}";
       case "backoff" -> "exponential(${1:1s}, ${2:1m})";
       default -> "";

@@ -23,7 +23,7 @@ public final class Vocabulary {
   public record Word(String text, String doc) {}
 
   /** Options that nodes do not support yet. Editors do not propose them. */
-  private static final Set<String> UNSUPPORTED = Set.of("isolation", "limits", "capacity");
+  private static final Set<String> UNSUPPORTED = Set.of("capacity");
 
   static final List<Word> DECLARATIONS = clauses(Clause.Parent.FILE);
   static final List<Word> RULE = clauses(Clause.Parent.RULE, Clause.Parent.RUN);
@@ -82,8 +82,14 @@ public final class Vocabulary {
           new Word(
               "idempotency_key",
               "Value by which other systems recognize repeated requests, such as `input.order`."),
-          new Word("isolation", "Has no effect in this release."),
-          new Word("limits", "Has no effect in this release."),
+          new Word(
+              "isolation",
+              "`\"process\"` or `\"wasm\"`: a plugin runs in a process of its own. `\"jvm\"`: it"
+                  + " can run in that of the worker."),
+          new Word(
+              "limits",
+              "Runs a plugin in a process with limits: `{ memory: 64Mi, cpu: 500ms, network: false"
+                  + " }`."),
           new Word(
               "locality", "Labels of workers: `require(gpu: \"yes\")`, `prefer(zone: \"eu-1a\")`."),
           new Word("capacity", "Has no effect in this release."),
@@ -147,8 +153,10 @@ public final class Vocabulary {
 
   static final List<Word> LIMITS =
       List.of(
-          new Word("memory", "Has no effect in this release."),
-          new Word("cpu", "Has no effect in this release."));
+          new Word("memory", "Memory that the task can use: `64Mi`."),
+          new Word("cpu", "Processor time of an attempt: `500ms`."),
+          new Word("network", "`false`: the task cannot open network connections."),
+          new Word("processes", "`false`: the task cannot start other programs."));
 
   private static final Set<String> OPERATORS =
       Set.of(

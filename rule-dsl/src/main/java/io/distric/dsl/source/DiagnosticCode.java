@@ -148,6 +148,7 @@ public enum DiagnosticCode {
   BAD_ENDPOINT("R510", "a setting of an endpoint is invalid"),
   UNKNOWN_ENDPOINT("R511", "the name of an endpoint cannot be used here"),
   ENDPOINT_UNTESTED("R512", "no rule asks whether a message is from this endpoint"),
+  ISOLATION_UNAVAILABLE("R513", "no worker can isolate this task"),
 
   // Only the first release reports these. Programs that were written for it can name them.
   FOREACH_NOT_RUN("R601", "the first release does not run foreach"),

@@ -55,6 +55,19 @@ public final class TaskDescriptions {
     return task != null && task.origin() == TaskDescription.Origin.COORDINATOR;
   }
 
+  /** Returns whether a type is built in, and no plugin can have its name. */
+  public static boolean isReserved(String type) {
+    return of(type).filter(it -> it.origin() == RESERVED).isPresent();
+  }
+
+  /** Returns whether each node has a task of this type, without a plugin or package. */
+  public static boolean isBuiltIn(String type) {
+    return of(type)
+        .map(TaskDescription::origin)
+        .filter(it -> it != TaskDescription.Origin.PACKAGE && it != TaskDescription.Origin.PLUGIN)
+        .isPresent();
+  }
+
   private static List<TaskDescription> core() {
     return List.of(
         TaskDescription.of(

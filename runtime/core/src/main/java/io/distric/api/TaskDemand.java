@@ -15,21 +15,25 @@ import org.jspecify.annotations.Nullable;
  * @param affinity whether the task has an affinity, so that it should run on the same worker as
  *     other tasks with this affinity
  * @param needs what the worker must support for the type
+ * @param isolated whether the task should run on a worker that can isolate it
  */
 public record TaskDemand(
     String type,
     @Nullable Locality locality,
     String failedOn,
     boolean affinity,
-    List<WorkerFeature> needs) {
+    List<WorkerFeature> needs,
+    boolean isolated) {
+
+  private static final String ISOLATED = " isolated";
 
   public TaskDemand {
     needs = List.copyOf(needs);
   }
 
-  /** Creates the demand of a task without secrets and connection. */
+  /** Creates the demand of a task without secrets, connection and isolation. */
   public TaskDemand(String type, @Nullable Locality locality, String failedOn, boolean affinity) {
-    this(type, locality, failedOn, affinity, List.of());
+    this(type, locality, failedOn, affinity, List.of(), false);
   }
 
   /** Creates the demand of a task that has not failed. */
@@ -39,7 +43,7 @@ public record TaskDemand(
 
   /** Returns whether every worker that runs the type will do. */
   public boolean isPlain() {
-    return locality == null && failedOn.isEmpty() && !affinity && needs.isEmpty();
+    return locality == null && failedOn.isEmpty() && !affinity && needs.isEmpty() && !isolated;
   }
 
   /**
@@ -48,7 +52,8 @@ public record TaskDemand(
    * change.
    */
   public String key() {
-    String labels = locality == null ? type : type + ' ' + locality;
+    String first = isolated ? type + ISOLATED : type;
+    String labels = locality == null ? first : first + ' ' + locality;
     String key = affinity ? labels + " by affinity" : labels;
     key = needs.isEmpty() ? key : key + " with " + needsText();
     return failedOn.isEmpty() ? key : key + " not on " + failedOn;
@@ -63,6 +68,11 @@ public record TaskDemand(
   public static String typeOf(String key) {
     int end = key.indexOf(' ');
     return end < 0 ? key : key.substring(0, end);
+  }
+
+  /** Returns whether a {@link #key} belongs to isolated tasks. */
+  public static boolean isIsolated(String key) {
+    return key.startsWith(ISOLATED, key.indexOf(' '));
   }
 
   /** Returns whether the task can run on a worker with these labels. */

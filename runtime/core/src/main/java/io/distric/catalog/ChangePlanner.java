@@ -4,6 +4,7 @@ import io.distric.access.Approvals;
 import io.distric.access.Proposal;
 import io.distric.api.ProblemCode;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Span;
@@ -366,6 +367,10 @@ final class ChangePlanner {
             (key, declaration) -> {
               if (declaration instanceof Declaration.OfItem(Workflow workflow)) {
                 checkTasks(key, workflow);
+                diagnostics.addAll(new IsolationSupport(types, declared.file(key)).check(workflow));
+              } else if (declaration instanceof Declaration.OfItem(Rule rule)) {
+                diagnostics.addAll(
+                    new IsolationSupport(types, declared.file(key)).check(rule, model));
               }
             });
     RefusedException.ifErrors(diagnostics);

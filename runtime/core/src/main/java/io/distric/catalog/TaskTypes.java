@@ -14,4 +14,9 @@ public interface TaskTypes {
   default boolean isOffered(String type) {
     return false;
   }
+
+  /** Returns whether connected workers offer a user's type, but none can isolate its tasks. */
+  default boolean lacksIsolation(String type) {
+    return false;
+  }
 }

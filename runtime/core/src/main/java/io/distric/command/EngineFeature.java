@@ -180,6 +180,9 @@ public enum EngineFeature {
   /** The catalog can have connections, and HTTP tasks can use them. */
   CONNECTIONS(6),
 
+  /** Isolated tasks wait in queues of their own, for workers that can isolate them. */
+  TASK_ISOLATION(6),
+
   /** The catalog can have endpoints. */
   ENDPOINTS(6),
 

@@ -15,10 +15,13 @@ import java.util.Map;
  *     built-in tasks
  * @param isolatedJars whether plugins in JAR files run in processes of their own, as those in
  *     shared libraries do
- * @param isolatedTasks maximum number of tasks of each isolated type that run at the same time.
+ * @param isolatedTasks maximum number of isolated tasks of each type that run at the same time.
  *     Each runs in a process of its own
  * @param isolatedBytesMax maximum memory of the process of an isolated task. The JVM in it needs
  *     about 64 MiB
+ * @param isolationRequired whether a task fails with {@code isolation_unavailable} if this worker
+ *     cannot provide its options {@code isolation} and {@code limits}. If false, it runs without
+ *     them, and the log has a warning
  * @param timeout time limit of a task attempt if the workflow does not set one
  * @param heartbeat interval at which a worker sends heartbeats. If five are missing and gossip
  *     declares the worker failed, its tasks start again on other workers
@@ -34,6 +37,7 @@ public record ExecuteConfig(
     @Default("false") boolean isolatedJars,
     @Default("4") int isolatedTasks,
     @Default("256Mi") long isolatedBytesMax,
+    @Default("false") boolean isolationRequired,
     @Default("5m") Duration timeout,
     @Default("1s") Duration heartbeat,
     @Default("1Mi") int resultBytesMax,

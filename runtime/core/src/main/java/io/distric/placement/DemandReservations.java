@@ -120,7 +120,7 @@ final class DemandReservations {
     List<WorkerLoad> loads = new ArrayList<>();
     List<String> types = List.of(demand.key());
     for (WorkerSession session : candidates(demand)) {
-      int free = Math.min(session.capacity, session.room(demand.type()));
+      int free = Math.min(session.capacity, session.room(demand));
       loads.add(new WorkerLoad(session.load(free), session.session, types));
     }
     return loads;
@@ -132,8 +132,7 @@ final class DemandReservations {
    * for a second.
    */
   private List<WorkerSession> candidates(TaskDemand demand) {
-    List<WorkerSession> able =
-        sessions.values().stream().filter(session -> session.meets(demand)).toList();
+    List<WorkerSession> able = able(demand);
     List<WorkerSession> others =
         able.stream()
             .filter(session -> !session.worker.equals(demand.failedOn()))
@@ -148,8 +147,23 @@ final class DemandReservations {
     return preferred.isEmpty() ? free : preferred;
   }
 
+  /**
+   * Returns the workers that meet a demand. An isolated task waits for busy workers that can
+   * isolate it, because its protection must not depend on the load.
+   */
+  private List<WorkerSession> able(TaskDemand demand) {
+    List<WorkerSession> able =
+        sessions.values().stream().filter(session -> session.meets(demand)).toList();
+    if (!demand.isolated()) {
+      return able;
+    }
+    List<WorkerSession> isolating =
+        able.stream().filter(session -> session.type(demand.type()).isolates).toList();
+    return isolating.isEmpty() ? able : isolating;
+  }
+
   private static List<WorkerSession> free(List<WorkerSession> workers, TaskDemand demand) {
-    return workers.stream().filter(session -> session.room(demand.type()) > 0).toList();
+    return workers.stream().filter(session -> session.room(demand) > 0).toList();
   }
 
   private boolean othersAreBusy(TaskDemand demand) {

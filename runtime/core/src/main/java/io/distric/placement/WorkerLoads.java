@@ -44,7 +44,7 @@ public final class WorkerLoads {
     this.special = new DemandReservations(sessions, placement);
   }
 
-  private record Running(int attempt, String session, String type) {}
+  private record Running(int attempt, String session, String type, boolean isolated) {}
 
   /**
    * Updates the slots of a session.
@@ -72,6 +72,10 @@ public final class WorkerLoads {
         hidden.update(slots.type(), sessions.values());
       }
       boolean full = known.room(type) == 0;
+      // A refusal lowers the capacity until this heartbeat.
+      more |= slots.isolatedCapacity() > type.isolatedCapacity;
+      type.isolatedCapacity = slots.isolatedCapacity();
+      type.isolates = slots.isolatedCapacity() > 0;
       type.capacity = slots.capacity();
       type.features = slots.features();
       type.strays = Math.max(0, slots.running() - type.running);
@@ -234,12 +238,18 @@ public final class WorkerLoads {
 
   /** An attempt was started at a session. It replaces an earlier attempt of the task. */
   public void started(UUID task, int attempt, String session, String type) {
+    started(task, attempt, session, type, false);
+  }
+
+  /** Registers an attempt like the other method. An isolated one also takes a slot for those. */
+  public void started(UUID task, int attempt, String session, String type, boolean isolated) {
     if (!sessions.containsKey(session)) {
       return;
     }
     cancelled(task);
-    running.put(task, new Running(attempt, session, type));
-    add(session, type, 1);
+    Running started = new Running(attempt, session, type, isolated);
+    running.put(task, started);
+    add(started, 1);
   }
 
   /**
@@ -279,7 +289,9 @@ public final class WorkerLoads {
       cancelled(task);
       WorkerSession session = sessions.get(known.session);
       WorkerSession.Type type = session == null ? null : session.types.get(known.type);
-      if (type != null) {
+      if (type != null && known.isolated && type.isolates) {
+        type.isolatedCapacity = Math.min(type.isolatedCapacity, type.isolatedRunning);
+      } else if (type != null) {
         type.capacity = Math.min(type.capacity, type.strays + type.running);
       }
     }
@@ -291,14 +303,16 @@ public final class WorkerLoads {
     if (known == null) {
       return null;
     }
-    add(known.session, known.type, -1);
+    add(known, -1);
     return known.session;
   }
 
-  private void add(String name, String type, int attempts) {
-    WorkerSession session = sessions.get(name);
+  private void add(Running attempt, int attempts) {
+    WorkerSession session = sessions.get(attempt.session);
     if (session != null) {
-      session.type(type).running += attempts;
+      WorkerSession.Type type = session.type(attempt.type);
+      type.running += attempts;
+      type.isolatedRunning += attempt.isolated ? attempts : 0;
     }
   }
 }

@@ -45,6 +45,15 @@ final class WorkerSession {
     /** Slots that log entries have reserved for this type, alone or with other types. */
     int reserved;
 
+    /** The part of the capacity, running attempts and reserved slots that is for isolated tasks. */
+    int isolatedCapacity;
+
+    int isolatedRunning;
+    int isolatedReserved;
+
+    /** Whether the worker can isolate tasks of this type. */
+    boolean isolates;
+
     /** Attempts that the engine has given up, but that still run on the worker. */
     int strays;
 
@@ -95,6 +104,9 @@ final class WorkerSession {
       // After a key with labels, the list can contain the same type without them. It counts once.
       if (type != null && !name.equals(first)) {
         type.reserved = Math.max(0, type.reserved + slots);
+        if (TaskDemand.isIsolated(key)) {
+          type.isolatedReserved = Math.max(0, type.isolatedReserved + slots);
+        }
       }
       first = first.isEmpty() ? name : first;
     }
@@ -140,6 +152,16 @@ final class WorkerSession {
   /** Returns the number of attempts of a type that could start. */
   int room(String type) {
     return room(types.get(type));
+  }
+
+  /** Returns the number of attempts with a demand that could start. */
+  int room(TaskDemand demand) {
+    Type type = types.get(demand.type());
+    if (type == null || !demand.isolated() || !type.isolates) {
+      return room(type);
+    }
+    int free = type.isolatedCapacity - type.isolatedRunning - type.isolatedReserved;
+    return Math.clamp(free, 0, room(type));
   }
 
   /** Returns the types of which a number of attempts could start. */

@@ -1,6 +1,7 @@
 package io.distric.protocol;
 
 import io.distric.command.TraceContext;
+import io.distric.dsl.ast.Isolation;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param trace refers to the span of the workflow instance, or to that of the client if the
  *     instance is not traced; see {@link TraceContext}. Null if there is neither
  * @param references secrets and connection, which the worker resolves
+ * @param isolation the process in which the task has to run; null: that of the worker will do
  */
 public record Assignment(
     int partition,
@@ -38,9 +40,10 @@ public record Assignment(
     boolean exclusive,
     boolean atMostOnce,
     @Nullable String trace,
-    TaskReferences references) {
+    TaskReferences references,
+    @Nullable Isolation isolation) {
 
-  /** Creates the assignment of a task without secrets and connection. */
+  /** Creates the assignment of a task without secrets, connection and isolation. */
   public Assignment(
       int partition,
       UUID task,
@@ -71,7 +74,8 @@ public record Assignment(
         exclusive,
         atMostOnce,
         trace,
-        TaskReferences.NONE);
+        TaskReferences.NONE,
+        null);
   }
 
   /** Returns a copy with another deadline, input and references. */
@@ -91,6 +95,7 @@ public record Assignment(
         exclusive,
         atMostOnce,
         trace,
-        newReferences);
+        newReferences,
+        isolation);
   }
 }

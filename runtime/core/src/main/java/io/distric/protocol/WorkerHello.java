@@ -68,9 +68,16 @@ public record WorkerHello(
    * @param running number of running attempts
    * @param hideable whether the type is built in, and a user's type with its name replaces it
    * @param features what the worker supports for tasks of this type
+   * @param isolatedCapacity how many of the attempts can be isolated; 0: the worker cannot isolate
+   *     them
    */
   public record Slots(
-      String type, int capacity, int running, boolean hideable, List<WorkerFeature> features) {
+      String type,
+      int capacity,
+      int running,
+      boolean hideable,
+      List<WorkerFeature> features,
+      int isolatedCapacity) {
 
     public Slots {
       features = List.copyOf(features);
@@ -78,7 +85,7 @@ public record WorkerHello(
 
     /** Creates the slots of a type without optional features. */
     public Slots(String type, int capacity, int running, boolean hideable) {
-      this(type, capacity, running, hideable, List.of());
+      this(type, capacity, running, hideable, List.of(), 0);
     }
 
     /** Creates the slots of a user's type, or of one with a reserved name. */

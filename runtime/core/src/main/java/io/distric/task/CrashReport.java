@@ -29,15 +29,15 @@ final class CrashReport {
   /** A process that was ended by a signal has this exit code plus the number of the signal. */
   private static final int EXIT_OF_SIGNALS = 128;
 
-  private final long bytesMax;
+  private final ProcessLimits limits;
   private boolean crashed;
   private boolean lacksMemory;
   private String signal = "";
   private String function = "";
 
-  /** Creates an empty report for a process with at most {@code bytesMax} of memory. */
-  CrashReport(long bytesMax) {
-    this.bytesMax = bytesMax;
+  /** Creates an empty report for a process with these limits. */
+  CrashReport(ProcessLimits limits) {
+    this.limits = limits;
   }
 
   /** Reads a line of the output. Returns whether it belongs to the JVM's report of a crash. */
@@ -55,7 +55,7 @@ final class CrashReport {
         function = " in " + detail.group(2);
       } else if (detail.group(3) != null) {
         // Programs in C often crash because they use the null pointer that malloc has returned.
-        lacksMemory = lacksMemory || Long.parseLong(detail.group(3)) << 10 > bytesMax / 2;
+        lacksMemory = lacksMemory || Long.parseLong(detail.group(3)) << 10 > limits.bytesMax() / 2;
       }
     }
     return true;
@@ -63,9 +63,7 @@ final class CrashReport {
 
   /** Returns why the process has ended, as the rest of a sentence that begins with its name. */
   String reason(int exitCode) {
-    String advice =
-        "; if it needs more than %d MiB of memory, raise execute.isolatedBytesMax"
-            .formatted(bytesMax >> 20);
+    String advice = "; " + limits.memoryAdvice();
     if (crashed && signal.isEmpty()) {
       return "ran out of memory" + advice;
     }

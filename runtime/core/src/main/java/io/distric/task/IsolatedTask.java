@@ -1,6 +1,7 @@
 package io.distric.task;
 
 import io.distric.config.ExecuteConfig;
+import io.distric.dsl.ast.Isolation;
 import io.distric.dsl.ast.TaskError;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
@@ -22,11 +23,18 @@ final class IsolatedTask implements TaskPlugin {
   private final String type;
   private final TaskProcesses processes;
   private final ExecuteConfig config;
+  private final Isolation isolation;
 
-  IsolatedTask(String type, TaskProcesses processes, ExecuteConfig config) {
+  IsolatedTask(String type, TaskProcesses processes, ExecuteConfig config, Isolation isolation) {
     this.type = type;
     this.processes = processes;
     this.config = config;
+    this.isolation = isolation;
+  }
+
+  /** Returns the same task type with the limits of a task. */
+  IsolatedTask with(Isolation limits) {
+    return new IsolatedTask(type, processes, config, limits);
   }
 
   int runningMax() {
@@ -43,7 +51,7 @@ final class IsolatedTask implements TaskPlugin {
     long deadline = Instant.now().plus(VALIDATE_MAX).toEpochMilli();
     TaskCall call = TaskCall.of(TaskCall.Kind.VALIDATE, type, deadline, PlainJson.write(constants));
     try {
-      TaskReply reply = processes.call(call, VALIDATE_MAX);
+      TaskReply reply = processes.call(call, VALIDATE_MAX, isolation);
       if (reply == null) {
         return List.of(
             "its function validate did not return within " + VALIDATE_MAX.toSeconds() + " s");
@@ -88,7 +96,8 @@ final class IsolatedTask implements TaskPlugin {
             context.deadline().toEpochMilli(),
             PlainJson.write(context.input()));
     try {
-      TaskReply reply = processes.call(call, Duration.between(Instant.now(), context.deadline()));
+      TaskReply reply =
+          processes.call(call, Duration.between(Instant.now(), context.deadline()), isolation);
       return reply == null
           ? failed(TaskError.TIMEOUT, "exceeded its time limit, and its process was killed")
           : outcome(reply);

@@ -21,8 +21,8 @@ import java.util.zip.ZipFile;
 
 /**
  * Loads task plugins from the JAR files and shared libraries in a folder. Each shared library runs
- * in its own processes. Each JAR file gets its own class loader and, with {@code
- * execute.isolatedJars}, its own processes.
+ * in its own processes. Each JAR file gets its own class loader and, for isolated tasks or with
+ * {@code execute.isolatedJars}, its own processes.
  */
 final class PluginFolder {
 
@@ -75,7 +75,8 @@ final class PluginFolder {
 
   private void isolate(Path file, TaskRegistry registry) {
     try {
-      add(new TaskProcesses(file.toAbsolutePath(), config).load(), file, registry);
+      TaskProcesses processes = new TaskProcesses(file.toAbsolutePath(), config);
+      add(processes.load(), file, processes, registry);
     } catch (IOException e) {
       registry.problem("cannot load task plugin " + file + ": " + e.getMessage());
     } catch (InterruptedException e) {
@@ -83,7 +84,8 @@ final class PluginFolder {
     }
   }
 
-  private static void add(List<? extends TaskPlugin> plugins, Path file, TaskRegistry registry)
+  private static void add(
+      List<? extends TaskPlugin> plugins, Path file, TaskProcesses processes, TaskRegistry registry)
       throws IOException {
     for (TaskPlugin plugin : plugins) {
       boolean packaged =
@@ -91,6 +93,7 @@ final class PluginFolder {
               && file.toString().endsWith(".jar")
               && contains(file, SQL_PACKAGE);
       registry.add(plugin, file.toString(), packaged);
+      registry.allowIsolation(plugin, processes.task(plugin.name()));
     }
   }
 
@@ -114,9 +117,9 @@ final class PluginFolder {
     }
   }
 
-  private static void load(Path jar, TaskRegistry registry) throws IOException {
+  private void load(Path jar, TaskRegistry registry) throws IOException {
     List<TaskPlugin> plugins = services(jar, TaskPlugin.class);
-    add(plugins, jar, registry);
+    add(plugins, jar, new TaskProcesses(jar.toAbsolutePath(), config), registry);
     List<SecretStore> stores = services(jar, SecretStore.class);
     stores.forEach(registry::add);
     if (plugins.isEmpty() && stores.isEmpty() && services(jar, PlacementStrategy.class).isEmpty()) {

@@ -33,10 +33,10 @@ final class ProcessLog {
   /** Number of characters that the current attempt has printed. */
   private final AtomicLong printed = new AtomicLong();
 
-  private ProcessLog(String name, Process process, long bytesMax) {
+  private ProcessLog(String name, Process process, ProcessLimits limits) {
     this.name = name;
     this.process = process;
-    this.report = new CrashReport(bytesMax);
+    this.report = new CrashReport(limits);
     this.thread = Thread.ofPlatform().daemon().name("log of " + name).unstarted(this::read);
   }
 
@@ -44,10 +44,10 @@ final class ProcessLog {
    * Starts to read the standard error of a process.
    *
    * @param name name of the library, for the log
-   * @param bytesMax maximum memory of the process
+   * @param limits those of the process
    */
-  static ProcessLog start(String name, Process process, long bytesMax) {
-    ProcessLog log = new ProcessLog(name, process, bytesMax);
+  static ProcessLog start(String name, Process process, ProcessLimits limits) {
+    ProcessLog log = new ProcessLog(name, process, limits);
     log.thread.start();
     return log;
   }

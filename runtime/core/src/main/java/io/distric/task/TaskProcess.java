@@ -1,9 +1,9 @@
 package io.distric.task;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import io.distric.config.ExecuteConfig;
 import io.distric.task.api.TaskPlugin;
 import io.distric.task.host.Sandbox;
+import io.distric.task.host.SystemCallFilter;
 import io.distric.task.host.TaskCall;
 import io.distric.task.host.TaskHost;
 import io.distric.task.host.TaskReply;
@@ -41,7 +41,8 @@ final class TaskProcess {
   /** A task gets this time to end after a request to stop. */
   private static final Duration STOP_MAX = Duration.ofSeconds(1);
 
-  private static final int HEAP_OF_LIBRARIES = 32 << 20;
+  /** How often the processor time of an attempt with such a limit is checked. */
+  private static final Duration CPU_CHECK = Duration.ofMillis(20);
 
   /** Options for a quick start, little memory, and crash reports for {@link ProcessLog}. */
   private static final List<String> JVM =
@@ -60,6 +61,7 @@ final class TaskProcess {
           "--enable-native-access=ALL-UNNAMED");
 
   private final Process process;
+  private final ProcessLimits limits;
   private final ProcessLog log;
   private final DataOutputStream requests;
   private final int outputBytesMax;
@@ -73,7 +75,8 @@ final class TaskProcess {
 
   private final AtomicLong calls = new AtomicLong();
 
-  private TaskProcess(Process process, ProcessLog log, int outputBytesMax) {
+  private TaskProcess(Process process, ProcessLimits limits, ProcessLog log, int outputBytesMax) {
+    this.limits = limits;
     this.process = process;
     this.log = log;
     this.requests = new DataOutputStream(new BufferedOutputStream(process.getOutputStream()));
@@ -84,9 +87,9 @@ final class TaskProcess {
    * Starts a process. It then loads the file, and {@link #awaitTypes} returns the result.
    *
    * @param file absolute path of a shared library or JAR file
-   * @param config has the limits
+   * @param outputBytesMax maximum size of a result
    */
-  static TaskProcess start(Path file, ExecuteConfig config) throws IOException {
+  static TaskProcess start(Path file, ProcessLimits limits, int outputBytesMax) throws IOException {
     boolean jar = file.toString().endsWith(".jar");
     List<String> classes =
         jar ? classes(JarHost.class, TaskPlugin.class, JsonFactory.class) : classes(TaskHost.class);
@@ -95,19 +98,20 @@ final class TaskProcess {
     List<String> java = new ArrayList<>();
     java.add(home.resolve("bin/java").toString());
     java.addAll(JVM);
-    // Plugins in Java use the heap, and others the memory beside it.
-    java.add("-Xmx" + (jar ? config.isolatedBytesMax() / 2 : HEAP_OF_LIBRARIES));
+    java.add("-Xmx" + limits.heapBytes());
+    java.add("-D" + SystemCallFilter.DENY_NETWORK + '=' + limits.denyNetwork());
+    java.add("-D" + SystemCallFilter.DENY_PROCESSES + '=' + limits.denyProcesses());
     java.addAll(List.of("-cp", String.join(File.pathSeparator, classes)));
 
     // The process first runs Sandbox, which sets limits and then replaces itself by the second JVM.
     List<String> command = new ArrayList<>(java);
-    command.addAll(List.of(Sandbox.class.getName(), Long.toString(config.isolatedBytesMax())));
+    command.addAll(List.of(Sandbox.class.getName(), Long.toString(limits.bytesMax())));
     command.addAll(List.of(home.toString(), folder.toString()));
     command.addAll(classes);
     command.add(Sandbox.COMMAND);
     command.addAll(java);
     command.addAll(List.of((jar ? JarHost.class : TaskHost.class).getName(), file.toString()));
-    command.add(Integer.toString(config.resultBytesMax()));
+    command.add(Integer.toString(outputBytesMax));
 
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder);
     // The environment of a node can contain keys.
@@ -115,8 +119,8 @@ final class TaskProcess {
     builder.environment().put("LC_ALL", "C.UTF-8");
     Process process = builder.start();
     String name = String.valueOf(file.getFileName());
-    ProcessLog errors = ProcessLog.start(name, process, config.isolatedBytesMax());
-    TaskProcess started = new TaskProcess(process, errors, config.resultBytesMax());
+    ProcessLog errors = ProcessLog.start(name, process, limits);
+    TaskProcess started = new TaskProcess(process, limits, errors, outputBytesMax);
     Thread.ofPlatform().daemon().name("replies of " + name).start(started::read);
     return started;
   }
@@ -190,13 +194,19 @@ final class TaskProcess {
    * Sends a request, and waits for the response. If it does not arrive in time, or the thread is
    * interrupted, the task is asked to stop, and the process is killed a second later.
    *
+   * @param cpuMillis processor time after which the process is killed; 0: no such limit
    * @return the response, or null if it did not arrive in time
    */
-  @Nullable TaskReply call(TaskCall call, Duration timeout) throws InterruptedException {
+  @Nullable TaskReply call(TaskCall call, Duration timeout, long cpuMillis)
+      throws InterruptedException {
     calls.incrementAndGet();
     log.beginAttempt();
     send(call);
-    return await(timeout);
+    return await(timeout, cpuMillis);
+  }
+
+  ProcessLimits limits() {
+    return limits;
   }
 
   /** Number of requests. Any thread. */
@@ -212,10 +222,13 @@ final class TaskProcess {
     }
   }
 
-  private @Nullable TaskReply await(Duration timeout) throws InterruptedException {
+  private @Nullable TaskReply await(Duration timeout, long cpuMillis) throws InterruptedException {
     TaskReply reply = null;
     try {
-      reply = replies.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      reply =
+          cpuMillis > 0
+              ? watch(timeout, cpuMillis)
+              : replies.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
       return reply;
     } finally {
       if (reply == null) {
@@ -223,6 +236,32 @@ final class TaskProcess {
         Thread.ofVirtual().name("end of an isolated task").start(this::killSoon);
       }
     }
+  }
+
+  /**
+   * Waits for the response, and measures the processor time, which Linux limits only in seconds.
+   */
+  private @Nullable TaskReply watch(Duration timeout, long cpuMillis) throws InterruptedException {
+    long begin = System.nanoTime();
+    long usedBefore = cpuMillis();
+    while (timeout.minusNanos(System.nanoTime() - begin).isPositive()) {
+      TaskReply reply = replies.poll(CPU_CHECK.toMillis(), TimeUnit.MILLISECONDS);
+      if (reply != null) {
+        return reply;
+      }
+      if (cpuMillis() - usedBefore > cpuMillis) {
+        kill();
+        return TaskReply.of(
+            TaskReply.Kind.ENDED,
+            "used more than %d ms of processor time; if it needs more, raise limits.cpu of the task"
+                .formatted(cpuMillis));
+      }
+    }
+    return null;
+  }
+
+  private long cpuMillis() {
+    return process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis();
   }
 
   /** Kills the process when the task has ended, but at the latest after {@link #STOP_MAX}. */

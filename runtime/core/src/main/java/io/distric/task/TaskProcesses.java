@@ -1,6 +1,7 @@
 package io.distric.task;
 
 import io.distric.config.ExecuteConfig;
+import io.distric.dsl.ast.Isolation;
 import io.distric.task.host.TaskCall;
 import io.distric.task.host.TaskReply;
 import java.io.IOException;
@@ -13,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The processes that run the tasks of a shared library or JAR file. Each attempt has a process for
- * itself, which later attempts use again. The worker limits how many attempts run at once.
- * Thread-safe.
+ * itself, which later attempts with the same limits use again. The worker limits how many attempts
+ * run at once. Thread-safe.
  */
 final class TaskProcesses {
 
@@ -37,10 +38,19 @@ final class TaskProcesses {
    * @throws IOException if the file cannot be used; the message is for the operator
    */
   List<IsolatedTask> load() throws IOException, InterruptedException {
-    TaskProcess process = start();
+    TaskProcess process = start(limits(Isolation.PROCESS));
     List<String> types = Objects.requireNonNull(process.awaitTypes(TaskProcess.START_MAX));
     idle.push(process);
-    return types.stream().map(type -> new IsolatedTask(type, this, config)).toList();
+    return types.stream().map(this::task).toList();
+  }
+
+  /** Returns a task type of the file, which runs in these processes. */
+  IsolatedTask task(String type) {
+    return new IsolatedTask(type, this, config, Isolation.PROCESS);
+  }
+
+  private ProcessLimits limits(Isolation isolation) {
+    return ProcessLimits.of(isolation, file.toString().endsWith(".jar"), config);
   }
 
   /**
@@ -49,25 +59,36 @@ final class TaskProcesses {
    * @param timeout includes the time in which a new process starts
    * @return the response, or null if it did not arrive in time
    */
-  @Nullable TaskReply call(TaskCall call, Duration timeout)
+  @Nullable TaskReply call(TaskCall call, Duration timeout, Isolation isolation)
       throws IOException, InterruptedException {
     long begin = System.nanoTime();
-    TaskProcess process = idle.poll();
-    while (process != null && !process.isAlive()) {
-      process = idle.poll();
-    }
-    if (process == null) {
-      process = start();
-    }
+    TaskProcess process = take(limits(isolation));
     if (!awaitLoaded(process, timeout)) {
       return null;
     }
-    TaskReply reply = process.call(call, timeout.minusNanos(System.nanoTime() - begin));
+    TaskReply reply =
+        process.call(call, timeout.minusNanos(System.nanoTime() - begin), isolation.cpuMillis());
     // Without a reply, TaskProcess kills the process.
     if (reply != null && reply.kind() != TaskReply.Kind.ENDED) {
       idle.push(process);
     }
     return reply;
+  }
+
+  /** Returns an idle process with these limits, or starts one. */
+  private TaskProcess take(ProcessLimits limits) throws IOException {
+    idle.removeIf(process -> !process.isAlive());
+    for (TaskProcess process : idle) {
+      if (process.limits().equals(limits) && idle.remove(process)) {
+        return process;
+      }
+    }
+    // Otherwise, tasks with many different limits would leave many idle processes.
+    TaskProcess oldest = idle.size() >= config.isolatedTasks() ? idle.pollLast() : null;
+    if (oldest != null) {
+      oldest.kill();
+    }
+    return start(limits);
   }
 
   /**
@@ -88,8 +109,8 @@ final class TaskProcesses {
     }
   }
 
-  private TaskProcess start() throws IOException {
-    TaskProcess process = TaskProcess.start(file, config);
+  private TaskProcess start(ProcessLimits limits) throws IOException {
+    TaskProcess process = TaskProcess.start(file, limits, config.resultBytesMax());
     Thread.ofVirtual().name("idle processes").start(() -> killWhenIdle(process));
     return process;
   }

@@ -4,12 +4,16 @@ import io.distric.api.WorkerFeature;
 import io.distric.config.ExecuteConfig;
 import io.distric.config.NodeConfig;
 import io.distric.config.SecretsConfig;
+import io.distric.dsl.ast.Isolation;
+import io.distric.protocol.Assignment;
 import io.distric.secret.Secrets;
 import io.distric.task.api.SecretStore;
 import io.distric.task.api.TaskPlugin;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
@@ -38,7 +42,14 @@ public final class TaskRegistry {
   private final List<SecretStore> stores = new ArrayList<>();
   private Secrets secrets = Secrets.NONE;
 
-  private TaskRegistry() {}
+  private final TaskIsolation isolation;
+
+  /** The tasks that are part of DistriC. They run no code of users, and need no isolation. */
+  private final Set<TaskPlugin> builtIn = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  private TaskRegistry(boolean isolationRequired) {
+    this.isolation = new TaskIsolation(isolationRequired, TaskIsolation.Support.ofThisSystem());
+  }
 
   /** Loads the task types of a node, with its secrets and the secret stores of plugins. */
   public static TaskRegistry load(NodeConfig config) {
@@ -71,7 +82,7 @@ public final class TaskRegistry {
    * @param more plugins of the application that contains the worker
    */
   public static TaskRegistry load(ExecuteConfig config, List<TaskPlugin> more) {
-    TaskRegistry registry = new TaskRegistry();
+    TaskRegistry registry = new TaskRegistry(config.isolationRequired());
     List<TaskPlugin> builtIn = new ArrayList<>(BuiltInTasks.ALL);
     HttpConnections connections =
         new HttpConnections(
@@ -80,7 +91,7 @@ public final class TaskRegistry {
       HttpTask task = new HttpTask(kind, config.resultBytesMax(), connections);
       builtIn.add(kind.isReserved() ? task : new HttpShortForm(task));
     }
-    builtIn.forEach(plugin -> registry.add(plugin, "DistriC"));
+    builtIn.forEach(registry::addBuiltIn);
     more.forEach(plugin -> registry.add(plugin, "the application"));
     if (!config.pluginsDir().isEmpty()) {
       new PluginFolder(config).load(registry);
@@ -90,8 +101,8 @@ public final class TaskRegistry {
 
   /** Returns a registry with only these task types, which coordinators run themselves. */
   public static TaskRegistry of(List<? extends HideableTask> tasks) {
-    TaskRegistry registry = new TaskRegistry();
-    tasks.forEach(task -> registry.add(task, "DistriC"));
+    TaskRegistry registry = new TaskRegistry(false);
+    tasks.forEach(registry::addBuiltIn);
     return registry;
   }
 
@@ -99,7 +110,7 @@ public final class TaskRegistry {
   public void addSenders(List<SendingTask> tasks) {
     for (SendingTask task : tasks) {
       senders.add(task);
-      add(task, "DistriC");
+      addBuiltIn(task);
     }
   }
 
@@ -116,6 +127,20 @@ public final class TaskRegistry {
   /** Returns the plugin of a task type, or null. */
   public @Nullable TaskPlugin find(String type) {
     return plugins.get(type);
+  }
+
+  /** Returns the plugin that runs an attempt with the isolation that it asks for, or null. */
+  @Nullable TaskPlugin find(Assignment assignment) {
+    TaskPlugin plugin = plugins.get(assignment.type());
+    Isolation wanted = assignment.isolation();
+    return plugin == null || wanted == null || builtIn.contains(plugin)
+        ? plugin
+        : isolation.apply(plugin, wanted);
+  }
+
+  /** Returns how many isolated tasks of a type can run at once; 0 if it cannot be isolated. */
+  public int isolatedMax(String type) {
+    return isolation.runningMax(type);
   }
 
   /** Returns the kind of thread on which a task type runs. */
@@ -162,6 +187,19 @@ public final class TaskRegistry {
   /** Returns the errors while loading plugins, one sentence each. */
   public List<String> problems() {
     return List.copyOf(problems);
+  }
+
+  private void addBuiltIn(TaskPlugin plugin) {
+    builtIn.add(plugin);
+    add(plugin, "DistriC");
+  }
+
+  /** Registers the isolated form of a plugin, unless another plugin has its name. */
+  @SuppressWarnings("ReferenceEquality") // a plugin of another file can be equal
+  void allowIsolation(TaskPlugin plugin, IsolatedTask isolated) {
+    if (plugins.get(isolated.name()) == plugin) {
+      isolation.add(isolated);
+    }
   }
 
   void add(TaskPlugin plugin, String origin) {

@@ -119,7 +119,7 @@ public final class TaskRunner {
 
   private Command execute(
       Assignment assignment, Span span, boolean event, HttpAccess access, AttemptLog log) {
-    TaskPlugin plugin = registry.find(assignment.type());
+    TaskPlugin plugin = registry.find(assignment);
     if (plugin == null) {
       return failure(
           assignment, "unknown_type", "this worker has no task '" + assignment.type() + "'");

@@ -198,8 +198,9 @@ final class EngineState {
       return new TaskDemand(type(instance, ordinal), null);
     }
     TaskDemand demand = demand(instance, ordinal, task, has(EngineFeature.TASK_AFFINITY));
-    // Older releases accept a parameter named connection, and give the task to any worker.
-    return has(EngineFeature.CONNECTIONS) || demand.needs().isEmpty()
+    // Older releases accept a parameter named connection and the option isolation, and give the
+    // task to any worker.
+    return has(EngineFeature.CONNECTIONS) && has(EngineFeature.TASK_ISOLATION)
         ? demand
         : new TaskDemand(demand.type(), demand.locality(), demand.failedOn(), demand.affinity());
   }
@@ -214,7 +215,8 @@ final class EngineState {
         instance.policy(ordinal).locality(),
         last == null ? "" : last.worker(),
         withAffinity && (instance.affinity != null || work.affinity() != null),
-        work.references().needs());
+        work.references().needs(),
+        instance.policy(ordinal).isolation() != null);
   }
 
   private static WorkerRef worker(TaskState task) {

@@ -56,7 +56,8 @@ final class StartTaskProcessor {
         Attempts.startsOnce(instance, ordinal),
         TraceContext.ofTasks(
             instance.header.trace(), instance.header.fields.text(TaggedFields.Field.CLIENT_TRACE)),
-        work.references().of(work.type(), input, scope, instance.context));
+        work.references().of(work.type(), input, scope, instance.context),
+        instance.header.policy(ordinal).isolation());
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.distric.workflow;
 
 import io.distric.command.EngineFeature;
+import io.distric.dsl.ast.Isolation;
 import io.distric.dsl.ast.Locality;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.TaskError;
@@ -18,13 +19,15 @@ import org.jspecify.annotations.Nullable;
  * @param priority priority in the ready queue, 0 to 9; a higher one starts first
  * @param locality labels of the workers, from engine level 4 on; null: any worker
  * @param exclusive whether two attempts must never run at the same time, from engine level 5 on
+ * @param isolation the process in which the task has to run; null: that of the worker will do
  */
 record TaskPolicy(
     long timeoutMillis,
     Options.Retry retry,
     int priority,
     @Nullable Locality locality,
-    boolean exclusive) {
+    boolean exclusive,
+    @Nullable Isolation isolation) {
 
   static final int PRIORITIES = 10;
 
@@ -33,7 +36,12 @@ record TaskPolicy(
   private static final Options.Retry ONCE =
       new Options.Retry(1, new Options.Backoff(Duration.ZERO, Duration.ZERO, 100), 0, List.of());
 
-  static TaskPolicy of(Options own, Options run, Options defaults) {
+  /**
+   * Combines the options of a step.
+   *
+   * @param isolable whether the step is a task that a plugin can run
+   */
+  static TaskPolicy of(Options own, Options run, Options defaults, boolean isolable) {
     long timeout =
         first(own.timeout(), run.timeout(), defaults.timeout()).map(TaskPolicy::millis).orElse(0L);
     Options.Retry retry = first(own.retry(), run.retry(), defaults.retry()).orElse(ONCE);
@@ -44,7 +52,8 @@ record TaskPolicy(
         retry,
         Math.clamp(priority, 0, PRIORITIES - 1),
         locality.orElse(null),
-        first(own.exclusive(), run.exclusive(), defaults.exclusive()).orElse(false));
+        first(own.exclusive(), run.exclusive(), defaults.exclusive()).orElse(false),
+        isolable ? Isolation.of(List.of(own, run, defaults)).orElse(null) : null);
   }
 
   /** Returns the time limit of the whole instance, or {@link Long#MAX_VALUE}. */

@@ -6,6 +6,7 @@ import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.source.Span;
+import io.distric.dsl.task.TaskDescriptions;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -194,9 +195,11 @@ final class WorkflowPlan {
     for (int i = 0; i < nodes.length; i++) {
       policies[i] =
           switch (nodes[i].work()) {
-            case PlanNode.RunTask task -> TaskPolicy.of(task.options(), options, defaults);
+            case PlanNode.RunTask task ->
+                TaskPolicy.of(
+                    task.options(), options, defaults, !TaskDescriptions.isReserved(task.type()));
             case PlanNode.Choose _, PlanNode.Wait _, PlanNode.Fail _, PlanNode.RunNested _ ->
-                TaskPolicy.of(Options.NONE, options, defaults);
+                TaskPolicy.of(Options.NONE, options, defaults, false);
           };
     }
     return new Resolved(options, policies);

@@ -129,7 +129,7 @@ final class AttemptTest {
   void shouldDeriveTheDelayFromTheSeed() {
     // given
     Options retry = task("a").retry(9, 1000, 200).options();
-    TaskPolicy policy = TaskPolicy.of(Options.NONE, Options.NONE, retry);
+    TaskPolicy policy = TaskPolicy.of(Options.NONE, Options.NONE, retry, true);
 
     // when, then
     for (long entropy = 0; entropy < 1000; entropy++) {
@@ -162,7 +162,7 @@ final class AttemptTest {
             List.of());
 
     // when
-    TaskPolicy policy = TaskPolicy.of(endless, Options.NONE, Options.NONE);
+    TaskPolicy policy = TaskPolicy.of(endless, Options.NONE, Options.NONE, true);
 
     // then
     assertTrue(EngineRig.START + policy.timeoutMillis() > 0);

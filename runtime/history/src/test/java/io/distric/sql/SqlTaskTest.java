@@ -416,7 +416,8 @@ final class SqlTaskTest {
         false,
         false,
         null,
-        new TaskReferences(List.of(text), null));
+        new TaskReferences(List.of(text), null),
+        null);
   }
 
   private static void assertMessage(String part, Path file) {

@@ -276,7 +276,12 @@ final class Workers {
    * @return event-bus address of the worker; null if the session has ended
    */
   @Nullable String started(Assignment assignment) {
-    loads.started(assignment.task(), assignment.attempt(), assignment.session(), assignment.type());
+    loads.started(
+        assignment.task(),
+        assignment.attempt(),
+        assignment.session(),
+        assignment.type(),
+        assignment.isolation() != null);
     return address(assignment.session());
   }
 

@@ -181,7 +181,8 @@ public final class ExecuteVerticle extends VerticleBase {
                             slots(type),
                             attempts.size(type),
                             registry.isHideable(type),
-                            registry.features(type)))
+                            registry.features(type),
+                            registry.isolatedMax(type)))
                 .toList(),
             capacity(),
             instances,
@@ -282,7 +283,7 @@ public final class ExecuteVerticle extends VerticleBase {
     if (attempts.contains(assignment) || ended.contains(assignment.task(), assignment.attempt())) {
       return;
     }
-    if (attempts.size(assignment.type()) >= slots(assignment.type())) {
+    if (!hasSlot(assignment)) {
       release(
           assignment,
           draining ? "the worker stops" : "no free slot for '" + assignment.type() + "'");
@@ -303,6 +304,13 @@ public final class ExecuteVerticle extends VerticleBase {
     if (thread != TaskThread.PLATFORM || !start(attempt, Thread.ofPlatform().daemon())) {
       start(attempt, Thread.ofVirtual());
     }
+  }
+
+  private boolean hasSlot(Assignment assignment) {
+    String type = assignment.type();
+    int processes = assignment.isolation() == null ? 0 : registry.isolatedMax(type);
+    return attempts.size(type) < slots(type)
+        && (processes == 0 || attempts.isolated(type) < processes);
   }
 
   /** Starts an attempt on a new thread. Returns false if the system does not allow more threads. */

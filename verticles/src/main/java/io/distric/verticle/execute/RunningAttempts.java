@@ -39,6 +39,7 @@ final class RunningAttempts {
           });
 
   private final Map<String, Integer> byType = new HashMap<>();
+  private final Map<String, Integer> isolatedByType = new HashMap<>();
   private final AtomicInteger stuck = new AtomicInteger();
 
   /** An attempt that starts when the object is created. */
@@ -94,6 +95,11 @@ final class RunningAttempts {
     return byType.getOrDefault(type, 0);
   }
 
+  /** Number of running attempts of a task type that ask for isolation. */
+  int isolated(String type) {
+    return isolatedByType.getOrDefault(type, 0);
+  }
+
   /** Number of attempts that ignore interrupts after their time limit. Any thread. */
   int stuck() {
     return stuck.get();
@@ -112,7 +118,7 @@ final class RunningAttempts {
       older.interrupt();
       uncount(older);
     }
-    byType.merge(attempt.assignment.type(), 1, Integer::sum);
+    count(attempt.assignment, 1);
     byDeadline.add(attempt);
   }
 
@@ -127,9 +133,16 @@ final class RunningAttempts {
 
   private void uncount(Attempt attempt) {
     byDeadline.remove(attempt);
-    byType.merge(attempt.assignment.type(), -1, Integer::sum);
+    count(attempt.assignment, -1);
     if (attempt.stuck) {
       stuck.decrementAndGet();
+    }
+  }
+
+  private void count(Assignment assignment, int change) {
+    byType.merge(assignment.type(), change, Integer::sum);
+    if (assignment.isolation() != null) {
+      isolatedByType.merge(assignment.type(), change, Integer::sum);
     }
   }
 

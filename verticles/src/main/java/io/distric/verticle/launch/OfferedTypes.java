@@ -5,6 +5,7 @@ import io.distric.protocol.WorkerHello;
 import io.distric.task.TaskRegistry;
 import io.distric.task.api.TaskPlugin;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -52,5 +53,16 @@ final class OfferedTypes implements TaskTypes {
     return workers.values().stream()
         .map(heartbeat -> heartbeat.hello.types())
         .anyMatch(types -> types.isEmpty() || types.contains(type));
+  }
+
+  @Override
+  public boolean lacksIsolation(String type) {
+    removeSilent();
+    List<WorkerHello.Slots> offers =
+        workers.values().stream()
+            .flatMap(heartbeat -> heartbeat.hello.tasks().stream())
+            .filter(slots -> slots.type().equals(type) && !slots.hideable())
+            .toList();
+    return !offers.isEmpty() && offers.stream().allMatch(slots -> slots.isolatedCapacity() == 0);
   }
 }

@@ -56,7 +56,9 @@ final class WorkerMessages {
               .setRunning(slots.running())
               .setHideable(slots.hideable())
               .setSecrets(slots.features().contains(WorkerFeature.SECRETS))
-              .setConnections(slots.features().contains(WorkerFeature.CONNECTIONS)));
+              .setConnections(slots.features().contains(WorkerFeature.CONNECTIONS))
+              .setIsolates(slots.isolatedCapacity() > 0)
+              .setIsolatedSlots(slots.isolatedCapacity()));
     }
     return encoded.build();
   }
@@ -79,7 +81,8 @@ final class WorkerMessages {
               type.getSlots(),
               type.getRunning(),
               type.getHideable(),
-              ReferenceMessages.features(type)));
+              ReferenceMessages.features(type),
+              IsolationMessages.capacity(type)));
     }
     return new WorkerHello(
         hello.getWorker(),
@@ -124,7 +127,8 @@ final class WorkerMessages {
             .setComplete(batch.complete());
     for (Assignment assignment : batch.start()) {
       encoded.addStart(
-          ReferenceMessages.encode(assignment.references())
+          IsolationMessages.add(
+                  assignment.isolation(), ReferenceMessages.encode(assignment.references()))
               .setTask(encode(assignment.task()))
               .setInstance(encode(assignment.instance()))
               .setStep(assignment.step())
@@ -161,7 +165,8 @@ final class WorkerMessages {
               assignment.getExclusive(),
               assignment.getAtMostOnce(),
               TraceContext.of(assignment.getTraceparent(), assignment.getTracestate()),
-              ReferenceMessages.decode(assignment)));
+              ReferenceMessages.decode(assignment),
+              IsolationMessages.decode(assignment)));
     }
     return new AssignmentBatch(
         batch.getPartition(),

@@ -101,6 +101,7 @@ public final class TaskHost {
 
   private HostedTasks load(HostedTasks.Loader loader) throws IOException {
     try {
+      SystemCallFilter.install();
       HostedTasks loaded = loader.load();
       String types = String.join("\n", loaded.types());
       tasks = loaded;
