@@ -214,6 +214,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/instances/{id}/graph": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the steps of an instance with their order */
+        get: operations["getInstanceGraph"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/instances/{id}/cancel": {
         parameters: {
             query?: never;
@@ -376,6 +393,108 @@ export interface paths {
         };
         /** Shows a task */
         get: operations["getTask"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/catalog/items/{kind}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the items of one kind, without their content */
+        get: operations["listItems"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/catalog/items/{kind}/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns an item as JSON and in the rule language */
+        get: operations["getItem"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/catalog/replay": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Says which past decisions some rules would have changed; has no effect */
+        post: operations["replayMessages"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/catalog/assistance": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Completes and describes the word at a place in a text of the rule language */
+        post: operations["assistEditor"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/cluster/activity": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Counts the messages and ended instances of each coordinator */
+        get: operations["getActivity"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/cluster/findings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Finds problems of the cluster, like distric doctor */
+        get: operations["listFindings"];
         put?: never;
         post?: never;
         delete?: never;
@@ -1524,6 +1643,164 @@ export interface components {
             /** @description the latest matches of a shadow rule */
             examples?: components["schemas"]["RuleExample"][];
         };
+        Item: {
+            kind: string;
+            id: string;
+            /** Format: int64 */
+            version: number;
+            origin: string;
+            /** Format: date-time */
+            updated_at: string;
+            /** Format: int64 */
+            catalog_version?: number;
+            /** @description in the rule language; missing in lists, and for items of more than 1 MiB */
+            source?: string;
+            /** @description the same as JSON */
+            content?: unknown;
+        };
+        ItemPage: {
+            items: components["schemas"]["Item"][];
+            next: string | null;
+        };
+        ReplayRequest: {
+            /** @description added to the active catalog; replace items with the same id */
+            rules: string;
+            /** @description distric (the default), yaml or json */
+            format?: string;
+            /** Format: date-time */
+            since: string;
+        };
+        ReplayReport: {
+            /** Format: int64 */
+            messages: number;
+            /** Format: int64 */
+            unreadable: number;
+            /**
+             * Format: int64
+             * @description messages whose decision differs
+             */
+            changed: number;
+            /** @description the same for reply, workflows, signals and events */
+            changes: {
+                [key: string]: number;
+            };
+            rules: {
+                [key: string]: components["schemas"]["ReplayMatches"];
+            };
+            examples: components["schemas"]["ReplayExample"][];
+            notes: string[];
+        };
+        ReplayMatches: {
+            /** Format: int64 */
+            before: number;
+            /** Format: int64 */
+            after: number;
+        };
+        ReplayExample: {
+            /** @description its id */
+            message: string;
+            /** Format: date-time */
+            time: string;
+            changes: string[];
+            before: {
+                [key: string]: unknown;
+            };
+            after: {
+                [key: string]: unknown;
+            };
+        };
+        AssistanceRequest: {
+            text: string;
+            /**
+             * Format: int64
+             * @description place of the cursor, in UTF-16 units
+             */
+            offset: number;
+        };
+        Assistance: {
+            completion: components["schemas"]["Completion"];
+            hover?: components["schemas"]["Hover"];
+        };
+        Completion: {
+            /**
+             * Format: int64
+             * @description offset of the first character
+             */
+            from: number;
+            /**
+             * Format: int64
+             * @description offset after the last character
+             */
+            to: number;
+            proposals: components["schemas"]["CompletionProposal"][];
+        };
+        CompletionProposal: {
+            label: string;
+            kind: string;
+            detail: string;
+            markdown: string;
+            /** @description the text to insert, as a snippet of the Language Server Protocol */
+            snippet: string;
+        };
+        Hover: {
+            /**
+             * Format: int64
+             * @description offset of the first character
+             */
+            from: number;
+            /**
+             * Format: int64
+             * @description offset after the last character
+             */
+            to: number;
+            markdown: string;
+        };
+        Activity: {
+            coordinators: components["schemas"]["CoordinatorActivity"][];
+            missing_coordinators: string[];
+        };
+        CoordinatorActivity: {
+            node_id: string;
+            /**
+             * Format: date-time
+             * @description when the counts were 0
+             */
+            started_at: string;
+            /** Format: date-time */
+            time: string;
+            /** @description answered messages by status */
+            messages: {
+                [key: string]: number;
+            };
+            /** @description instances that ended while this coordinator led their partition, by status */
+            instances: {
+                [key: string]: number;
+            };
+            /**
+             * Format: int64
+             * @description sum of the durations of these instances
+             */
+            instance_millis: number;
+            receipts: components["schemas"]["ReceiptCount"][];
+        };
+        ReceiptCount: {
+            /** Format: int64 */
+            within_micros: number;
+            /**
+             * Format: int64
+             * @description receipts that took at most this time
+             */
+            count: number;
+        };
+        Findings: {
+            findings: components["schemas"]["Finding"][];
+        };
+        Finding: {
+            /** @description problem or hint */
+            kind: string;
+            what: string;
+            advice: string;
+        };
         RuleStatisticsPage: {
             /** @description their matches are not included */
             missing_coordinators: string[];
@@ -1739,6 +2016,50 @@ export interface components {
             /** @description any JSON value */
             result: unknown;
             error: components["schemas"]["Failure"] | null;
+            /** @description last lines that the last attempt has logged; absent if it has logged none, and in lists */
+            log?: components["schemas"]["LogLine"][];
+            /**
+             * Format: int32
+             * @description number of earlier lines that are not kept; present with log
+             */
+            log_dropped?: number;
+            /** @description earlier attempts that have failed; only if the task is read by its id */
+            past_attempts?: components["schemas"]["PastAttempt"][];
+        };
+        /** @description A line that a task has logged. */
+        LogLine: {
+            /**
+             * Format: date-time
+             * @description by the clock of the worker
+             */
+            time: string;
+            /** @enum {string} */
+            level: "debug" | "info" | "warn" | "error";
+            /** @description at most 4 KiB; can contain line breaks and control characters */
+            text: string;
+        };
+        InstanceGraph: {
+            steps: components["schemas"]["GraphStep"][];
+        };
+        GraphStep: {
+            task_definition_id: string;
+            /** @description task type, or switch, foreach, repeat, wait, fail or workflow */
+            task_type: string;
+            /** @enum {string} */
+            part: "main" | "undo" | "on_failure";
+            /** @description steps that must end first */
+            after: string[];
+            /** @description step that undoes this one */
+            undo?: string;
+            /**
+             * Format: int32
+             * @description length of the list of a foreach that is running or has failed
+             */
+            elements?: number;
+            /** Format: int32 */
+            elements_completed?: number;
+            /** @description input of the task in input_of, once it is ready to run; only in open instances and dead letters */
+            input?: unknown;
         };
         AwaitedSignal: {
             /** @description name of the signal */
@@ -1769,6 +2090,13 @@ export interface components {
             /** Format: date-time */
             completed_at: string;
             error: components["schemas"]["Failure"];
+            /** @description last lines that the attempt has logged; absent if it has logged none, and in lists */
+            log?: components["schemas"]["LogLine"][];
+            /**
+             * Format: int32
+             * @description number of earlier lines that are not kept; present with log
+             */
+            log_dropped?: number;
         };
         TaskPage: {
             tasks: components["schemas"]["Task"][];
@@ -2046,6 +2374,10 @@ export interface components {
             comment?: string;
             /** @description items that have changed since, so that the proposal cannot be approved; only in the answer for one open proposal, like the next fields */
             outdated?: string[];
+            /** @description before in the rule language; missing above 1 MiB */
+            before_source?: string;
+            /** @description after in the rule language; missing above 1 MiB */
+            after_source?: string;
             /** @description the changed items as they are in force */
             before?: {
                 [key: string]: unknown;
@@ -3180,6 +3512,35 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    getInstanceGraph: {
+        parameters: {
+            query?: {
+                /** @description id of a task whose input the answer includes */
+                input_of?: string;
+                /** @description position of a receipt or of the answer to a command: the answer includes this change, at any coordinator */
+                position?: components["parameters"]["Position"];
+            };
+            header?: never;
+            path: {
+                /** @description workflow_instance_id */
+                id: components["parameters"]["InstanceId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The steps; none if the node does not have this version of the workflow */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["InstanceGraph"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     cancelInstance: {
         parameters: {
             query?: {
@@ -3478,6 +3839,155 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Task"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listItems: {
+        parameters: {
+            query?: {
+                /** @description maximum number of rows in a page */
+                limit?: components["parameters"]["Limit"];
+                /** @description value of next in the previous page */
+                cursor?: components["parameters"]["Cursor"];
+            };
+            header?: never;
+            path: {
+                /** @description rule, workflow, decision, table, window, schema, constant, list, macro, chain, schedule, endpoint or connection */
+                kind: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The answer */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ItemPage"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getItem: {
+        parameters: {
+            query?: {
+                /** @description default: the active version */
+                catalog_version?: number;
+            };
+            header?: never;
+            path: {
+                /** @description rule, workflow, decision, table, window, schema, constant, list, macro, chain, schedule, endpoint or connection */
+                kind: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The answer */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Item"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    replayMessages: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReplayRequest"];
+            };
+        };
+        responses: {
+            /** @description The answer */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReplayReport"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    assistEditor: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AssistanceRequest"];
+            };
+        };
+        responses: {
+            /** @description The answer */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Assistance"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getActivity: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The answer */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Activity"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listFindings: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The answer */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Findings"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -10,6 +10,7 @@ import io.distric.replica.LogMachine;
 import io.distric.storage.EventJournal;
 import io.distric.workflow.Applied;
 import io.distric.workflow.EngineGauges;
+import io.distric.workflow.GraphStep;
 import io.distric.workflow.InstanceLists;
 import io.distric.workflow.Outcome;
 import io.distric.workflow.PartitionEngine;
@@ -178,6 +179,11 @@ public final class PartitionMachine implements LogMachine {
    */
   synchronized <T> T read(Function<InstanceLists, T> query) {
     return query.apply(listsBeforeReplay == null ? engine.lists() : listsBeforeReplay);
+  }
+
+  /** Returns the steps of an instance. Any thread. */
+  synchronized List<GraphStep> graph(InstanceRecord instance, @Nullable String withInput) {
+    return engine.graph(instance, withInput);
   }
 
   /** Returns the outcome that each move would have. Any thread. */

@@ -10,6 +10,7 @@ import io.distric.storage.HistoryStore.Page;
 import io.distric.workflow.DeadLetter;
 import io.distric.workflow.DeadLetterFilter;
 import io.distric.workflow.DeadLetterGroup;
+import io.distric.workflow.GraphStep;
 import io.distric.workflow.InstanceCounts;
 import io.distric.workflow.InstanceLists;
 import io.distric.workflow.InstanceQueries;
@@ -28,6 +29,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds workflow instances: open ones in the state of each partition, and finished ones in the
@@ -130,6 +132,18 @@ public final class PartitionQueries implements InstanceQueries {
           .forEach((workflow, some) -> counts.merge(workflow, some, InstanceCounts::plus));
     }
     return counts;
+  }
+
+  @Override
+  public List<GraphStep> graph(InstanceRecord instance, @Nullable String withInput) {
+    OptionalInt own = partition(instance.id());
+    List<PartitionMachine> asked =
+        own.isPresent() ? List.of(machines.get(own.getAsInt())) : machines;
+    return asked.stream()
+        .map(machine -> machine.graph(instance, withInput))
+        .filter(steps -> !steps.isEmpty())
+        .findFirst()
+        .orElse(List.of());
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds workflow instances in all partitions of this node, open and finished ones. The methods
@@ -43,6 +44,15 @@ public interface InstanceQueries {
    */
   default SortedMap<String, InstanceCounts> counts() {
     return Collections.emptySortedMap();
+  }
+
+  /**
+   * Returns the steps of an instance; empty if no partition has its definition.
+   *
+   * @param withInput id of the step whose input is wanted, or null
+   */
+  default List<GraphStep> graph(InstanceRecord instance, @Nullable String withInput) {
+    return List.of();
   }
 
   /** Returns the outcome that each move would have in a partition, and changes nothing. */

@@ -136,7 +136,7 @@ final class InstanceRecords {
     return (mayRun || node.part() == PlanNode.Part.MAIN) && !type(node).isEmpty();
   }
 
-  private static String type(PlanNode node) {
+  static String type(PlanNode node) {
     return switch (node.work()) {
       case PlanNode.RunTask work -> work.type();
       case PlanNode.RunNested work -> work.word();

@@ -164,6 +164,13 @@ public final class PartitionEngine {
         state.taskLimits.reasons(state.ready.clients::running, state.now));
   }
 
+  /** Returns the steps of an instance, see {@link InstanceQueries#graph}. */
+  public List<GraphStep> graph(InstanceRecord instance, @Nullable String withInput) {
+    return InstanceGraph.of(instance, state, queryContext())
+        .map(graph -> atLevel(() -> graph.steps(withInput)))
+        .orElse(List.of());
+  }
+
   /** Returns the outcome that each move would have. Does not change the state. */
   public List<Outcome> tryMoves(List<Command.MoveInstance> moves) {
     return atLevel(() -> new Moves(state).tryAll(queryContext(), moves));

@@ -59,8 +59,15 @@ public final class InstanceRoutes implements Routes {
   public void bind(Handlers handlers) {
     handlers.on("listInstances", this::listInstances);
     handlers.on("countInstances", this::count);
+    handlers.on("getInstanceGraph", this::graph);
     handlers.on("listTasks", this::listTasks);
     handlers.on("getTask", this::task);
+  }
+
+  private void graph(Call call) {
+    UUID id = PathIds.parse(call.pathParam("id"));
+    String withInput = call.request().getParam("input_of");
+    reads.json(call, () -> GraphJson.of(queries.graph(instances.find(id), withInput)));
   }
 
   private void count(Call call) {

@@ -34,6 +34,11 @@ final class InstanceApiTest {
       workflows:
         - {id: held, tasks: [{id: go, wait: {signal: go}}], output: {got: {ref: go.result}}}
         - {id: counted, tasks: [{id: go, wait: {signal: go}}, {id: end, task: core.fail, after: [go]}]}
+        - id: drawn
+          tasks:
+            - {id: price, task: core.echo, params: {amount: 7}}
+            - {id: each, foreach: {as: n, in: [1, 2]}, tasks: [{id: count, task: core.noop}]}
+            - {id: pay, task: bank.pay, params: {sum: {ref: price.result.amount}}, after: [each]}
         - id: moved
           tasks:
             - {id: go, wait: {signal: go}}
@@ -66,6 +71,25 @@ final class InstanceApiTest {
   @AfterAll
   static void stop() {
     node.close();
+  }
+
+  @Test
+  void shouldDescribeTheOrderOfStepsAndTheInputOfATask() throws Exception {
+    // given: no worker runs the last task
+    String id = run("drawn", admin);
+    String graph = INSTANCES + id + "/graph?input_of=pay";
+    LocalCluster.await("the input of the task", () -> get(graph, admin).body().contains("input"));
+
+    // when
+    JsonArray open = object(get(graph, admin)).getJsonArray("steps");
+    post(INSTANCES + id + "/cancel", admin, "");
+    JsonArray ended = object(get(graph, admin)).getJsonArray("steps");
+
+    // then
+    assertEquals(JsonArray.of("price", "each"), open.getJsonObject(2).getJsonArray("after"));
+    assertEquals(JsonObject.of("sum", 7), open.getJsonObject(2).getJsonObject("input"));
+    assertEquals(JsonArray.of("price", "each"), ended.getJsonObject(2).getJsonArray("after"));
+    assertEquals(null, ended.getJsonObject(2).getValue("input"));
   }
 
   @Test

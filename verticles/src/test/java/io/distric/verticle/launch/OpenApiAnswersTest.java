@@ -54,6 +54,7 @@ final class OpenApiAnswersTest {
       """
       200 GET /api/v1/instances
       200 GET /api/v1/instances/INSTANCE
+      200 GET /api/v1/instances/INSTANCE/graph
       404 GET /api/v1/instances/00000000-0000-8000-8000-000000000000
       200 POST /api/v1/cluster/release
       200 GET /api/v1/instance-counts

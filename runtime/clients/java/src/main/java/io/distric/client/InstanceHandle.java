@@ -1,9 +1,11 @@
 package io.distric.client;
 
 import io.distric.client.json.Json;
+import io.distric.client.model.GraphStep;
 import io.distric.client.model.Instance;
 import io.distric.client.model.Status;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,12 @@ public final class InstanceHandle {
   /** Reads the instance with its tasks. */
   public Instance get() {
     return call(Request.state("/instances/{}", id));
+  }
+
+  /** Reads the steps with their order; empty if the node does not have the workflow's version. */
+  public List<GraphStep> graph() {
+    return transport.call(
+        Request.state("/instances/{}/graph", id), json -> json.objects("steps", GraphStep::new));
   }
 
   /**

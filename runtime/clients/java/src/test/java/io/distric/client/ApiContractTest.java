@@ -81,6 +81,7 @@ final class ApiContractTest {
         client.instances().count("w"),
         moved,
         instance.signal(new Signal("s", 1, "k")),
+        instance.graph(),
         instance.cancel("r"),
         instance.cancelNow("r"),
         instance.retry(),

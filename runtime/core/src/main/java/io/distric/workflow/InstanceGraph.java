@@ -1,0 +1,109 @@
+package io.distric.workflow;
+
+import io.distric.api.InstanceRecord;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the steps of an instance and their order. Changes nothing. */
+final class InstanceGraph {
+
+  private final WorkflowPlan plan;
+
+  /** Null if the instance has ended and is no dead letter. */
+  private final @Nullable InstanceDraft instance;
+
+  private InstanceGraph(WorkflowPlan plan, @Nullable InstanceDraft instance) {
+    this.plan = plan;
+    this.instance = instance;
+  }
+
+  /** Returns the graph; empty if the state has neither the instance nor its definition. */
+  static Optional<InstanceGraph> of(
+      InstanceRecord record, EngineState state, EntryContext context) {
+    InstanceState open = state.instances.get(record.id());
+    InstanceState kept = open == null ? state.deadLetters.get(record.id()) : open;
+    if (kept != null) {
+      InstanceDraft draft = new InstanceDraft(new Decision(context, state.instances, 0), kept);
+      return Optional.of(new InstanceGraph(draft.plan, draft));
+    }
+    return Optional.ofNullable(state.definitions.get(record.workflow(), record.version()))
+        .map(use -> use.plan)
+        .flatMap(workflow -> planOf(record, workflow))
+        .map(plan -> new InstanceGraph(plan, null));
+  }
+
+  /** Returns the plan of the workflow, or for an element or a round that of its loop's body. */
+  private static Optional<WorkflowPlan> planOf(InstanceRecord record, WorkflowPlan workflow) {
+    InstanceRecord.Parent parent = record.parent();
+    if (parent == null || !parent.part()) {
+      return Optional.of(workflow);
+    }
+    List<String> steps = record.tasks().stream().map(InstanceRecord.TaskRecord::step).toList();
+    return bodies(workflow)
+        .filter(body -> Arrays.stream(body.nodes).anyMatch(node -> steps.contains(node.id())))
+        .findFirst();
+  }
+
+  private static Stream<WorkflowPlan> bodies(WorkflowPlan plan) {
+    return Arrays.stream(plan.nodes)
+        .flatMap(node -> body(node).stream())
+        .flatMap(body -> Stream.concat(Stream.of(body), bodies(body)));
+  }
+
+  private static Optional<WorkflowPlan> body(PlanNode node) {
+    if (node.work() instanceof PlanNode.Foreach loop) {
+      return Optional.of(loop.body());
+    }
+    return node.work() instanceof PlanNode.Repeat loop
+        ? Optional.of(loop.body())
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the steps.
+   *
+   * @param withInput id of the step whose input is wanted, or null
+   */
+  List<GraphStep> steps(@Nullable String withInput) {
+    return Arrays.stream(plan.nodes).map(node -> step(node, node.id().equals(withInput))).toList();
+  }
+
+  private GraphStep step(PlanNode node, boolean withInput) {
+    int undo = node.work() instanceof PlanNode.RunTask task ? task.undo() : -1;
+    return new GraphStep(
+        node.id(),
+        node.work() instanceof PlanNode.Choose ? "switch" : InstanceRecords.type(node),
+        node.part().name().toLowerCase(Locale.ROOT),
+        Arrays.stream(node.before()).mapToObj(before -> plan.node(before).id()).toList(),
+        undo < 0 ? null : plan.node(undo).id(),
+        progress(node),
+        withInput ? input(node) : null);
+  }
+
+  private GraphStep.@Nullable Progress progress(PlanNode node) {
+    TaskState task = instance == null ? null : instance.tasks[node.ordinal()];
+    NestedRuns runs = task == null ? null : task.runs();
+    if (runs == null || !(node.work() instanceof PlanNode.Foreach) || runs.items().size() == 0) {
+      return null;
+    }
+    int[] completed = {0};
+    runs.results().forEach(_ -> completed[0]++);
+    return new GraphStep.Progress(completed[0], runs.items().size());
+  }
+
+  /** Computes the input in the same way as for an assignment. Secrets stay references. */
+  private byte @Nullable [] input(PlanNode node) {
+    TaskState task = instance == null ? null : instance.tasks[node.ordinal()];
+    if (instance == null || task == null || !(node.work() instanceof PlanNode.RunTask work)) {
+      return null;
+    }
+    boolean known =
+        task.stage() == TaskState.Stage.READY
+            || (task.attempt() > 0 && task.stage() != TaskState.Stage.RESET);
+    return known ? UrlTemplate.input(work, instance.context).bind(instance.scope()) : null;
+  }
+}
