@@ -7,7 +7,9 @@
 #ifndef DISTRIC_TASK_H
 #define DISTRIC_TASK_H
 
+#include <stdarg.h>
 #include <stdint.h>
+#include <stdio.h>
 
 #ifdef __cplusplus
 extern "C" {
@@ -17,6 +19,12 @@ extern "C" {
 #define DISTRIC_COMPLETED 0
 #define DISTRIC_FAILED 1   /* another attempt may succeed */
 #define DISTRIC_REJECTED 2 /* another attempt cannot succeed */
+
+/* Levels of log lines. */
+#define DISTRIC_LOG_DEBUG 0
+#define DISTRIC_LOG_INFO 1
+#define DISTRIC_LOG_WARN 2
+#define DISTRIC_LOG_ERROR 3
 
 /* One attempt to run a task. Valid until `execute` returns. */
 typedef struct {
@@ -28,7 +36,24 @@ typedef struct {
     int64_t deadline;            /* end of the time limit, in milliseconds since 1970 */
     int32_t attempt;             /* number of the attempt, starting from 1 */
     volatile int32_t stop;       /* 1 after the time limit or a cancellation: return within a second */
+
+    /* Adds a line to the log of the attempt, which keeps it also after a crash. Any thread can call it. */
+    void (*log)(int32_t level, const char* text);
 } task_context_t;
+
+/* Formats a line like printf, and adds it to the log of the attempt. Does nothing if `ctx->log` is NULL. */
+__attribute__((format(printf, 3, 4))) static inline void distric_log(
+    const task_context_t* ctx, int32_t level, const char* format, ...) {
+    /* Much longer than a line of the log, so that the node can mask a secret at the end of that line. */
+    char text[16384];
+    va_list arguments;
+    va_start(arguments, format);
+    int length = vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    if (length >= 0 && ctx->log != NULL) {
+        ctx->log(level, text);
+    }
+}
 
 typedef struct {
     /* The task type that workflows use, such as "acme.discount". */

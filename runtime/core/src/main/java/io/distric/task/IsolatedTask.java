@@ -1,5 +1,9 @@
 package io.distric.task;
 
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import io.distric.task.api.TaskSignature;
+import io.distric.task.api.TaskLog;
 import io.distric.config.ExecuteConfig;
 import io.distric.dsl.ast.Isolation;
 import io.distric.dsl.ast.TaskError;
@@ -47,11 +51,31 @@ final class IsolatedTask implements TaskPlugin {
   }
 
   @Override
+  public Optional<TaskSignature> signature() {
+    long deadline = Instant.now().plus(VALIDATE_MAX).toEpochMilli();
+    TaskCall call = TaskCall.of(TaskCall.Kind.DESCRIBE, type, deadline, new byte[0]);
+    try {
+      TaskReply reply = processes.call(call, VALIDATE_MAX, isolation, TaskLog.NONE);
+      if (reply == null || reply.kind() != TaskReply.Kind.RETURNED) {
+        throw new IOException("its process " + (reply == null ? "does not answer" : reply.asText()));
+      }
+      return reply.text().length == 0
+          ? Optional.empty()
+          : Optional.of(HostedSignature.read(reply.text()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+
+  @Override
   public List<String> validate(Map<String, Object> constants) {
     long deadline = Instant.now().plus(VALIDATE_MAX).toEpochMilli();
     TaskCall call = TaskCall.of(TaskCall.Kind.VALIDATE, type, deadline, PlainJson.write(constants));
     try {
-      TaskReply reply = processes.call(call, VALIDATE_MAX, isolation);
+      TaskReply reply = processes.call(call, VALIDATE_MAX, isolation, TaskLog.NONE);
       if (reply == null) {
         return List.of(
             "its function validate did not return within " + VALIDATE_MAX.toSeconds() + " s");
@@ -97,7 +121,7 @@ final class IsolatedTask implements TaskPlugin {
             PlainJson.write(context.input()));
     try {
       TaskReply reply =
-          processes.call(call, Duration.between(Instant.now(), context.deadline()), isolation);
+          processes.call(call, Duration.between(Instant.now(), context.deadline()), isolation, context.log());
       return reply == null
           ? failed(TaskError.TIMEOUT, "exceeded its time limit, and its process was killed")
           : outcome(reply);
@@ -116,7 +140,7 @@ final class IsolatedTask implements TaskPlugin {
                   .formatted(reply.asText(), config.resultBytesMax()));
       // The task may have had its effect before the crash.
       case ENDED -> failed(TaskError.CONNECTION_LOST, reply.asText());
-      case LOADED, UNUSABLE -> failed(TaskError.CONNECTION_LOST, "sent an unexpected response");
+      case LOADED, UNUSABLE, LOGGED -> failed(TaskError.CONNECTION_LOST, "sent an unexpected response");
     };
   }
 

@@ -1,5 +1,8 @@
 package io.distric.task;
 
+import io.distric.task.host.CallReplies;
+import io.distric.task.api.TaskSignature;
+import io.distric.task.api.TaskLog;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
 import io.distric.task.api.TaskPlugin;
@@ -21,6 +24,10 @@ import java.util.TreeMap;
  * maximum size of a result. Uses few classes, so that the process starts quickly.
  */
 public final class JarHost implements HostedTasks {
+
+  /** The levels of log lines by their numbers in {@code distric_task.h}. */
+  static final List<TaskLog.Level> LEVELS =
+      List.of(TaskLog.Level.DEBUG, TaskLog.Level.INFO, TaskLog.Level.WARN, TaskLog.Level.ERROR);
 
   private final Map<String, TaskPlugin> plugins = new TreeMap<>();
   private final int resultBytesMax;
@@ -55,21 +62,36 @@ public final class JarHost implements HostedTasks {
   }
 
   @Override
-  public TaskReply call(TaskCall call) {
+  public TaskReply call(TaskCall call, CallReplies lines) {
     TaskPlugin plugin = plugins.get(call.type());
     if (plugin == null) {
       return failed("unknown_type", "the file has no task '" + call.type() + "'", false);
     }
+    if (call.kind() == TaskCall.Kind.DESCRIBE) {
+      return describe(plugin);
+    }
+    TaskLog log = (level, text) -> lines.log(LEVELS.indexOf(level), String.valueOf(text));
     try {
       Map<String, Object> input = PlainJson.readObject(call.json());
       return call.kind() == TaskCall.Kind.VALIDATE
           ? faults(plugin.validate(input))
-          : execute(plugin, context(call, input));
+          : execute(plugin, context(call, input, log));
     } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
       log(e);
+      log.error(call.type() + " threw an exception", e);
       return call.kind() == TaskCall.Kind.VALIDATE
           ? faults(List.of("its method validate threw " + e))
           : failed("plugin_error", call.type() + " threw " + e, true);
+    }
+  }
+
+  private static TaskReply describe(TaskPlugin plugin) {
+    try {
+      Optional<TaskSignature> signature = plugin.signature();
+      byte[] bytes = signature.isPresent() ? HostedSignature.write(signature.get()) : new byte[0];
+      return new TaskReply(TaskReply.Kind.RETURNED, 0, bytes);
+    } catch (IOException | RuntimeException | LinkageError e) {
+      return TaskReply.of(TaskReply.Kind.UNUSABLE, "threw " + e);
     }
   }
 
@@ -123,7 +145,7 @@ public final class JarHost implements HostedTasks {
         PlainJson.write(Map.of("code", code, "message", message)));
   }
 
-  private Context context(TaskCall call, Map<String, Object> input) {
+  private Context context(TaskCall call, Map<String, Object> input, TaskLog log) {
     // IsolatedTask.execute creates this list.
     List<String> texts = call.texts();
     return new Context(
@@ -136,7 +158,7 @@ public final class JarHost implements HostedTasks {
         call.attempt(),
         Instant.ofEpochMilli(call.deadline()),
         resultBytesMax,
-        input);
+        input, log);
   }
 
   /** The context of an attempt that another process describes. */
@@ -150,6 +172,6 @@ public final class JarHost implements HostedTasks {
       int attempt,
       Instant deadline,
       int resultBytesMax,
-      Map<String, Object> input)
+      Map<String, Object> input, TaskLog log)
       implements TaskContext {}
 }

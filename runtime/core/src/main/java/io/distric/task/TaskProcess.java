@@ -1,5 +1,6 @@
 package io.distric.task;
 
+import io.distric.task.api.TaskLog;
 import com.fasterxml.jackson.core.JsonFactory;
 import io.distric.task.api.TaskPlugin;
 import io.distric.task.host.Sandbox;
@@ -75,6 +76,9 @@ final class TaskProcess {
 
   private final AtomicLong calls = new AtomicLong();
 
+  /** Takes the log lines of the current request. */
+  private volatile TaskLog attemptLog = TaskLog.NONE;
+
   private TaskProcess(Process process, ProcessLimits limits, ProcessLog log, int outputBytesMax) {
     this.limits = limits;
     this.process = process;
@@ -143,7 +147,7 @@ final class TaskProcess {
   private void read() {
     try (DataInputStream in =
         new DataInputStream(new BufferedInputStream(process.getInputStream()))) {
-      while (replies.offer(TaskReply.read(in, outputBytesMax))) {
+      while (accept(TaskReply.read(in, outputBytesMax))) {
         // The next response.
       }
       // The queue is full, because the process sent responses without requests.
@@ -159,6 +163,16 @@ final class TaskProcess {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Returns false if there is no space for the response. */
+  private boolean accept(TaskReply reply) {
+    if (reply.kind() != TaskReply.Kind.LOGGED) {
+      return replies.offer(reply);
+    }
+    int level = Math.clamp(reply.result(), 0, JarHost.LEVELS.size() - 1);
+    attemptLog.write(JarHost.LEVELS.get(level), reply.asText());
+    return true;
   }
 
   /**
@@ -195,12 +209,14 @@ final class TaskProcess {
    * interrupted, the task is asked to stop, and the process is killed a second later.
    *
    * @param cpuMillis processor time after which the process is killed; 0: no such limit
+   * @param lines takes the lines that the task logs
    * @return the response, or null if it did not arrive in time
    */
-  @Nullable TaskReply call(TaskCall call, Duration timeout, long cpuMillis)
+  @Nullable TaskReply call(TaskCall call, Duration timeout, long cpuMillis, TaskLog lines)
       throws InterruptedException {
     calls.incrementAndGet();
     log.beginAttempt();
+    attemptLog = lines;
     send(call);
     return await(timeout, cpuMillis);
   }

@@ -1,5 +1,6 @@
 package io.distric.task;
 
+import io.distric.task.api.TaskLog;
 import io.distric.config.ExecuteConfig;
 import io.distric.dsl.ast.Isolation;
 import io.distric.task.host.TaskCall;
@@ -59,7 +60,7 @@ final class TaskProcesses {
    * @param timeout includes the time in which a new process starts
    * @return the response, or null if it did not arrive in time
    */
-  @Nullable TaskReply call(TaskCall call, Duration timeout, Isolation isolation)
+  @Nullable TaskReply call(TaskCall call, Duration timeout, Isolation isolation, TaskLog log)
       throws IOException, InterruptedException {
     long begin = System.nanoTime();
     TaskProcess process = take(limits(isolation));
@@ -67,7 +68,7 @@ final class TaskProcesses {
       return null;
     }
     TaskReply reply =
-        process.call(call, timeout.minusNanos(System.nanoTime() - begin), isolation.cpuMillis());
+        process.call(call, timeout.minusNanos(System.nanoTime() - begin), isolation.cpuMillis(), log);
     // Without a reply, TaskProcess kills the process.
     if (reply != null && reply.kind() != TaskReply.Kind.ENDED) {
       idle.push(process);

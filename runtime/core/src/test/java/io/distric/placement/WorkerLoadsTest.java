@@ -286,6 +286,30 @@ final class WorkerLoadsTest {
     assertEquals("w1", reservations.getFirst().worker());
   }
 
+  @Test
+  void shouldGiveIsolatedTasksOnlyTheProcessesOfWorkersThatIsolate() {
+    // given
+    TaskDemand demand = new TaskDemand("a", null, "", false, List.of(), true);
+    offer("1", 5, "a");
+    boolean withoutIsolation = loads.hasRoom(List.of(demand));
+    loads.offer("w2", "s2", 5, labels, List.of(new Slots("a", 5, 0, false, List.of(), 2)));
+    loads.started(TASK, 1, "s2", "a", true);
+    loads.started(new UUID(3, 4), 1, "s2", "a", false);
+
+    // when
+    List<Entry.SlotReservation> reservations =
+        loads.reserve(0, new LinkedHashMap<>(Map.of(demand, 5)), 100);
+    boolean whileBusy = loads.hasRoom(List.of(demand));
+    loads.ended(TASK, 1, false, 0);
+
+    // then
+    assertTrue(withoutIsolation, "the worker decides whether the task runs or fails");
+    assertEquals(
+        List.of(new Entry.SlotReservation("w2", "s2", List.of("a isolated"), 1)), reservations);
+    assertFalse(whileBusy);
+    assertTrue(loads.hasRoom(List.of(demand)));
+  }
+
   private void offer(String number, int capacity, String... types) {
     List<Slots> slots = List.of(types).stream().map(t -> new Slots(t, capacity, 0)).toList();
     loads.offer("w" + number, "s" + number, capacity, labels, slots);

@@ -1,5 +1,7 @@
 package io.distric.task;
 
+import io.distric.protocol.TaskReferences;
+import io.distric.dsl.ast.Isolation;
 import io.distric.protocol.Assignment;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -24,6 +26,10 @@ final class TestAssignments {
   /** Creates an assignment of a task that is traced, unless {@code trace} is null. */
   static Assignment of(
       String type, String input, int attempt, Duration timeout, @Nullable String trace) {
+    return of(type, input, attempt, timeout, trace, null);
+  }
+
+  static Assignment of(String type, String input, int attempt, Duration timeout, @Nullable String trace, @Nullable Isolation isolation) {
     return new Assignment(
         0,
         TASK,
@@ -38,6 +44,6 @@ final class TestAssignments {
         input.getBytes(StandardCharsets.UTF_8),
         false,
         false,
-        trace);
+        trace, TaskReferences.NONE, isolation);
   }
 }

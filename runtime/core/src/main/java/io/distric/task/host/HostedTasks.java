@@ -20,8 +20,8 @@ public interface HostedTasks {
   /** Returns the task types. */
   List<String> types() throws IOException;
 
-  /** Runs an attempt, or checks constant parameters, depending on {@link TaskCall#kind}. */
-  TaskReply call(TaskCall call);
+  /** Answers a request, such as an attempt. The task writes its log lines to {@code log}. */
+  TaskReply call(TaskCall call, CallReplies log);
 
   /** Asks the running task to end, before its thread is interrupted. Any thread. */
   void stop();

@@ -3,6 +3,11 @@ package io.distric.task.host;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import org.jspecify.annotations.Nullable;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodHandle;
+import java.lang.foreign.Linker;
+import java.lang.foreign.FunctionDescriptor;
 import io.distric.task.host.TaskReply.Kind;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -30,15 +35,19 @@ final class SharedLibrary implements HostedTasks {
   private static final long DEADLINE = TEXTS * JAVA_LONG.byteSize();
   private static final long ATTEMPT = DEADLINE + JAVA_LONG.byteSize();
   private static final long STOP = ATTEMPT + JAVA_INT.byteSize();
+  private static final long LOG = STOP + JAVA_INT.byteSize();
 
   private final MemorySegment[] functions = new MemorySegment[FUNCTIONS];
 
-  /** The {@code task_context_t} of the current attempt. {@link #stop} sets its last field. */
-  private final MemorySegment context = Arena.global().allocate(STOP + JAVA_INT.byteSize(), 8);
+  /** The {@code task_context_t} of the current attempt. {@link #stop} sets one of its fields. */
+  private final MemorySegment context = Arena.global().allocate(LOG + JAVA_LONG.byteSize(), 8);
 
   private final MemorySegment strlen = CFunctions.find("strlen");
   private final MemorySegment fflush = CFunctions.find("fflush");
   private final int outputBytesMax;
+
+  /** Takes the log lines of the current attempt, from any thread of the library. */
+  private volatile @Nullable CallReplies log;
 
   /**
    * Loads a library.
@@ -72,6 +81,29 @@ final class SharedLibrary implements HostedTasks {
     if (isMissing(GET_NAME) || isMissing(EXECUTE)) {
       throw new IOException("'" + SYMBOL + "' needs the functions get_name and execute");
     }
+    context.set(JAVA_LONG, LOG, logFunction());
+  }
+
+  /** Returns the address of a function in C that calls {@link #log}. */
+  @SuppressWarnings("restricted") // see the constructor
+  private long logFunction() {
+    FunctionDescriptor signature = FunctionDescriptor.ofVoid(JAVA_INT, JAVA_LONG);
+    try {
+      MethodHandle method =
+          MethodHandles.lookup().findVirtual(SharedLibrary.class, "log", signature.toMethodType());
+      return Linker.nativeLinker().upcallStub(method.bindTo(this), signature, Arena.global()).address();
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("the method for log lines is missing", e);
+    }
+  }
+
+  /** The function {@code log} of {@code task_context_t}. */
+  void log(int level, long text) {
+    CallReplies current = log;
+    if (current != null && text != 0) {
+      long length = Math.min(length(text), CallReplies.LINE_CHARS_MAX);
+      current.log(level, new String(bytes(text, length), StandardCharsets.UTF_8));
+    }
   }
 
   private boolean isMissing(int function) {
@@ -88,13 +120,15 @@ final class SharedLibrary implements HostedTasks {
   }
 
   @Override
-  public TaskReply call(TaskCall call) {
+  public TaskReply call(TaskCall call, CallReplies lines) {
+    log = lines;
     try (Arena arena = Arena.ofConfined()) {
       long json = text(arena, call.json());
       if (call.kind() == TaskCall.Kind.EXECUTE) {
         return execute(call, arena, json);
       }
-      int fault = isMissing(VALIDATE) ? 0 : (int) CFunctions.call(functions[VALIDATE], json);
+      boolean checks = call.kind() == TaskCall.Kind.VALIDATE && !isMissing(VALIDATE);
+      int fault = checks ? (int) CFunctions.call(functions[VALIDATE], json) : 0;
       return new TaskReply(Kind.RETURNED, fault, new byte[0]);
     } finally {
       CFunctions.call(fflush, 0);

@@ -26,6 +26,8 @@ public record TaskCall(
     EXECUTE,
     /** Check constant parameters. */
     VALIDATE,
+    /** Return the signature of the task type, or nothing if it has none. */
+    DESCRIBE,
     /** Ask the running attempt to end. */
     STOP
   }

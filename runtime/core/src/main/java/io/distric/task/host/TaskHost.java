@@ -91,7 +91,8 @@ public final class TaskHost {
       while (true) {
         TaskCall call = calls.take();
         limitProcessorTime(Instant.ofEpochMilli(call.deadline()));
-        loaded.call(call).write(replies);
+        CallReplies answer = new CallReplies(replies);
+        answer.end(loaded.call(call, answer));
       }
     } catch (IOException | InterruptedException e) {
       // The file cannot be used, the task was asked to stop, or the node has ended.

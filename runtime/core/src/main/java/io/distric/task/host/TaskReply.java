@@ -22,12 +22,17 @@ public record TaskReply(Kind kind, int result, byte[] text) {
   /** Result of an attempt that failed, and another one cannot succeed. */
   public static final int REJECTED = 2;
 
+  /** Enough for a log line in UTF-8. */
+  private static final int TEXT_BYTES_MAX = 4 * CallReplies.LINE_CHARS_MAX;
+
   /** Kinds of responses. */
   public enum Kind {
     /** The file is loaded; the text has a line for each of its task types. */
     LOADED,
     /** The file cannot be used; the text is the reason. */
     UNUSABLE,
+    /** A line for the log of the attempt; the result is its level. A response follows. */
+    LOGGED,
     /** The function returned. */
     RETURNED,
     /** The output is larger than the limit; the text is its size. */
@@ -56,14 +61,14 @@ public record TaskReply(Kind kind, int result, byte[] text) {
   /**
    * Reads a response.
    *
-   * @param bytesMax maximum size of the text
+   * @param bytesMax maximum size of a result; log lines and errors can be longer than a small limit
    * @throws IOException if the stream ends or has no response
    */
   public static TaskReply read(DataInputStream in, int bytesMax) throws IOException {
     String kind = in.readUTF();
     int result = in.readInt();
     int length = in.readInt();
-    if (length < 0 || length > bytesMax) {
+    if (length < 0 || length > Math.max(bytesMax, TEXT_BYTES_MAX)) {
       throw new IOException("the response has an invalid length: " + length);
     }
     try {
