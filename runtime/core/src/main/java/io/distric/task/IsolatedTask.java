@@ -1,22 +1,22 @@
 package io.distric.task;
 
-import java.io.UncheckedIOException;
-import java.util.Optional;
-import io.distric.task.api.TaskSignature;
-import io.distric.task.api.TaskLog;
 import io.distric.config.ExecuteConfig;
 import io.distric.dsl.ast.Isolation;
 import io.distric.dsl.ast.TaskError;
 import io.distric.task.api.TaskContext;
+import io.distric.task.api.TaskLog;
 import io.distric.task.api.TaskOutcome;
 import io.distric.task.api.TaskPlugin;
+import io.distric.task.api.TaskSignature;
 import io.distric.task.host.TaskCall;
 import io.distric.task.host.TaskReply;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A task type of a plugin that runs in processes of its own. */
 final class IsolatedTask implements TaskPlugin {
@@ -57,7 +57,8 @@ final class IsolatedTask implements TaskPlugin {
     try {
       TaskReply reply = processes.call(call, VALIDATE_MAX, isolation, TaskLog.NONE);
       if (reply == null || reply.kind() != TaskReply.Kind.RETURNED) {
-        throw new IOException("its process " + (reply == null ? "does not answer" : reply.asText()));
+        throw new IOException(
+            "its process " + (reply == null ? "does not answer" : reply.asText()));
       }
       return reply.text().length == 0
           ? Optional.empty()
@@ -121,7 +122,8 @@ final class IsolatedTask implements TaskPlugin {
             PlainJson.write(context.input()));
     try {
       TaskReply reply =
-          processes.call(call, Duration.between(Instant.now(), context.deadline()), isolation, context.log());
+          processes.call(
+              call, Duration.between(Instant.now(), context.deadline()), isolation, context.log());
       return reply == null
           ? failed(TaskError.TIMEOUT, "exceeded its time limit, and its process was killed")
           : outcome(reply);
@@ -140,7 +142,8 @@ final class IsolatedTask implements TaskPlugin {
                   .formatted(reply.asText(), config.resultBytesMax()));
       // The task may have had its effect before the crash.
       case ENDED -> failed(TaskError.CONNECTION_LOST, reply.asText());
-      case LOADED, UNUSABLE, LOGGED -> failed(TaskError.CONNECTION_LOST, "sent an unexpected response");
+      case LOADED, UNUSABLE, LOGGED ->
+          failed(TaskError.CONNECTION_LOST, "sent an unexpected response");
     };
   }
 

@@ -1,11 +1,11 @@
 package io.distric.task;
 
-import io.distric.task.host.CallReplies;
-import io.distric.task.api.TaskSignature;
-import io.distric.task.api.TaskLog;
 import io.distric.task.api.TaskContext;
+import io.distric.task.api.TaskLog;
 import io.distric.task.api.TaskOutcome;
 import io.distric.task.api.TaskPlugin;
+import io.distric.task.api.TaskSignature;
+import io.distric.task.host.CallReplies;
 import io.distric.task.host.HostedTasks;
 import io.distric.task.host.TaskCall;
 import io.distric.task.host.TaskHost;
@@ -158,7 +158,8 @@ public final class JarHost implements HostedTasks {
         call.attempt(),
         Instant.ofEpochMilli(call.deadline()),
         resultBytesMax,
-        input, log);
+        input,
+        log);
   }
 
   /** The context of an attempt that another process describes. */
@@ -172,6 +173,7 @@ public final class JarHost implements HostedTasks {
       int attempt,
       Instant deadline,
       int resultBytesMax,
-      Map<String, Object> input, TaskLog log)
+      Map<String, Object> input,
+      TaskLog log)
       implements TaskContext {}
 }

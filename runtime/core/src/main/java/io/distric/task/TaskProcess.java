@@ -1,7 +1,7 @@
 package io.distric.task;
 
-import io.distric.task.api.TaskLog;
 import com.fasterxml.jackson.core.JsonFactory;
+import io.distric.task.api.TaskLog;
 import io.distric.task.api.TaskPlugin;
 import io.distric.task.host.Sandbox;
 import io.distric.task.host.SystemCallFilter;

@@ -1,8 +1,8 @@
 package io.distric.task;
 
-import io.distric.task.api.TaskLog;
 import io.distric.config.ExecuteConfig;
 import io.distric.dsl.ast.Isolation;
+import io.distric.task.api.TaskLog;
 import io.distric.task.host.TaskCall;
 import io.distric.task.host.TaskReply;
 import java.io.IOException;
@@ -68,7 +68,8 @@ final class TaskProcesses {
       return null;
     }
     TaskReply reply =
-        process.call(call, timeout.minusNanos(System.nanoTime() - begin), isolation.cpuMillis(), log);
+        process.call(
+            call, timeout.minusNanos(System.nanoTime() - begin), isolation.cpuMillis(), log);
     // Without a reply, TaskProcess kills the process.
     if (reply != null && reply.kind() != TaskReply.Kind.ENDED) {
       idle.push(process);

@@ -9,9 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.command.Command;
 import io.distric.command.Command.CompleteTask;
 import io.distric.command.Command.FailTask;
+import io.distric.command.LogLines;
 import io.distric.config.ConfigLoader;
 import io.distric.task.api.PlacementStrategy;
 import io.distric.task.api.PlacementStrategy.Worker;
+import io.distric.task.api.TaskLog;
+import io.distric.task.api.TaskSignature;
 import io.distric.tracing.Tracing;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -109,6 +112,35 @@ final class PluginFolderTest {
     assertEquals("timeout", ((FailTask) late).code(), "needs another process, which starts slowly");
     assertTrue(
         ((FailTask) next).message().startsWith("acme.exit ended with exit code 7"), next::toString);
+  }
+
+  @Test
+  void shouldGetTheSignatureAndTheLogLinesOfAnIsolatedJar() throws IOException {
+    // given
+    String signature =
+        "{ @Override public java.util.Optional<TaskSignature> signature() { return"
+            + " java.util.Optional.of(TaskSignature.of(\"Taxes.\").required(\"amount\","
+            + " TaskSignature.Shape.NUMBER).acceptingOthers()); }";
+    String body = "context.log().warn(\"too high\"); Integer.parseInt(\"x\");";
+    pluginJar("tax.jar", "Tax", plugin("acme.tax", "Tax", body).replaceFirst("\\{", signature));
+    Map<String, String> settings =
+        Map.of("execute.pluginsDir", folder.toString(), "execute.isolatedJars", "true");
+    TaskRegistry registry = TaskRegistry.load(ConfigLoader.with(settings).execute());
+
+    // when
+    Command report =
+        new TaskRunner(registry, 1000, Tracing.OFF).run(TestAssignments.of("acme.tax", "{}"));
+
+    // then
+    assertEquals(
+        TaskSignature.of("Taxes.").required("amount", TaskSignature.Shape.NUMBER).acceptingOthers(),
+        registry.find("acme.tax").signature().orElseThrow());
+    List<LogLines.Line> lines = ((FailTask) report).log().lines();
+    assertEquals(
+        List.of(TaskLog.Level.WARN, TaskLog.Level.ERROR),
+        lines.stream().map(LogLines.Line::level).toList());
+    assertEquals("too high", lines.getFirst().text());
+    assertTrue(lines.getLast().text().contains("Tax.execute("), lines::toString);
   }
 
   @ParameterizedTest

@@ -64,7 +64,8 @@ final class TaskIsolationTest {
     }
     config =
         ConfigLoader.with(
-                Map.of("execute.pluginsDir", folder.toString(), "execute.isolationRequired", "true"))
+                Map.of(
+                    "execute.pluginsDir", folder.toString(), "execute.isolationRequired", "true"))
             .execute();
     runner = runner(config);
   }

@@ -1,8 +1,8 @@
 package io.distric.task;
 
-import io.distric.protocol.TaskReferences;
 import io.distric.dsl.ast.Isolation;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.TaskReferences;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.UUID;
@@ -29,7 +29,13 @@ final class TestAssignments {
     return of(type, input, attempt, timeout, trace, null);
   }
 
-  static Assignment of(String type, String input, int attempt, Duration timeout, @Nullable String trace, @Nullable Isolation isolation) {
+  static Assignment of(
+      String type,
+      String input,
+      int attempt,
+      Duration timeout,
+      @Nullable String trace,
+      @Nullable Isolation isolation) {
     return new Assignment(
         0,
         TASK,
@@ -44,6 +50,8 @@ final class TestAssignments {
         input.getBytes(StandardCharsets.UTF_8),
         false,
         false,
-        trace, TaskReferences.NONE, isolation);
+        trace,
+        TaskReferences.NONE,
+        isolation);
   }
 }

@@ -3,19 +3,19 @@ package io.distric.task.host;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
-import org.jspecify.annotations.Nullable;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodHandle;
-import java.lang.foreign.Linker;
-import java.lang.foreign.FunctionDescriptor;
 import io.distric.task.host.TaskReply.Kind;
 import java.io.IOException;
 import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The task in a shared library. {@code distric_task.h} describes its functions and structs. */
 final class SharedLibrary implements HostedTasks {
@@ -91,7 +91,9 @@ final class SharedLibrary implements HostedTasks {
     try {
       MethodHandle method =
           MethodHandles.lookup().findVirtual(SharedLibrary.class, "log", signature.toMethodType());
-      return Linker.nativeLinker().upcallStub(method.bindTo(this), signature, Arena.global()).address();
+      return Linker.nativeLinker()
+          .upcallStub(method.bindTo(this), signature, Arena.global())
+          .address();
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("the method for log lines is missing", e);
     }
