@@ -23,7 +23,7 @@ final class TaskIsolation {
 
   private static final Logger LOG = LoggerFactory.getLogger(TaskIsolation.class);
 
-  /** What the operating system offers. */
+  /** The isolation that the operating system offers. */
   enum Support {
     NONE,
     /** Processes with limits for memory, processor time and files. */

@@ -19,7 +19,6 @@ import io.distric.task.api.TaskPlugin;
 import io.distric.tracing.Tracing;
 import java.io.IOException;
 import java.io.InputStream;
-import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -72,7 +71,7 @@ final class TaskIsolationTest {
 
   @Test
   void shouldDenyOnlyWhatTheTaskNames() throws IOException {
-    try (ServerSocket server = new ServerSocket(0, 10, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
       // given
       String input = "{\"mebibytes\":1,\"port\":" + server.getLocalPort() + "}";
 
@@ -182,7 +181,7 @@ final class TaskIsolationTest {
     Command report = run(runner, TYPE, input, isolation, LONG);
     byte[] result = assertInstanceOf(CompleteTask.class, report, report::toString).result();
     return PlainJson.readObject(result).entrySet().stream()
-        .filter(entry -> entry.getValue().equals(BigDecimal.ONE))
+        .filter(entry -> entry.getValue().toString().equals("1"))
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
   }

@@ -120,7 +120,7 @@ final class IsolatedTasksTest {
 
   @Test
   void shouldCombineTheOptionsOfATaskWithTheDefaults() throws Exception {
-    try (ServerSocket server = new ServerSocket(0, 10, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
       // when
       JsonObject result = node.result("{\"port\":" + server.getLocalPort() + "}");
 
@@ -174,12 +174,10 @@ final class IsolatedTasksTest {
             }
             """);
     Console console = new Console();
-    LocalCluster.await(
-        "the worker", () -> node.json("/api/v1/cluster/nodes").encode().contains("app.task"));
 
     // when
-    int exit = console.run("apply " + file + " --url " + node.node().url());
     JsonObject result = node.result("{\"app\":true}");
+    int exit = console.run("apply -f " + file + " --url " + node.node().url());
 
     // then
     String printed = console.out() + console.err();
