@@ -1,5 +1,29 @@
-import { Page } from '../ui/page.tsx';
+import { api } from '../shell/api.ts';
+import { useLoad } from '../shell/load.ts';
+import { route } from '../shell/router.ts';
+import { Loaded } from '../ui/feedback.tsx';
+import { ItemList } from './list.tsx';
+import './rules.css';
+import { ItemPage } from './item.tsx';
+import { KINDS, isKind } from './kinds.ts';
 
+/** The paths are `rules`, `rules/ID`, `rules/KIND/ID` and `rules/new/KIND`. */
 export function RulesPage() {
-  return <Page title="Rules" />;
+  const [, first, second] = route.value.path;
+  if (first === undefined) return <ItemList />;
+  if (first === 'new' && isKind(second))
+    return <ItemPage key={second} kind={second} template={KINDS[second].template} />;
+  const [kind, id] = second === undefined ? ['rule', first] : [first, second];
+  return <StoredItem key={`${kind} ${id}`} kind={kind} id={id} />;
+}
+
+function StoredItem({ kind, id }: { kind: string; id: string }) {
+  const item = useLoad(() => api('get', '/api/v1/catalog/items/{kind}/{id}', { path: { kind, id } }), []);
+  if (item.data && isKind(kind)) return <ItemPage kind={kind} stored={item.data} reload={item.reload} />;
+  return (
+    <div class="page">
+      <h1>{id}</h1>
+      <Loaded from={item}>{() => null}</Loaded>
+    </div>
+  );
 }

@@ -15,13 +15,22 @@ export interface PageEntry {
 
 const overview = () => import('../overview/page.tsx').then((it) => it.OverviewPage);
 const rules = () => import('../rules/page.tsx').then((it) => it.RulesPage);
+const tables = () => import('../tables/page.tsx').then((it) => it.TablesPage);
+const versions = () => import('../versions/page.tsx').then((it) => it.VersionsPage);
+const proposals = () => import('../versions/proposals.tsx').then((it) => it.ProposalsPage);
 
 export const SECTIONS: readonly { title: string; pages: readonly PageEntry[] }[] = [
   {
     title: '',
+    pages: [{ id: 'overview', title: 'Overview', icon: 'pulse', needs: 'getClusterStatus', load: overview }],
+  },
+  {
+    title: 'Catalog',
     pages: [
-      { id: 'overview', title: 'Overview', icon: 'pulse', needs: 'getClusterStatus', load: overview },
       { id: 'rules', title: 'Rules', icon: 'branch', needs: 'listRules', load: rules },
+      { id: 'tables', title: 'Live tables', icon: 'grid', needs: 'listTables', load: tables },
+      { id: 'versions', title: 'Versions', icon: 'history', needs: 'listCatalogVersions', load: versions },
+      { id: 'proposals', title: 'Proposals', icon: 'check', needs: 'listProposals', load: proposals },
     ],
   },
 ];

@@ -1,0 +1,104 @@
+import { useMemo, useState } from 'preact/hooks';
+import { api, type Schema } from '../shell/api.ts';
+import { parseVerbatim, stringify } from '../shell/json.ts';
+import { useLoad } from '../shell/load.ts';
+import { Button } from '../ui/controls.tsx';
+import { Loaded } from '../ui/feedback.tsx';
+import { Table, type Column } from '../ui/table.tsx';
+import type { Draft } from './draft.ts';
+
+type Cells = Record<string, unknown>;
+
+/** A decision table as the catalog stores it. The name of an optional column ends in `?`. */
+interface Decision {
+  when: Cells;
+  then: Cells;
+  hit?: string;
+  rows?: Cells[];
+}
+
+interface GridProps {
+  stored: Schema<'Item'>;
+  draft: Draft | undefined;
+  /** Without it, the grid is read-only. */
+  onChange: ((draft: Draft) => void) | undefined;
+}
+
+export function DecisionGrid({ stored, draft, onChange }: GridProps) {
+  const { kind, id, catalog_version } = stored;
+  // This reading keeps the spelling of numbers, such as 1.50.
+  const exact = useLoad(
+    () =>
+      api('get', '/api/v1/catalog/items/{kind}/{id}', {
+        path: { kind, id },
+        query: { catalog_version },
+        verbatim: true,
+      }),
+    [stored.version],
+  );
+  const edited = useMemo(
+    () => draft && (parseVerbatim(draft.rules) as unknown as { decisions: Decision[] }).decisions[0],
+    [draft],
+  );
+  const change = onChange && ((it: Decision) => onChange({ rules: stringify({ decisions: [it] }), format: 'json' }));
+  return (
+    <Loaded from={exact}>{(item) => <Grid decision={edited ?? (item.content as Decision)} onChange={change} />}</Loaded>
+  );
+}
+
+function Grid({ decision, onChange }: { decision: Decision; onChange: ((changed: Decision) => void) | undefined }) {
+  const rows = decision.rows ?? [];
+  const [current, setCurrent] = useState<number>();
+  const replace = (index: number, count: number, ...added: Cells[]) =>
+    onChange?.({ ...decision, rows: rows.toSpliced(index, count, ...added) });
+  const column =
+    (part: 'when' | 'then') =>
+    (declared: string): Column<number> => {
+      const name = declared.replace(/\?$/, '');
+      const write = (index: number, text: string) => replace(index, 1, { ...rows[index], [name]: text || undefined });
+      const cell = (index: number) => {
+        const value = rows[index]?.[name];
+        return (
+          <input
+            class={part}
+            aria-label={`${name} in row ${index + 1}`}
+            placeholder={part === 'when' ? 'any' : ''}
+            readOnly={!onChange}
+            value={value === undefined || typeof value === 'string' ? (value ?? '') : stringify(value)}
+            onFocus={() => setCurrent(index)}
+            onInput={(event) => write(index, event.currentTarget.value)}
+          />
+        );
+      };
+      return { title: `${part} ${name}`, cell };
+    };
+  const columns = [
+    { title: 'Row', width: 56, cell: (index: number) => index + 1 },
+    ...Object.keys(decision.when).map(column('when')),
+    ...Object.keys(decision.then).map(column('then')),
+  ];
+  const chosen = current !== undefined && current < rows.length ? current : undefined;
+  return (
+    <div class="grid">
+      <Table
+        label="Rows"
+        columns={columns}
+        rows={[...rows.keys()]}
+        rowKey={(index) => index}
+        selected={(it) => it === chosen}
+      />
+      <div class="row spread">
+        <span class="muted">Hit policy: {decision.hit ?? 'first'}</span>
+        {onChange && (
+          <div class="row">
+            {chosen !== undefined && <Button onClick={() => replace(chosen, 1)}>Remove row {chosen + 1}</Button>}
+            {chosen !== undefined && <Button onClick={() => replace(chosen, 0, {})}>Insert above</Button>}
+            <Button icon="plus" onClick={() => replace(rows.length, 0, {})}>
+              Add row
+            </Button>
+          </div>
+        )}
+      </div>
+    </div>
+  );
+}

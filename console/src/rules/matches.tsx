@@ -1,0 +1,54 @@
+import { api } from '../shell/api.ts';
+import { formatJson, stringify } from '../shell/json.ts';
+import { useLoad } from '../shell/load.ts';
+import { href, setParameters } from '../shell/router.ts';
+import { Button } from '../ui/controls.tsx';
+import { Loaded } from '../ui/feedback.tsx';
+import { formatCount, Time } from '../ui/format.tsx';
+import { Facts } from '../ui/page.tsx';
+import { sample } from './playground.tsx';
+
+const READ_MILLIS = 5000;
+
+function tryMessage(message: unknown): void {
+  sample.value = { text: formatJson(message) };
+  setParameters({ tab: 'try' });
+}
+
+/** How often a rule has matched, and the latest messages of a shadow rule. */
+export function Matches({ rule }: { rule: string }) {
+  const statistics = useLoad(() => api('get', '/api/v1/rule-statistics', { query: { rule } }), [rule], READ_MILLIS);
+  return (
+    <Loaded from={statistics}>
+      {({ rules: [found], missing_coordinators }) =>
+        found && (
+          <>
+            <Facts
+              across
+              of={{
+                'Matches since the start of the coordinators': formatCount(found.matches),
+                'Last match': <Time at={found.last_match} />,
+                'Not counted': missing_coordinators.join(', '),
+              }}
+            />
+            {found.shadow ? (
+              <p class="callout violet">This is a shadow rule: it is evaluated, but its actions do not run.</p>
+            ) : (
+              <a href={href(['instances'], { rule })}>Instances that this rule has started</a>
+            )}
+            {found.examples?.map(({ message_id, at, message }, index) => (
+              <div key={index} class="explanation">
+                <div class="row">
+                  <span class="mono clip grow">{message_id}</span>
+                  <Time at={at} />
+                  {message && <Button onClick={() => tryMessage(message)}>Try</Button>}
+                </div>
+                {message && <code class="clip">{stringify(message)}</code>}
+              </div>
+            ))}
+          </>
+        )
+      }
+    </Loaded>
+  );
+}

@@ -1,0 +1,140 @@
+import { signal } from '@preact/signals';
+import { useState } from 'preact/hooks';
+import { api, type Schema } from '../shell/api.ts';
+import { formatJson, readJson, stringify } from '../shell/json.ts';
+import { useAction } from '../shell/load.ts';
+import { Button, Field } from '../ui/controls.tsx';
+import { Problem } from '../ui/feedback.tsx';
+import { Json } from '../ui/json.tsx';
+import { Facts } from '../ui/page.tsx';
+import { Badge } from '../ui/status.tsx';
+import type { Draft } from './draft.ts';
+import { itemLink } from './kinds.ts';
+
+/** The message to try. It stays while the user opens other rules. */
+export const sample = signal<{ text: string; type?: string }>({ text: '{\n  "amount": 1500\n}' });
+
+const SEARCHED_MILLIS = [10_000, 10 * 60_000, 24 * 3600_000];
+const SEARCHED_PAGES_MAX = 10;
+const OTHER_RULES_MAX = 30;
+
+/** Finds a recent stored message, and prefers one that has matched one of some rules. */
+async function recentMessage(rules: readonly string[]): Promise<Schema<'StoredMessage'>> {
+  for (const millis of SEARCHED_MILLIS) {
+    const since = new Date(Date.now() - millis).toISOString();
+    let any: Schema<'StoredMessage'> | undefined;
+    let cursor: string | null | undefined;
+    for (let pages = 0; pages < SEARCHED_PAGES_MAX && cursor !== null; pages++) {
+      const page: Schema<'StoredPage'> = await api('get', '/api/v1/stored-messages', {
+        query: { since, cursor },
+        verbatim: true,
+      });
+      const matching = page.items.findLast((it) => it.matched.some((rule) => rules.includes(rule)));
+      if (matching) return matching;
+      any = page.items.at(-1) ?? any;
+      cursor = page.next;
+    }
+    if (any) return any;
+  }
+  throw new Error('The node has stored no message in the last 24 hours. Type one instead.');
+}
+
+/** Evaluates a message without any effect. `rules` are explained first, also if they do not match. */
+export function Playground({ draft, rules }: { draft: Draft | undefined; rules: readonly string[] }) {
+  const [last, setLast] = useState<{ trial: Schema<'Trial'>; draft: Draft | undefined; text: string }>();
+  const attempt = useAction(async (recent: boolean) => {
+    if (recent) {
+      const { message, type } = await recentMessage(rules);
+      sample.value = { text: formatJson(message), type: type ?? undefined };
+    }
+    const { text, type } = sample.value;
+    const body = { message: readJson(text, 'The message'), type, explain: 'all', ...draft };
+    setLast({ trial: await api('post', '/api/v1/catalog/trial', { body }), draft, text });
+  });
+  const { text, type } = sample.value;
+  return (
+    <>
+      <Field label={type ? `Message of the type ${type}` : 'Message'} hint="Nothing is stored, started or counted.">
+        <textarea
+          rows={7}
+          spellcheck={false}
+          value={text}
+          onInput={(event) => (sample.value = { type, text: event.currentTarget.value })}
+        />
+      </Field>
+      <div class="row">
+        <Button kind="primary" icon="play" disabled={attempt.busy} onClick={() => attempt.run(false)}>
+          Try
+        </Button>
+        <Button disabled={attempt.busy} onClick={() => attempt.run(true)}>
+          Try a recent message
+        </Button>
+        {last && (last.draft !== draft || last.text !== text) && (
+          <Badge tone="warn">The result is of an earlier text</Badge>
+        )}
+      </div>
+      <Problem error={attempt.error} />
+      {last && !attempt.error && <Outcome trial={last.trial} rules={rules} />}
+    </>
+  );
+}
+
+function Outcome({ trial, rules }: { trial: Schema<'Trial'>; rules: readonly string[] }) {
+  const { refusal, violations, reply, workflows, events, signals = [], changes, scores = {} } = trial;
+  const all = trial.explain.rules ?? [];
+  const near = new Set(trial.explain.near_misses);
+  const others = [...all.filter((it) => it.matched), ...all.filter((it) => !it.matched && near.has(it.rule_id))];
+  const explained = new Set([...all.filter((it) => rules.includes(it.rule_id)), ...others.slice(0, OTHER_RULES_MAX)]);
+  const effects = Object.entries({ workflows, events, signals, changes }).filter(([, list]) => list.length > 0);
+  const summary = {
+    Matched: trial.matched.join(', ') || 'no rule',
+    Shadow: trial.shadows.join(', '),
+    Scores: Object.entries(scores)
+      .map(([name, total]) => `${name} ${stringify(total)}`)
+      .join(', '),
+    Reply: reply && <code>{stringify(reply)}</code>,
+    Starts: workflows.map((it) => it.workflow_id + (it.exists ? '' : ' (no such workflow)')).join(', '),
+    Violations: violations.map((it) => `${it.pointer} ${it.reason}`).join('; '),
+  };
+  return (
+    <>
+      {refusal && <p class="callout bad">The node would refuse this message: {refusal.detail}</p>}
+      <Facts of={summary} />
+      {[...explained].map((it) => (
+        <Explanation key={it.rule_id} of={it} />
+      ))}
+      {trial.truncated && <p class="callout warn">The answer was too long, so some rules are not explained.</p>}
+      {effects.length > 0 && (
+        <details>
+          <summary>Effects in full</summary>
+          <Json label="Effects" value={Object.fromEntries(effects)} />
+        </details>
+      )}
+    </>
+  );
+}
+
+function Explanation({ of }: { of: Schema<'RuleExplanation'> }) {
+  return (
+    <div class="explanation">
+      <div class="row">
+        <Badge tone={of.matched ? 'good' : 'neutral'}>{of.matched ? 'matches' : 'no match'}</Badge>
+        <a href={itemLink('rule', of.rule_id)}>{of.rule_id}</a>
+        {of.shares?.map((share, index) => (
+          <Badge key={index} tone="info">
+            {share.score} {stringify(share.points).replace(/^(?!-)/, '+')} = {stringify(share.total)}
+          </Badge>
+        ))}
+      </div>
+      <p>{of.reason}</p>
+      <div class="row">
+        {Object.entries(of.values).map(([name, value]) => (
+          <code key={name} class="clip">{`${name} = ${stringify(value)}`}</code>
+        ))}
+        {of.missing?.map((name) => (
+          <code key={name}>{name} is missing</code>
+        ))}
+      </div>
+    </div>
+  );
+}

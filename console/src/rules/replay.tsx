@@ -1,0 +1,84 @@
+import { useState } from 'preact/hooks';
+import { api, type Schema } from '../shell/api.ts';
+import { stringify } from '../shell/json.ts';
+import { useAction } from '../shell/load.ts';
+import { Button, Choice } from '../ui/controls.tsx';
+import { Empty, Problem } from '../ui/feedback.tsx';
+import { formatCount, formatTimesIn, Time } from '../ui/format.tsx';
+import { Facts } from '../ui/page.tsx';
+import { Badge } from '../ui/status.tsx';
+import type { Draft } from './draft.ts';
+
+const MINUTES = { '15 min': 15, '1 hour': 60, '24 hours': 24 * 60, '7 days': 7 * 24 * 60 };
+type Period = keyof typeof MINUTES;
+
+/** Evaluates the stored messages of a period with and without a draft. */
+export function Replay({ draft }: { draft: Draft | undefined }) {
+  const [period, setPeriod] = useState<Period>('1 hour');
+  const [last, setLast] = useState<{ report: Schema<'ReplayReport'>; draft: Draft; period: Period }>();
+  const replay = useAction(async (draft: Draft) => {
+    const since = new Date(Date.now() - MINUTES[period] * 60_000).toISOString();
+    setLast({ report: await api('post', '/api/v1/catalog/replay', { body: { ...draft, since } }), draft, period });
+  });
+  if (!draft) {
+    return <Empty title="Nothing is changed">Change the text to see which past decisions it would have changed.</Empty>;
+  }
+  const periods = Object.fromEntries(Object.keys(MINUTES).map((it) => [it, it]));
+  return (
+    <>
+      <div class="row">
+        <Choice<Period> label="Period" options={periods} value={period} onChange={setPeriod} />
+        <Button kind="primary" icon="play" disabled={replay.busy} onClick={() => replay.run(draft)}>
+          {replay.busy ? 'Replaying…' : 'Replay'}
+        </Button>
+        {last && (last.draft !== draft || last.period !== period) && <Badge tone="warn">Out of date</Badge>}
+      </div>
+      <Problem error={replay.error} />
+      {!last && (
+        <p class="muted">
+          Evaluates the stored messages of the period with and without your change. This has no effect.
+        </p>
+      )}
+      {last && !replay.error && <Report report={last.report} />}
+    </>
+  );
+}
+
+function Report({ report }: { report: Schema<'ReplayReport'> }) {
+  const rules = Object.entries(report.rules)
+    .filter(([, { before, after }]) => before !== after)
+    .map(([id, { before, after }]) => [`Matches of ${id}`, `${formatCount(before)} → ${formatCount(after)}`] as const);
+  const parts = Object.entries(report.changes)
+    .filter(([, count]) => count > 0)
+    .map(([part, count]) => [`Other ${part}`, formatCount(count, 'message')] as const);
+  const text = (value: unknown) => (value === undefined ? 'none' : stringify(value));
+  return (
+    <>
+      <p class={`callout strong ${report.changed > 0 ? 'info' : 'neutral'}`} role="status">
+        This would have changed {formatCount(report.changed)} of {formatCount(report.messages, 'decision')}.
+      </p>
+      <Facts of={Object.fromEntries([...rules, ...parts])} />
+      {report.notes.map((note) => (
+        <p key={note} class="muted small">
+          Note: {formatTimesIn(note)}.
+        </p>
+      ))}
+      {report.examples.map((example, index) => (
+        <div key={index} class="explanation">
+          <div class="row spread">
+            <span class="mono clip">{example.message}</span>
+            <span class="muted">
+              <Time at={example.time} />
+            </span>
+          </div>
+          {example.changes.map((part) => (
+            <div key={part} class="difference">
+              <del>{`${part}: ${text(example.before[part])}`}</del>
+              <ins>{`${part}: ${text(example.after[part])}`}</ins>
+            </div>
+          ))}
+        </div>
+      ))}
+    </>
+  );
+}

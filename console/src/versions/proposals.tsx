@@ -1,0 +1,143 @@
+import { useState } from 'preact/hooks';
+import { api, type Schema } from '../shell/api.ts';
+import { useLoad } from '../shell/load.ts';
+import { href, navigate, route } from '../shell/router.ts';
+import { may } from '../shell/session.ts';
+import { Button, Field } from '../ui/controls.tsx';
+import { FormDialog } from '../ui/dialog.tsx';
+import { Empty, Loaded, notify } from '../ui/feedback.tsx';
+import { Time } from '../ui/format.tsx';
+import { Card, Facts, Page } from '../ui/page.tsx';
+import { Status } from '../ui/status.tsx';
+import { Table, type Column } from '../ui/table.tsx';
+import { Difference } from './difference.tsx';
+
+type Proposal = Schema<'Proposal'>;
+
+const READ_MILLIS = 5000;
+const DECISIONS = [
+  { verb: 'withdraw', title: 'Withdraw', done: 'withdrawn', kind: undefined },
+  { verb: 'reject', title: 'Reject', done: 'rejected', kind: 'danger' },
+  { verb: 'approve', title: 'Approve', done: 'approved', kind: 'primary' },
+] as const;
+
+const pathOf = (proposal: Proposal) => ['proposals', String(proposal.proposal_id)];
+
+const COLUMNS: Column<Proposal>[] = [
+  { title: 'Proposal', width: 130, cell: (it) => <a href={href(pathOf(it))}>Proposal {it.proposal_id}</a> },
+  { title: 'Status', width: 130, cell: (it) => <Status of={it.status} /> },
+  { title: 'Change', cell: (it) => it.what },
+  { title: 'Who', width: 170, cell: (it) => it.who },
+  { title: 'Time', width: 160, cell: (it) => <Time at={it.created_at} /> },
+  { title: 'Decided by', width: 170, cell: (it) => it.decided_by ?? '' },
+];
+
+export function ProposalsPage() {
+  const id = route.value.path[1];
+  return id === undefined ? <ProposalList /> : <ProposalPage key={id} id={Number(id)} />;
+}
+
+function ProposalList() {
+  const list = useLoad(() => api('get', '/api/v1/proposals'), [], READ_MILLIS);
+  return (
+    <Page title="Proposals" description="Changes of the catalog that need the approval of a second person." fill>
+      <Loaded from={list}>
+        {({ proposals, approval_required }) => (
+          <Table
+            label="Proposals"
+            columns={COLUMNS}
+            rows={proposals.toSorted((a, b) => b.proposal_id - a.proposal_id)}
+            rowKey={(it) => it.proposal_id}
+            onRowClick={(it) => navigate(pathOf(it))}
+            empty={
+              <Empty title="No proposals">
+                {!approval_required && (
+                  <>
+                    Changes take effect at once. After <code>distric approval on</code>, each one waits here.
+                  </>
+                )}
+              </Empty>
+            }
+          />
+        )}
+      </Loaded>
+    </Page>
+  );
+}
+
+function ProposalPage({ id }: { id: number }) {
+  const proposal = useLoad(() => api('get', '/api/v1/proposals/{id}', { path: { id } }), [], READ_MILLIS);
+  const [decision, setDecision] = useState<(typeof DECISIONS)[number]>();
+  const actions = DECISIONS.filter((it) => proposal.data?.status === 'open' && may(`${it.verb}Proposal`)).map((it) => (
+    <Button key={it.verb} kind={it.kind} onClick={() => setDecision(it)}>
+      {it.title}
+    </Button>
+  ));
+  const parent = { title: 'Proposals', href: href(['proposals']) };
+  return (
+    <Page
+      title={`Proposal ${id}`}
+      parent={parent}
+      badges={proposal.data && <Status of={proposal.data.status} />}
+      actions={actions}
+    >
+      <Loaded from={proposal}>{(it) => <ProposedChange proposal={it} />}</Loaded>
+      {decision && (
+        <FormDialog
+          title={`${decision.title} proposal ${id}?`}
+          action={decision.title}
+          onClose={() => setDecision(undefined)}
+          onSubmit={async (value) => {
+            await api('post', `/api/v1/proposals/{id}/${decision.verb}`, {
+              path: { id },
+              query: { comment: value('comment') },
+            });
+            notify(`Proposal ${id} is ${decision.done}.`);
+            proposal.reload();
+          }}
+        >
+          <Field label="Comment" hint="Optional. It is kept in the audit log.">
+            <input name="comment" />
+          </Field>
+        </FormDialog>
+      )}
+    </Page>
+  );
+}
+
+function ProposedChange({ proposal }: { proposal: Proposal }) {
+  const { before_source: before, after_source: after, outdated = [], descriptors = {} } = proposal;
+  const isOpen = proposal.status === 'open';
+  const facts = {
+    Change: proposal.what,
+    Who: proposal.who,
+    Time: <Time at={proposal.created_at} />,
+    Expires: isOpen && <Time at={proposal.expires_at} />,
+    'Decided by': proposal.decided_by,
+    Comment: proposal.comment,
+    'Protobuf types': Object.entries(descriptors)
+      .map(([name, change]) => `${name} ${change}`)
+      .join(', '),
+  };
+  return (
+    <>
+      <Facts across of={facts} />
+      {outdated.length > 0 && (
+        <p class="callout warn">
+          This proposal cannot be approved, because these items have changed since: {outdated.join(', ')}.
+        </p>
+      )}
+      {isOpen && proposal.kind !== 'end_of_approval' && (
+        <Card title="Difference to the active catalog">
+          {before === undefined || after === undefined ? (
+            <p class="muted">
+              The change has more than 1 MiB. Read it with distric proposal show {proposal.proposal_id}.
+            </p>
+          ) : (
+            <Difference label="Difference" before={before} after={after} />
+          )}
+        </Card>
+      )}
+    </>
+  );
+}
