@@ -1,0 +1,141 @@
+package io.distric.conformance;
+
+import io.distric.grpc.v1.CoordinatorMessage;
+import io.distric.grpc.v1.Hello;
+import io.distric.grpc.v1.Parameter;
+import io.distric.grpc.v1.Signature;
+import io.distric.grpc.v1.TaskType;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The streams of a worker, and what it says about itself. */
+final class ConnectionCases {
+
+  static final List<Case> ALL =
+      List.of(
+          new Case("hello", "Hello has the name, slots and labels", ConnectionCases::hello),
+          new Case("signature", "each stream begins with signatures", ConnectionCases::signature),
+          new Case("members", "the worker follows the list of members", ConnectionCases::members),
+          new Case("cut", "tasks continue when connections break", ConnectionCases::cut),
+          new Case("silence", "a silent connection is replaced", ConnectionCases::silence),
+          new Case("delay", "tasks run once over slow connections", ConnectionCases::delay),
+          new Case("not-ready", "a temporary refusal is retried", ConnectionCases::notReady),
+          new Case("unknown-message", "it is ignored", ConnectionCases::unknownMessage));
+
+  private static final Duration DELAY = Duration.ofMillis(250);
+  private static final int REFUSALS = 6;
+
+  private ConnectionCases() {}
+
+  static TaskType type(Hello hello, String name) {
+    return hello.getTaskTypesList().stream()
+        .filter(type -> type.getName().equals(name))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("the worker does not offer the task type " + name));
+  }
+
+  private static void hello(Trial trial) {
+    trial.worker();
+    Hello hello = trial.hello("on an open stream", _ -> true);
+    Expect.equal("protocol", 1, hello.getProtocol());
+    Expect.equal("worker", trial.lane().workerName(), hello.getWorker());
+    Expect.equal("slots", Lane.SLOTS, hello.getSlots());
+    Expect.equal("the slots of a type", Lane.SLOTS, type(hello, "conformance.wait").getSlots());
+    Expect.equal("zone", Lane.ZONE, hello.getZone());
+    Expect.equal("the label disk", "ssd", hello.getLabelsMap().get("disk"));
+    Expect.that(!hello.getBoot().isEmpty(), "a value in boot", hello);
+    for (Proxy.Stream stream : trial.proxy().streams()) {
+      Expect.equal("boot on each stream", hello.getBoot(), stream.greeting().getBoot());
+    }
+  }
+
+  private static void signature(Trial trial) {
+    trial.worker();
+    trial.cutAndAwaitStreams();
+    for (Proxy.Stream stream : trial.proxy().streams()) {
+      Signature signature = type(stream.greeting(), "conformance.typed").getSignature();
+      Expect.equal(
+          "the parameters of conformance.typed",
+          Set.of(
+              "text SHAPE_TEXT",
+              "number SHAPE_NUMBER",
+              "flag SHAPE_BOOLEAN",
+              "items SHAPE_LIST",
+              "fields SHAPE_MAP",
+              "note SHAPE_TEXT optional"),
+          signature.getParametersList().stream()
+              .map(ConnectionCases::describe)
+              .collect(Collectors.toSet()));
+    }
+  }
+
+  private static String describe(Parameter parameter) {
+    String optional = parameter.getRequired() ? "" : " optional";
+    return parameter.getName() + " " + parameter.getShape() + optional;
+  }
+
+  private static void members(Trial trial) {
+    trial.worker();
+    int last = trial.proxy().wires().size() - 1;
+    trial
+        .proxy()
+        .alter(
+            (_, message) -> {
+              if (message.hasWelcome()) {
+                message.getWelcomeBuilder().removeCoordinators(Coordinators.name(last));
+              }
+            });
+    trial.await(
+        "the worker closes the stream to a coordinator that no Welcome names",
+        () -> trial.proxy().streams().stream().noneMatch(it -> it.relay().coordinator() == last));
+    trial.proxy().repair();
+    trial.awaitConnected();
+    trial.expectWorking();
+  }
+
+  private static void cut(Trial trial) {
+    Run run = trial.start(Workflow.WAIT, Trial.FOREVER_MILLIS).awaitStart();
+    trial.cutAndAwaitStreams();
+    trial.expectWorking();
+    run.expectMarks("started 1");
+  }
+
+  private static void silence(Trial trial) {
+    Run run = trial.start(Workflow.WAIT, Trial.FOREVER_MILLIS).awaitStart();
+    List<Relay> old = trial.proxy().streams().stream().map(Proxy.Stream::relay).toList();
+    trial.proxy().wires().forEach(Wire::forget);
+    trial.await(
+        "the worker opens new connections to all coordinators",
+        () ->
+            trial.proxy().streams().stream().filter(it -> !old.contains(it.relay())).count()
+                >= old.size());
+    trial.expectWorking();
+    run.expectMarks("started 1");
+  }
+
+  private static void delay(Trial trial) {
+    trial.worker();
+    trial.proxy().wires().forEach(wire -> wire.delay(DELAY));
+    List.of(trial.start(Workflow.WAIT, 0), trial.start(Workflow.WAIT, DELAY.toMillis()))
+        .forEach(ReportCases::expectOneRun);
+  }
+
+  private static void notReady(Trial trial) {
+    trial.worker();
+    trial.proxy().refuse();
+    trial.proxy().wires().forEach(Wire::cut);
+    trial.await("the worker keeps trying", () -> trial.proxy().refusals() >= REFUSALS);
+    trial.proxy().repair();
+    trial.expectWorking();
+  }
+
+  private static void unknownMessage(Trial trial) {
+    Run run = trial.start(Workflow.WAIT, 0);
+    Order order = run.order();
+    trial.proxy().send(order.leader(), CoordinatorMessage.newBuilder());
+    order.awaitHandled();
+    ReportCases.expectOneRun(run);
+  }
+}

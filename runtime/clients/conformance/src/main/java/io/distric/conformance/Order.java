@@ -1,0 +1,77 @@
+package io.distric.conformance;
+
+import com.google.protobuf.ByteString;
+import io.distric.client.json.Json;
+import io.distric.conformance.Traffic.Seen;
+import io.distric.grpc.v1.Assignment;
+import io.distric.grpc.v1.Assignments;
+import io.distric.grpc.v1.CoordinatorMessage;
+import io.distric.grpc.v1.Report;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * An assignment that a leader has sent. The proxy can send it again, also with changes.
+ *
+ * @param leader index of the coordinator
+ */
+record Order(Trial trial, int leader, int partition, long term, Assignment assignment) {
+
+  /** Returns a message of the same leader that has no tasks yet. */
+  Assignments.Builder message() {
+    return Assignments.newBuilder().setPartition(partition).setTerm(term);
+  }
+
+  void send(Assignments.Builder message) {
+    trial.proxy().send(leader, CoordinatorMessage.newBuilder().setAssignments(message));
+  }
+
+  Order send() {
+    send(message().addStart(assignment));
+    return this;
+  }
+
+  Order withTerm(long other) {
+    return new Order(trial, leader, partition, other, assignment);
+  }
+
+  Order withAttempt(int attempt) {
+    return with(assignment.toBuilder().setAttempt(attempt));
+  }
+
+  /** Returns an order for another task that waits. No coordinator knows this task. */
+  Order forOtherTask(Path marks, long millis) {
+    String input = Json.write(Map.of("file", marks.toString(), "millis", millis));
+    return with(
+        assignment.toBuilder()
+            .setTask(ByteString.fromHex(UUID.randomUUID().toString().replace("-", "")))
+            .setInput(ByteString.copyFromUtf8(input)));
+  }
+
+  private Order with(Assignment.Builder changed) {
+    return new Order(trial, leader, partition, term, changed.build());
+  }
+
+  /** Waits until the worker has handled all earlier messages of this leader. */
+  void awaitHandled() {
+    Assignment.Builder probe = forOtherTask(trial.lane().newFile(), 0).assignment().toBuilder();
+    with(probe).send().report();
+  }
+
+  List<Seen<Report>> reports() {
+    return trial.proxy().traffic().reports(assignment.getTask());
+  }
+
+  /** Waits for the first report about this attempt. */
+  Report report() {
+    return trial.find(
+        "the worker reports attempt " + assignment.getAttempt() + " of the task",
+        () ->
+            reports().stream()
+                .map(Seen::message)
+                .filter(report -> report.getAttempt() == assignment.getAttempt())
+                .findFirst());
+  }
+}

@@ -1,0 +1,97 @@
+package io.distric.conformance;
+
+import io.distric.client.Client;
+import io.distric.client.Definition;
+import io.distric.client.model.AccessKey;
+import io.distric.grpc.v1.Report;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** How the process of a worker starts and ends. */
+final class ProcessCases {
+
+  static final List<Case> ALL =
+      List.of(
+          new Case("grace", "after SIGTERM, tasks finish or are released", ProcessCases::grace),
+          new Case("grace-ignored", "a busy task cannot delay the end", ProcessCases::stubborn),
+          new Case("tls", "the worker connects with its certificate", ProcessCases::tls),
+          new Case("tls-untrusted", "an unknown authority is refused", ProcessCases::untrusted),
+          new Case("wrong-key", "a wrong key ends the worker", ProcessCases::wrongKey),
+          new Case("revoked-key", "a revoked key ends the worker", ProcessCases::revokedKey));
+
+  private static final long SHORT_MILLIS = 2000;
+  private static final Pattern TLS_ERROR =
+      Pattern.compile("certificat|handshake", Pattern.CASE_INSENSITIVE);
+
+  private ProcessCases() {}
+
+  private static void grace(Trial trial) {
+    ChildProcess worker = trial.worker();
+    Run ordinary = trial.start(Workflow.WAIT, Trial.FOREVER_MILLIS).awaitStart();
+    Run once = trial.start(Workflow.WAIT_AT_MOST_ONCE, Trial.FOREVER_MILLIS).awaitStart();
+    Run brief = trial.start(Workflow.WAIT, SHORT_MILLIS).awaitStart();
+    worker.signal("TERM");
+    trial.hello("with 0 slots", hello -> hello.getSlots() == 0);
+    Report late = brief.order().forOtherTask(trial.lane().newFile(), 0).send().report();
+    Expect.that(late.hasReleased(), "the report 'released' for a new task", late);
+
+    Expect.equal("the exit code", 0, worker.awaitExit());
+    ReportCases.expectOneRun(brief);
+    Expect.that(ordinary.report().hasReleased(), "the report 'released'", ordinary.report());
+    Expect.equal("the code for at_most_once", "worker_lost", once.report().getFailed().getCode());
+  }
+
+  private static void stubborn(Trial trial) {
+    ChildProcess worker = trial.worker();
+    Run run = trial.start(Workflow.COMPUTE, Trial.FOREVER_MILLIS).awaitStart();
+    worker.signal("TERM");
+    Expect.equal("the exit code", 0, worker.awaitExit());
+    Expect.that(run.report().hasReleased(), "the report 'released'", run.report());
+  }
+
+  private static void tls(Trial trial) {
+    SecureNode node = trial.suite().secureNode();
+    Client client = node.coordinator().client();
+    client.catalog().apply(Definition.language(Workflow.catalog(trial.lane().name())));
+    AccessKey key = node.coordinator().createWorkerKey(trial.lane().name());
+    trial.startWorker(node.variables(key.secret().orElseThrow(), true));
+    Map<String, String> input = Map.of("value", "encrypted");
+    Run run = trial.start(client, Workflow.ECHO, input, trial.lane().newFile());
+    Expect.equal("the result", input, run.result());
+  }
+
+  private static void untrusted(Trial trial) {
+    SecureNode node = trial.suite().secureNode();
+    AccessKey key = node.coordinator().createWorkerKey(trial.lane().name() + "-untrusted");
+    ChildProcess worker = trial.startWorker(node.variables(key.secret().orElseThrow(), false));
+    trial.await(
+        "the worker prints an error with the word 'certificate' or 'handshake'",
+        () -> TLS_ERROR.matcher(worker.output()).find());
+    String name = trial.lane().workerName();
+    Expect.that(
+        node.coordinator().client().workers().list().stream()
+            .noneMatch(it -> it.name().equals(name)),
+        "that the worker does not connect",
+        name);
+  }
+
+  private static void wrongKey(Trial trial) {
+    expectRefusal(trial.startWorker(Map.of("DISTRIC_KEY", "a-wrong-one-0123456789")));
+  }
+
+  private static void revokedKey(Trial trial) {
+    AccessKey key = trial.suite().coordinators().createWorkerKey(trial.lane().name() + "-revoked");
+    ChildProcess worker = trial.startWorker(Map.of("DISTRIC_KEY", key.secret().orElseThrow()));
+    trial.start(Workflow.WAIT, Trial.FOREVER_MILLIS).awaitStart();
+    trial.client().access().revokeKey(key.id());
+    expectRefusal(worker);
+  }
+
+  private static void expectRefusal(ChildProcess worker) {
+    int code = worker.awaitExit();
+    Expect.that(code != 0, "an exit code other than 0", code);
+    Expect.contains("the output", "key", worker.output().toLowerCase(Locale.ROOT));
+  }
+}

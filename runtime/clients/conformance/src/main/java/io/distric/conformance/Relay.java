@@ -1,0 +1,161 @@
+package io.distric.conformance;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import io.distric.grpc.v1.CoordinatorMessage;
+import io.distric.grpc.v1.WorkerMessage;
+import io.vertx.core.Context;
+import io.vertx.core.Handler;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.parsetools.RecordParser;
+import java.util.function.Consumer;
+
+/**
+ * One gRPC stream from the worker to a coordinator, whose messages pass the {@link Proxy}. Confined
+ * to its context, except for {@link #send} and {@link #isOpen}.
+ */
+final class Relay {
+
+  /** A flag for compression, and the length of the message. */
+  private static final int PREFIX_BYTES = 5;
+
+  /**
+   * The coordinator learns this late that the worker has left the stream. Otherwise, it would give
+   * up a worker that needs a little longer for a new stream on a busy machine.
+   */
+  private static final long LINGER_MILLIS = 5000;
+
+  private final Proxy proxy;
+  private final int coordinator;
+  private final Context context;
+  private final HttpServerResponse toWorker;
+  private final HttpClientRequest toCoordinator;
+  private volatile boolean open = true;
+  private boolean greeted;
+
+  Relay(
+      Proxy proxy,
+      int coordinator,
+      Context context,
+      HttpServerResponse toWorker,
+      HttpClientRequest toCoordinator) {
+    this.proxy = proxy;
+    this.coordinator = coordinator;
+    this.context = context;
+    this.toWorker = toWorker;
+    this.toCoordinator = toCoordinator;
+  }
+
+  void start(HttpServerRequest request) {
+    toCoordinator.setChunked(true).headers().setAll(request.headers());
+    toCoordinator.exceptionHandler(_ -> broken());
+    toCoordinator.response().onSuccess(this::answered).onFailure(_ -> broken());
+    request.handler(messages(WorkerMessage.parser(), this::fromWorker));
+    request.endHandler(_ -> toCoordinator.end());
+    request.exceptionHandler(_ -> left());
+    toWorker.closeHandler(_ -> left());
+    request.resume();
+  }
+
+  int coordinator() {
+    return coordinator;
+  }
+
+  boolean isOpen() {
+    return open;
+  }
+
+  /** Sends a message to the worker, as if it came from the coordinator. */
+  void send(CoordinatorMessage message) {
+    context.runOnContext(_ -> write(message));
+  }
+
+  private void fromWorker(WorkerMessage message) {
+    boolean first = !greeted;
+    greeted = true;
+    if (proxy.fromWorker(this, message, first)) {
+      toCoordinator.write(frame(message));
+    }
+  }
+
+  private void answered(HttpClientResponse response) {
+    if (!open) {
+      return;
+    }
+    toWorker.setStatusCode(response.statusCode()).headers().setAll(response.headers());
+    response.handler(messages(CoordinatorMessage.parser(), this::fromCoordinator));
+    response.exceptionHandler(_ -> broken());
+    response.endHandler(
+        _ -> {
+          if (open) {
+            open = false;
+            response.trailers().forEach(it -> toWorker.putTrailer(it.getKey(), it.getValue()));
+            toWorker.end();
+            toCoordinator.reset();
+          }
+        });
+  }
+
+  private void fromCoordinator(CoordinatorMessage message) {
+    if (open) {
+      proxy.fromCoordinator(this, message).ifPresent(this::write);
+    }
+  }
+
+  private void write(CoordinatorMessage message) {
+    if (open) {
+      toWorker.write(frame(message));
+    }
+  }
+
+  private void left() {
+    if (open) {
+      open = false;
+      context.owner().setTimer(LINGER_MILLIS, _ -> toCoordinator.reset());
+    }
+  }
+
+  private void broken() {
+    if (open) {
+      open = false;
+      toWorker.reset();
+    }
+  }
+
+  private static Buffer frame(Message message) {
+    byte[] bytes = message.toByteArray();
+    return Buffer.buffer().appendByte((byte) 0).appendInt(bytes.length).appendBytes(bytes);
+  }
+
+  /** Splits the bytes of a stream into messages. */
+  private <M> Handler<Buffer> messages(Parser<M> parser, Consumer<M> receiver) {
+    RecordParser records = RecordParser.newFixed(PREFIX_BYTES);
+    records.handler(
+        new Handler<>() {
+          private boolean inMessage;
+
+          @Override
+          public void handle(Buffer part) {
+            if (!inMessage && part.getInt(1) > 0) {
+              inMessage = true;
+              records.fixedSizeMode(part.getInt(1));
+              return;
+            }
+            byte[] bytes = inMessage ? part.getBytes() : new byte[0];
+            inMessage = false;
+            records.fixedSizeMode(PREFIX_BYTES);
+            try {
+              receiver.accept(parser.parseFrom(bytes));
+            } catch (InvalidProtocolBufferException e) {
+              broken();
+            }
+          }
+        });
+    return records;
+  }
+}

@@ -1,0 +1,71 @@
+package io.distric.conformance;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** The workflows of the cases. Each has one task, whose step is named {@code work}. */
+enum Workflow {
+  ECHO("echo { value: input.value }"),
+  CONTEXT("context {}", "timeout: 100s, idempotency_key: input.key"),
+  WAIT(Tasks.WAIT),
+  WAIT_EXCLUSIVE(Tasks.WAIT, "exclusive: true"),
+  WAIT_AT_MOST_ONCE(Tasks.WAIT, "at_most_once: true"),
+  WAIT_LIMITED(Tasks.WAIT, "timeout: 3s"),
+  COMPUTE("compute { file: input.file, millis: input.millis }"),
+  FAIL(
+      "fail { code: input.code, message: input.message, retryable: input.retryable }",
+      Tasks.RETRY),
+  THROW("throw { message: input.message }", Tasks.RETRY),
+  LARGE("large { length: input.length }"),
+  UNUSUAL("unusual { kind: input.kind }", Tasks.RETRY),
+  LOG("log { text: input.text, count: input.count }"),
+  TYPED(
+      "typed { text: input.text, number: input.number, flag: input.flag, items: input.items,"
+          + " fields: input.fields }",
+      Tasks.RETRY),
+  ISOLATED("echo { value: input.value }", "isolation: \"process\""),
+  SECRET_LOG("log { text: \"${input.text}${secret(\"in_file\")}\", count: 1 }"),
+  SECRET_ECHO("echo { value: { \"a/b~\": [input.value, secret(\"in-variable\")] } }"),
+  SECRET_FAIL("fail { code: \"refused\", message: secret(\"in_file\"), retryable: false }"),
+  SECRET_THROW("throw { message: secret(\"in_file\") }"),
+  SECRET_MISSING("echo { value: secret(\"nowhere\") }");
+
+  /** Texts that several workflows use. */
+  private static final class Tasks {
+    static final String WAIT = "wait { file: input.file, millis: input.millis }";
+    static final String RETRY = "retry: { attempts: 2, backoff: fixed(10ms) }";
+  }
+
+  private static final String TEXT =
+      """
+      workflow %s {
+        task work: conformance.%s
+          with { locality: require(lane: "%s", zone: "%s")%s }
+      }
+      """;
+
+  private final String task;
+  private final String options;
+
+  Workflow(String task) {
+    this.task = task;
+    this.options = "";
+  }
+
+  Workflow(String task, String options) {
+    this.task = task;
+    this.options = ", " + options;
+  }
+
+  /** Returns all workflows, with tasks that only the worker with this label {@code lane} gets. */
+  static String catalog(String lane) {
+    return Arrays.stream(values())
+        .map(it -> TEXT.formatted(it.id(lane), it.task, lane, Lane.ZONE, it.options))
+        .collect(Collectors.joining());
+  }
+
+  String id(String lane) {
+    return lane + "_" + name().toLowerCase(Locale.ROOT);
+  }
+}
