@@ -212,6 +212,9 @@ execute:
   # Interval at which a worker sends heartbeats. If five are missing and gossip declares the worker
   # failed, its tasks start again on other workers.
   heartbeat: 1s
+  # How long the running tasks of `distric worker` can finish after SIGTERM; the others start again
+  # on other workers.
+  grace: 0s
   # Maximum size of a task's result; with a larger one, the task fails.
   resultBytesMax: 1Mi
   # Whether HTTP tasks can call loopback and private addresses.

@@ -25,6 +25,8 @@ import java.util.Map;
  * @param timeout time limit of a task attempt if the workflow does not set one
  * @param heartbeat interval at which a worker sends heartbeats. If five are missing and gossip
  *     declares the worker failed, its tasks start again on other workers
+ * @param grace how long the running tasks of {@code distric worker} can finish after SIGTERM; the
+ *     others start again on other workers
  * @param resultBytesMax maximum size of a task's result; with a larger one, the task fails
  * @param httpPrivateAllowed whether HTTP tasks can call loopback and private addresses
  * @param labels labels of this worker, such as {@code gpu=yes,disk=ssd}, by which tasks choose
@@ -40,6 +42,7 @@ public record ExecuteConfig(
     @Default("false") boolean isolationRequired,
     @Default("5m") Duration timeout,
     @Default("1s") Duration heartbeat,
+    @Default("0s") Duration grace,
     @Default("1Mi") int resultBytesMax,
     @Default("true") boolean httpPrivateAllowed,
     @Default("") String labels) {
@@ -61,6 +64,7 @@ public record ExecuteConfig(
             isolatedBytesMax >= ISOLATED_BYTES_MIN, "isolatedBytesMax", "must be at least 128Mi")
         .positive("timeout", timeout)
         .positive("heartbeat", heartbeat)
+        .require(!grace.isNegative(), "grace", "must not be negative")
         .positive("resultBytesMax", resultBytesMax)
         .require(
             ValueParser.list(labels).stream()

@@ -60,8 +60,9 @@ final class GossipOnlyMember implements RunningMember {
   }
 
   @Override
-  public void awaitStop() {
+  public Optional<String> awaitStop() {
     resources.awaitClosed();
+    return Optional.empty();
   }
 
   private void run(NodeConfig config, MemberPlan plan) throws IOException, InterruptedException {

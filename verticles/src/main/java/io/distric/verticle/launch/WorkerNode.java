@@ -7,13 +7,16 @@ import io.distric.config.NodeConfig;
 import io.distric.config.Origin;
 import io.distric.config.TracingConfig;
 import io.distric.membership.MemberRole;
+import io.distric.protocol.Addresses;
 import io.distric.protocol.WorkerHello;
 import io.distric.security.NodeTls;
 import io.distric.source.SourcePackage;
 import io.distric.task.TaskRegistry;
 import io.distric.task.api.TaskPlugin;
 import io.distric.telemetry.Health;
+import io.distric.telemetry.Metrics;
 import io.distric.tracing.Tracing;
+import io.distric.verticle.Delivery;
 import io.distric.verticle.cli.session.RunningMember;
 import io.distric.verticle.cli.session.VersionCommand;
 import io.distric.verticle.data.DataFolder;
@@ -28,8 +31,10 @@ import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.process.EventLoops;
 import io.distric.verticle.process.Exemplars;
 import io.distric.verticle.process.OpenResources;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,12 +51,14 @@ import org.slf4j.LoggerFactory;
 public final class WorkerNode implements RunningMember {
 
   private static final Logger LOG = LoggerFactory.getLogger(WorkerNode.class);
+  private static final String NOT_ADMITTED = "the coordinators do not admit this worker: ";
   private static final long POLL_MILLIS = 20;
   private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final Health health = new Health();
   private final PrometheusMeterRegistry registry;
   private final OpenResources resources = new OpenResources();
+  private volatile @Nullable String denial;
 
   private WorkerNode(TracingConfig tracing) {
     registry = Exemplars.registry(tracing);
@@ -84,8 +91,9 @@ public final class WorkerNode implements RunningMember {
   }
 
   @Override
-  public void awaitStop() {
+  public Optional<String> awaitStop() {
     resources.awaitClosed();
+    return Optional.ofNullable(denial);
   }
 
   private static void requireValid(LoadedConfig loaded) throws ConfigException {
@@ -165,6 +173,27 @@ public final class WorkerNode implements RunningMember {
               .listen("gossip", gossip)
               .json(folder.dir()));
     }
+    resources.add("running tasks", () -> letTasksFinish(loops, config.execute().grace()));
+    var _ = link.denied().thenAccept(this::stopAsDenied);
+  }
+
+  private void letTasksFinish(EventLoops loops, Duration grace) throws InterruptedException {
+    if (grace.isZero() || denial != null) {
+      return;
+    }
+    LOG.info("The worker takes no more tasks, and lets the running ones finish (execute.grace)");
+    loops.vertx().eventBus().publish(Addresses.DRAIN, "", Delivery.LOCAL);
+    Gauge running = registry.get(Metrics.TASKS_RUNNING).gauge();
+    long start = System.nanoTime();
+    while (running.value() > 0 && System.nanoTime() - start < grace.toNanos()) {
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+  }
+
+  private void stopAsDenied(String reason) {
+    denial = NOT_ADMITTED + reason;
+    LOG.error("The worker stops, because {}", denial);
+    Thread.ofPlatform().name("stop").start(this::stop);
   }
 
   /** Opens the data folder, or returns null if the worker has none. */
@@ -271,9 +300,12 @@ public final class WorkerNode implements RunningMember {
     return coordinators.addresses() - coordinators.unanswered().size();
   }
 
-  private static void awaitConnection(LinkVerticle link) throws InterruptedException {
+  private static void awaitConnection(LinkVerticle link) throws IOException, InterruptedException {
     long reportedAt = System.nanoTime();
     while (answering(link.coordinators()) == 0) {
+      if (link.denied().isDone()) {
+        throw new IOException(NOT_ADMITTED + link.denied().join());
+      }
       if (System.nanoTime() - reportedAt > REPORT_NANOS) {
         reportedAt = System.nanoTime();
         LOG.info("Waiting for an answer of the coordinators {}", link.coordinators().unanswered());

@@ -8,6 +8,7 @@ import io.vertx.core.net.SocketAddress;
 import io.vertx.grpc.client.GrpcClient;
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
+import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.ServiceMethod;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -57,6 +58,7 @@ final class ClientStream<Q, A> {
   private boolean closed;
   private boolean refused;
   private String lastReason = "";
+  private String denial = "";
   private long heardAt;
   private long checkedAt = System.nanoTime();
 
@@ -74,6 +76,15 @@ final class ClientStream<Q, A> {
     this.method = method;
     this.key = key;
     this.listener = listener;
+  }
+
+  /** The coordinator does not accept the key or the certificate of this node. */
+  private static final class DeniedException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    DeniedException(String reason) {
+      super(reason);
+    }
   }
 
   /** Receives the messages of a stream. */
@@ -95,6 +106,11 @@ final class ClientStream<Q, A> {
   /** Whether the machine of the coordinator refused the last connection: nothing listens there. */
   boolean isRefused() {
     return refused;
+  }
+
+  /** Why the coordinator did not admit this node at the last attempt; otherwise an empty text. */
+  String denial() {
+    return denial;
   }
 
   void open() {
@@ -148,6 +164,7 @@ final class ClientStream<Q, A> {
         message -> {
           heardAt = System.nanoTime();
           if (!connected) {
+            denial = "";
             connected = true;
             LOG.info("Connected to coordinator {}", address);
           }
@@ -158,6 +175,10 @@ final class ClientStream<Q, A> {
   /** Why the coordinator ended the stream; null if it gave no reason. */
   private static @Nullable Throwable refusal(GrpcClientResponse<?, ?> response) {
     String reason = response.statusMessage();
+    GrpcStatus status = response.status();
+    if (status == GrpcStatus.UNAUTHENTICATED || status == GrpcStatus.PERMISSION_DENIED) {
+      return new DeniedException(String.valueOf(reason));
+    }
     return reason == null ? null : new IOException(reason);
   }
 
@@ -219,6 +240,7 @@ final class ClientStream<Q, A> {
       LOG.info("Connecting to coordinator {} failed, and is tried again: {}", address, reason);
     }
     lastReason = reason;
+    denial = failure instanceof DeniedException ? reason : "";
     refused = failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException);
     vertx.setTimer(delayMillis, timer -> open());
   }

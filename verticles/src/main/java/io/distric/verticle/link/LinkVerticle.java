@@ -64,6 +64,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
   private final PeerStreams peerStreams;
   private final MemberAddresses members = new MemberAddresses();
   private final ClusterWorkers clusterWorkers;
+  private final CompletableFuture<String> denied = new CompletableFuture<>();
   private List<Integer> leads = List.of();
   private volatile Coordinators coordinators;
   private WorkerClients workerClients;
@@ -203,6 +204,14 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     return coordinators;
   }
 
+  /**
+   * Completes with the reason when the coordinators do not admit this node, which has only a
+   * worker. Any thread.
+   */
+  public CompletableFuture<String> denied() {
+    return denied;
+  }
+
   /** The status of the connected coordinators. Any thread. */
   public List<PeerStatus> peers() {
     return coordinators.peers();
@@ -332,6 +341,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     workerClients.checkLeases(System.nanoTime());
     if (local == null) {
       coordinators = workerClients.coordinators();
+      workerClients.lastingDenial(System.nanoTime()).ifPresent(denied::complete);
     }
   }
 

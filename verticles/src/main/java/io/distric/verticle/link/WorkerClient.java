@@ -99,6 +99,11 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
     return stream.isRefused();
   }
 
+  /** See {@link ClientStream#denial}. */
+  String denial() {
+    return stream.denial();
+  }
+
   @Override
   public WorkerMessage greeting() {
     return WorkerMessage.newBuilder().setHello(WorkerMessages.encode(hello)).build();

@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * context of the link.
  */
 final class WorkerClients {
+
+  /** A coordinator can need a moment to learn a new key, or another one to answer. */
+  private static final long DENIAL_NANOS = Duration.ofSeconds(2).toNanos();
 
   private final Vertx vertx;
   private final InstantSource clock;
@@ -47,6 +51,9 @@ final class WorkerClients {
   private final Map<Integer, Long> heardAt = new HashMap<>();
 
   private long leaseNanos;
+
+  /** When a coordinator last admitted the worker, or none denied it, in nanoseconds. */
+  private long undeniedAt = System.nanoTime();
 
   /**
    * Creates no connections yet.
@@ -131,6 +138,19 @@ final class WorkerClients {
     List<String> unanswered = all.stream().filter(address -> !hasAnswered(address)).toList();
     return new LinkVerticle.Coordinators(
         List.of(), unanswered, Set.of(), all.size(), unanswered.size());
+  }
+
+  /**
+   * Returns why the worker is not admitted, if coordinators keep denying it and none is connected.
+   * Call it several times a second.
+   */
+  Optional<String> lastingDenial(long nanos) {
+    Optional<String> denial =
+        clients.values().stream().map(WorkerClient::denial).filter(it -> !it.isEmpty()).findFirst();
+    if (denial.isEmpty() || clients.values().stream().anyMatch(WorkerClient::isConnected)) {
+      undeniedAt = nanos;
+    }
+    return denial.filter(_ -> nanos - undeniedAt > DENIAL_NANOS);
   }
 
   private boolean hasAnswered(String address) {

@@ -14,7 +14,8 @@ final class LeaseCases {
           new Case("isolated", "tasks end after a lease without contact", LeaseCases::isolated),
           new Case("majority-stopped", "only exclusive tasks end then", LeaseCases::stopped),
           new Case("no-leader", "tasks continue during an election", LeaseCases::noLeader),
-          new Case("computing", "heartbeats continue while a task computes", LeaseCases::computing));
+          new Case(
+              "computing", "heartbeats continue while a task computes", LeaseCases::computing));
 
   /** How long a case looks for a wrong interrupt after the end of the lease. */
   private static final Duration MARGIN = Duration.ofMillis(1500);
@@ -90,8 +91,10 @@ final class LeaseCases {
                   .filter(hello -> hello.coordinator() == leader)
                   .map(Seen::nanos)
                   .toList();
-          Duration gap = Duration.ofNanos(beats.isEmpty() ? 0 : System.nanoTime() - beats.getLast());
-          Expect.that(gap.compareTo(Trial.SHORT_LEASE) < 0, "a Hello each second", "none for " + gap);
+          Duration gap =
+              Duration.ofNanos(beats.isEmpty() ? 0 : System.nanoTime() - beats.getLast());
+          Expect.that(
+              gap.compareTo(Trial.SHORT_LEASE) < 0, "a Hello each second", "none for " + gap);
         });
     ReportCases.expectOneRun(run);
     trial.hello(

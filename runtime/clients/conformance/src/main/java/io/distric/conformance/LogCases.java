@@ -46,7 +46,9 @@ final class LogCases {
     int count = 1000;
     Log many = log(trial, "é".repeat(50), count);
     int bytes =
-        many.getLinesList().stream().mapToInt(it -> it.getTextBytes().size() + BYTES_PER_LINE).sum();
+        many.getLinesList().stream()
+            .mapToInt(it -> it.getTextBytes().size() + BYTES_PER_LINE)
+            .sum();
     Expect.that(bytes <= LOG_BYTES_MAX && bytes > LOG_BYTES_MAX / 2, "about 16 KiB", bytes);
     Expect.equal("kept and dropped lines", count, many.getLinesCount() + many.getDropped());
     Expect.contains("the last line", "999 ", many.getLinesList().getLast().getText());

@@ -68,8 +68,7 @@ final class SecureNode implements AutoCloseable {
     return dir.resolve(name).toString();
   }
 
-  private void create(String name, String... options)
-      throws IOException, GeneralSecurityException {
+  private void create(String name, String... options) throws IOException, GeneralSecurityException {
     List<String> command = new ArrayList<>(List.of(ChildProcess.jdkTool("keytool")));
     command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-genkeypair", "-keyalg", "EC"));
     command.addAll(List.of("-groupname", "secp256r1", "-alias", name, "-dname", "CN=" + name));
@@ -86,7 +85,8 @@ final class SecureNode implements AutoCloseable {
   private void write(String name, String type, byte[] content) throws IOException {
     String base64 = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
     Files.writeString(
-        dir.resolve(name), "-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(type, base64, type));
+        dir.resolve(name),
+        "-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(type, base64, type));
   }
 
   @Override

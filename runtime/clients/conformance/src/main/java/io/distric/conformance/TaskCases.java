@@ -26,7 +26,8 @@ final class TaskCases {
           new Case("bad-input", "input of a wrong type fails finally", TaskCases::badInput),
           new Case("bad-result", "a result that is not JSON fails its task", TaskCases::badResult),
           new Case("bytes-and-dates", "these become texts, or fail", TaskCases::bytesAndDates),
-          new Case("too-large", "a result above the limit fails only its task", TaskCases::tooLarge),
+          new Case(
+              "too-large", "a result above the limit fails only its task", TaskCases::tooLarge),
           new Case("large", "large inputs and results arrive", TaskCases::large),
           new Case("isolation", "required isolation is given, or fails", TaskCases::isolation));
 
@@ -84,7 +85,8 @@ final class TaskCases {
         .alter(
             (_, message) -> {
               if (message.hasAssignments()) {
-                for (Assignment.Builder task : message.getAssignmentsBuilder().getStartBuilderList()) {
+                for (Assignment.Builder task :
+                    message.getAssignmentsBuilder().getStartBuilderList()) {
                   task.setTraceparent("00-" + TRACE + "-1a2b3c4d5e6f7081-01");
                   task.setTracestate("shop=17");
                 }
@@ -168,7 +170,8 @@ final class TaskCases {
     }
     // Assignments can exceed the 4 MiB that gRPC libraries accept by default.
     Order order = trial.start(Workflow.WAIT, 0).order();
-    Assignment.Builder huge = order.forOtherTask(trial.lane().newFile(), 0).assignment().toBuilder();
+    Assignment.Builder huge =
+        order.forOtherTask(trial.lane().newFile(), 0).assignment().toBuilder();
     order.send(order.message().addStart(huge.setStep("x".repeat(5 * MIB))));
     order.awaitHandled();
   }

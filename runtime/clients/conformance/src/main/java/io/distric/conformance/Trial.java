@@ -171,7 +171,8 @@ final class Trial {
     if (lane.process() != null) {
       awaitConnected();
       proxy().traffic().assignments().forEach(this::cancel);
-      await("the tasks end after their cancellation", () -> runs.stream().noneMatch(Run::isRunning));
+      await(
+          "the tasks end after their cancellation", () -> runs.stream().noneMatch(Run::isRunning));
     }
     proxy().traffic().clear();
   }

@@ -14,8 +14,7 @@ enum Workflow {
   WAIT_LIMITED(Tasks.WAIT, "timeout: 3s"),
   COMPUTE("compute { file: input.file, millis: input.millis }"),
   FAIL(
-      "fail { code: input.code, message: input.message, retryable: input.retryable }",
-      Tasks.RETRY),
+      "fail { code: input.code, message: input.message, retryable: input.retryable }", Tasks.RETRY),
   THROW("throw { message: input.message }", Tasks.RETRY),
   LARGE("large { length: input.length }"),
   UNUSUAL("unusual { kind: input.kind }", Tasks.RETRY),

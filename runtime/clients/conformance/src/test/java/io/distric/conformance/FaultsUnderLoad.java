@@ -159,10 +159,12 @@ final class FaultsUnderLoad implements AutoCloseable {
         JsonMap data = event.data();
         String task = data.findText("task_instance_id").orElse("");
         switch (event.type()) {
-          case "task.started" -> repeated += attempts.put(task, data.number("attempt")) == null ? 0 : 1;
+          case "task.started" ->
+              repeated += attempts.put(task, data.number("attempt")) == null ? 0 : 1;
           case "task.completed" -> {
             assertNull(results.put(task, data), () -> "two results: " + data);
-            long attempt = data.object("result").findNumber("attempt").orElse(data.number("attempt"));
+            long attempt =
+                data.object("result").findNumber("attempt").orElse(data.number("attempt"));
             assertEquals(attempts.get(task), attempt, () -> "result of an old attempt: " + data);
           }
           case "instance.completed" ->

@@ -95,7 +95,12 @@ public final class Nodes {
   /** Runs a worker or a gossip-only member until the process receives a signal to end. */
   static int runMember(Callable<RunningMember> start) throws Exception {
     try {
-      new StopSignal().start(start, RunningMember::stop).awaitStop();
+      StopSignal signal = new StopSignal();
+      Optional<String> denial = signal.start(start, RunningMember::stop).awaitStop();
+      if (denial.isPresent()) {
+        signal.ignore();
+        throw CliException.of(ProblemCode.UNAUTHORIZED, denial.get(), ExitCode.FAILED);
+      }
       return ExitCode.OK;
     } catch (IOException e) {
       throw startFailed(e);

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
     description = {
       "Runs tasks for the coordinators in cluster.coordinators.",
-      "Ctrl-C or SIGTERM stops it: its running tasks start again on other workers."
+      "Ctrl-C or SIGTERM stops it: tasks that still run after execute.grace start on other workers."
     },
     sortOptions = false)
 public final class WorkerCommand implements CliCommand {
