@@ -3,6 +3,7 @@ package io.distric.task;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamWriteConstraints;
@@ -29,6 +30,7 @@ public final class PlainJson {
               StreamWriteConstraints.builder().maxNestingDepth(Json.TRUSTED_DEPTH_MAX).build())
           .build();
   private static final byte[] EMPTY_OBJECT = {'{', '}'};
+  private static final int FIELDS_SHOWN_MAX = 8;
 
   private PlainJson() {}
 
@@ -72,11 +74,28 @@ public final class PlainJson {
     }
     ByteArrayOutputStream out = new ByteArrayOutputStream(128);
     try (JsonGenerator generator = FACTORY.createGenerator(out)) {
-      write(generator, value);
+      writeWhole(generator, value);
     } catch (IOException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
     return out.toByteArray();
+  }
+
+  /** Adds the field of a value that cannot be written to the error. */
+  private static void writeWhole(JsonGenerator generator, @Nullable Object value) {
+    try {
+      write(generator, value);
+    } catch (IOException | IllegalArgumentException e) {
+      List<String> names = new ArrayList<>();
+      for (JsonStreamContext at = generator.getOutputContext(); at != null; at = at.getParent()) {
+        if (at.hasCurrentName()) {
+          names.add(at.getCurrentName());
+        }
+      }
+      String field = String.join(".", names.reversed().stream().limit(FIELDS_SHOWN_MAX).toList());
+      throw new IllegalArgumentException(
+          e.getMessage() + (names.isEmpty() ? "" : " (in the field " + field + ")"), e);
+    }
   }
 
   private static Map<String, Object> object(JsonParser parser) throws IOException {

@@ -41,6 +41,19 @@ final class PlainJsonTest {
   }
 
   @Test
+  void shouldNameTheFieldOfAnUnsupportedValue() {
+    // given
+    Object value = Map.of("order", List.of(1, Map.of("total", Double.NaN)));
+
+    // when
+    IllegalArgumentException refusal =
+        assertThrows(IllegalArgumentException.class, () -> PlainJson.write(value));
+
+    // then
+    assertEquals("Infinite or NaN (in the field order.total)", refusal.getMessage());
+  }
+
+  @Test
   void shouldReadValues() throws IOException {
     // then
     assertEquals(Map.of("a", List.of(BigDecimal.ONE)), read("{\"a\":[1]}"));

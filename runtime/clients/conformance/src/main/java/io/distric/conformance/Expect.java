@@ -31,7 +31,7 @@ final class Expect {
     }
   }
 
-  static void equal(String name, Object expected, @Nullable Object found) {
+  static void equal(String name, @Nullable Object expected, @Nullable Object found) {
     that(Objects.equals(expected, found), name + " to be " + expected, found);
   }
 

@@ -54,11 +54,17 @@ final class Proxy implements AutoCloseable {
   /** Opens a port for each of these ports of coordinators. */
   Proxy(Vertx vertx, List<Integer> ports) {
     this.vertx = vertx;
+    HttpClientOptions options =
+        new HttpClientOptions()
+            .setProtocolVersion(HttpVersion.HTTP_2)
+            .setHttp2ClearTextUpgrade(false);
+    // Broken connections are normal here, and Vert.x would log each one.
     this.client =
-        vertx.createHttpClient(
-            new HttpClientOptions()
-                .setProtocolVersion(HttpVersion.HTTP_2)
-                .setHttp2ClearTextUpgrade(false));
+        vertx
+            .httpClientBuilder()
+            .with(options)
+            .withConnectHandler(it -> it.exceptionHandler(_ -> {}))
+            .build();
     for (int port : ports) {
       int coordinator = servers.size();
       HttpServer server = vertx.createHttpServer();

@@ -1,13 +1,16 @@
 package io.distric.conformance;
 
 import io.distric.client.json.JsonMap;
-import io.distric.client.model.SecretReport;
+import io.distric.grpc.v1.CheckSecrets;
+import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.Report;
+import io.distric.grpc.v1.SecretProblems;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Secrets: the worker reads them, and keeps their values out of its reports. */
 final class SecretCases {
@@ -62,15 +65,17 @@ final class SecretCases {
   }
 
   private static void check(Trial trial) {
-    trial.expectWorking();
-    String worker = trial.lane().workerName();
-    for (SecretReport.Secret secret : trial.client().workers().secrets().secrets()) {
-      boolean lacks = secret.problems().stream().anyMatch(it -> it.node().equals(worker));
-      boolean missing = secret.name().equals("nowhere");
-      Expect.that(
-          missing ? lacks : secret.foundOn().contains(worker),
-          "that " + worker + (missing ? " lacks " : " has ") + secret.name(),
-          secret);
-    }
+    trial.worker();
+    CheckSecrets.Builder question =
+        CheckSecrets.newBuilder()
+            .setId(17)
+            .addAllNames(List.of("in_file", "in-variable", "nowhere"));
+    trial.proxy().send(0, CoordinatorMessage.newBuilder().setCheckSecrets(question));
+    SecretProblems answer =
+        trial.find(
+            "the worker answers CheckSecrets",
+            () -> trial.proxy().traffic().secretProblems().stream().findFirst());
+    Expect.equal("id", question.getId(), answer.getId());
+    Expect.equal("the secrets with problems", Set.of("nowhere"), answer.getProblemsMap().keySet());
   }
 }

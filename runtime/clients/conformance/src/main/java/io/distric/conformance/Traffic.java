@@ -5,6 +5,7 @@ import io.distric.grpc.v1.Assignments;
 import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.Hello;
 import io.distric.grpc.v1.Report;
+import io.distric.grpc.v1.SecretProblems;
 import io.distric.grpc.v1.WorkerMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,11 +24,15 @@ final class Traffic {
   private final List<Seen<Hello>> hellos = new ArrayList<>();
   private final List<Seen<Report>> reports = new ArrayList<>();
   private final List<Seen<Assignments>> assignments = new ArrayList<>();
+  private final List<SecretProblems> secretProblems = new ArrayList<>();
 
   synchronized void add(int coordinator, WorkerMessage message) {
     long now = System.nanoTime();
     if (message.hasHello()) {
       hellos.add(new Seen<>(coordinator, now, message.getHello()));
+    }
+    if (message.hasSecretProblems()) {
+      secretProblems.add(message.getSecretProblems());
     }
     for (Report report : message.getReports().getReportsList()) {
       reports.add(new Seen<>(coordinator, now, report));
@@ -52,6 +57,10 @@ final class Traffic {
     return List.copyOf(assignments);
   }
 
+  synchronized List<SecretProblems> secretProblems() {
+    return List.copyOf(secretProblems);
+  }
+
   synchronized void clearHellos() {
     hellos.clear();
   }
@@ -59,6 +68,7 @@ final class Traffic {
   synchronized void clear() {
     hellos.clear();
     reports.clear();
+    secretProblems.clear();
     assignments.clear();
   }
 }

@@ -170,7 +170,7 @@ final class Trial {
     runs.stream().map(Run::instance).forEach(this::cancel);
     if (lane.process() != null) {
       awaitConnected();
-      proxy().traffic().assignments().forEach(this::cancel);
+      cancelAssigned();
       await(
           "the tasks end after their cancellation", () -> runs.stream().noneMatch(Run::isRunning));
     }
@@ -190,12 +190,23 @@ final class Trial {
   }
 
   /** Also ends the tasks that the coordinators do not know, or believe to have ended. */
-  private void cancel(Seen<Assignments> seen) {
-    if (seen.message().getStartCount() == 0) {
-      return;
+  private void cancelAssigned() {
+    Map<Integer, Integer> leaders = new HashMap<>();
+    Map<Integer, Assignments.Builder> messages = new HashMap<>();
+    for (Seen<Assignments> seen : proxy().traffic().assignments()) {
+      int partition = seen.message().getPartition();
+      leaders.put(partition, seen.coordinator());
+      Assignments.Builder message =
+          messages.computeIfAbsent(partition, _ -> Assignments.newBuilder());
+      // Each case ends with the true term.
+      message.setPartition(partition).setTerm(seen.message().getTerm());
+      seen.message().getStartList().stream().map(Assignment::getTask).forEach(message::addCancel);
     }
-    Assignments.Builder message = seen.message().toBuilder().clearComplete().clearStart();
-    seen.message().getStartList().stream().map(Assignment::getTask).forEach(message::addCancel);
-    proxy().send(seen.coordinator(), CoordinatorMessage.newBuilder().setAssignments(message));
+    leaders.forEach(
+        (partition, leader) ->
+            proxy()
+                .send(
+                    leader,
+                    CoordinatorMessage.newBuilder().setAssignments(messages.get(partition))));
   }
 }

@@ -36,14 +36,6 @@ enum Workflow {
     static final String RETRY = "retry: { attempts: 2, backoff: fixed(10ms) }";
   }
 
-  private static final String TEXT =
-      """
-      workflow %s {
-        task work: conformance.%s
-          with { locality: require(lane: "%s", zone: "%s")%s }
-      }
-      """;
-
   private final String task;
   private final String options;
 
@@ -59,9 +51,17 @@ enum Workflow {
 
   /** Returns all workflows, with tasks that only the worker with this label {@code lane} gets. */
   static String catalog(String lane) {
-    return Arrays.stream(values())
-        .map(it -> TEXT.formatted(it.id(lane), it.task, lane, Lane.ZONE, it.options))
-        .collect(Collectors.joining());
+    return Arrays.stream(values()).map(it -> it.text(lane)).collect(Collectors.joining());
+  }
+
+  private String text(String lane) {
+    return """
+    workflow %s {
+      task work: conformance.%s
+        with { locality: require(lane: "%s", zone: "%s")%s }
+    }
+    """
+        .formatted(id(lane), task, lane, Lane.ZONE, options);
   }
 
   String id(String lane) {

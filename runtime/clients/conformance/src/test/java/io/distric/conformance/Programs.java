@@ -68,6 +68,9 @@ final class Programs {
     Map<String, String> settings = new HashMap<>();
     variables.forEach((name, value) -> settings.put(SETTINGS.getOrDefault(name, name), value));
     settings.computeIfPresent("DISTRIC_EXECUTE_GRACE", (_, seconds) -> seconds + "s");
+    if (settings.containsKey("DISTRIC_TLS_KEY_FILE")) {
+      settings.put("DISTRIC_TLS_COORDINATORS", "node");
+    }
     return settings;
   }
 
