@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * </table>
  *
  * <p>Values that are written can also be other maps, collections and numbers, arrays, records,
- * enums, {@code Optional}, {@code UUID} and times of {@code java.time}.
+ * enums, {@code Optional}, {@code UUID} and times of {@code java.time}. A {@code byte[]} is a text
+ * in Base64.
  */
 public final class Json {
 
@@ -89,9 +90,10 @@ public final class Json {
   }
 
   /**
-   * Converts a value that was read to a record, a number, an enum, an {@code Instant} or a {@code
-   * UUID}. Components of records get the fields with their names, and can also be lists, maps and
-   * optional values. Other fields are ignored.
+   * Converts a value that was read to a record, a number, an enum, a {@code UUID}, a {@code
+   * byte[]}, an {@code Instant}, a {@code LocalDate} or an {@code OffsetDateTime}. Components of
+   * records get the fields with their names, and can also be lists, sets, maps and optional values.
+   * Other fields are ignored.
    *
    * @throws IllegalArgumentException if the value is null, or does not fit the type. Whole numbers
    *     are never rounded or cut off

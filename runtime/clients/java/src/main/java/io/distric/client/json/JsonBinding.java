@@ -1,6 +1,7 @@
 package io.distric.client.json;
 
 import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -9,11 +10,15 @@ import java.math.BigInteger;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -37,7 +42,9 @@ final class JsonBinding {
       Map.of(
           Instant.class, Instant::parse,
           LocalDate.class, LocalDate::parse,
-          UUID.class, UUID::fromString);
+          OffsetDateTime.class, OffsetDateTime::parse,
+          UUID.class, UUID::fromString,
+          byte[].class, Base64.getDecoder()::decode);
 
   private JsonBinding() {}
 
@@ -92,10 +99,11 @@ final class JsonBinding {
     if (value == null) {
       return null;
     }
-    if (value instanceof List<?> items && type.getRawType().equals(List.class)) {
+    boolean isSet = type.getRawType().equals(Set.class);
+    if (value instanceof List<?> items && (isSet || type.getRawType().equals(List.class))) {
       List<@Nullable Object> list = new ArrayList<>();
       items.forEach(item -> list.add(convert(item, element, pointer + "/" + list.size())));
-      return list;
+      return isSet ? new LinkedHashSet<>(list) : list;
     }
     if (value instanceof JsonMap object && type.getRawType().equals(Map.class)) {
       Map<String, @Nullable Object> map = new LinkedHashMap<>();
@@ -118,6 +126,11 @@ final class JsonBinding {
       Constructor<?> constructor = type.getDeclaredConstructor(types);
       var unused = constructor.trySetAccessible();
       return constructor.newInstance(values);
+    } catch (InvocationTargetException e) {
+      throw new IllegalArgumentException(
+          "the record %s rejects the JSON at '%s': %s"
+              .formatted(type.getName(), pointer, e.getCause()),
+          e.getCause());
     } catch (ReflectiveOperationException e) {
       throw new IllegalArgumentException(
           "cannot create the record %s from the JSON at '%s'".formatted(type.getName(), pointer),

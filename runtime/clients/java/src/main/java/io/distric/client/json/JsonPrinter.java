@@ -4,24 +4,32 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.time.temporal.TemporalAccessor;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a Java value as JSON. Used by one thread. */
 final class JsonPrinter {
 
+  private static final int PLACE_LEVELS_MAX = 8;
+
   private final StringBuilder out = new StringBuilder();
+
+  /** The names and indexes that lead to the current value, for error messages. */
+  private final List<Object> place = new ArrayList<>();
 
   void value(@Nullable Object value, int depth) {
     if (depth > Json.DEPTH_MAX) {
-      throw new IllegalArgumentException(
-          "the value contains itself, or has more than " + Json.DEPTH_MAX + " levels");
+      throw unwritable("contains itself, or has more than " + Json.DEPTH_MAX + " levels");
     }
     if (value == null || value instanceof Boolean || value instanceof JsonMap) {
       out.append(value);
@@ -31,6 +39,8 @@ final class JsonPrinter {
       number(number);
     } else if (value instanceof Enum<?> constant) {
       text(constant.name());
+    } else if (value instanceof byte[] bytes) {
+      text(Base64.getEncoder().encodeToString(bytes));
     } else if (isText(value)) {
       text(value.toString());
     } else if (value instanceof Optional<?> optional) {
@@ -54,7 +64,7 @@ final class JsonPrinter {
   private void number(Number number) {
     String digits = number.toString();
     if (digits.equals("NaN") || digits.endsWith("Infinity")) {
-      throw new IllegalArgumentException("JSON has no number " + digits);
+      throw unwritable("is " + digits + ", and JSON has no such number");
     }
     out.append(digits);
   }
@@ -81,9 +91,10 @@ final class JsonPrinter {
     String separator = "";
     for (Map.Entry<?, ?> field : fields.entrySet()) {
       out.append(separator);
-      text(String.valueOf(field.getKey()));
+      String name = String.valueOf(field.getKey());
+      text(name);
       out.append(':');
-      value(field.getValue(), depth + 1);
+      part(name, field.getValue(), depth);
       separator = ",";
     }
     out.append('}');
@@ -91,22 +102,37 @@ final class JsonPrinter {
 
   private void array(Collection<?> items, int depth) {
     out.append('[');
-    String separator = "";
+    int index = 0;
     for (Object item : items) {
-      out.append(separator);
-      value(item, depth + 1);
-      separator = ",";
+      out.append(index == 0 ? "" : ",");
+      part(index++, item, depth);
     }
     out.append(']');
   }
 
-  private static Collection<?> items(Object value) {
+  private void part(Object nameOrIndex, @Nullable Object value, int depth) {
+    place.add(nameOrIndex);
+    value(value, depth + 1);
+    place.remove(place.size() - 1);
+  }
+
+  private IllegalArgumentException unwritable(String problem) {
+    String pointer =
+        place.stream()
+            .limit(PLACE_LEVELS_MAX)
+            .map(part -> "/" + part)
+            .collect(Collectors.joining());
+    return new IllegalArgumentException(
+        "the value " + (place.isEmpty() ? "" : "at '" + pointer + "' ") + problem);
+  }
+
+  private Collection<?> items(Object value) {
     if (value instanceof Collection<?> items) {
       return items;
     }
     if (!value.getClass().isArray()) {
-      throw new IllegalArgumentException(
-          "a %s cannot be written as JSON; use a record, a map or Json.raw"
+      throw unwritable(
+          "is a %s, which cannot be written as JSON; use a record, a map or Json.raw"
               .formatted(value.getClass().getName()));
     }
     return IntStream.range(0, Array.getLength(value)).mapToObj(i -> Array.get(value, i)).toList();

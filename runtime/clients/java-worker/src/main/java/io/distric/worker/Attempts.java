@@ -1,0 +1,205 @@
+package io.distric.worker;
+
+import com.google.protobuf.ByteString;
+import io.distric.grpc.v1.Assignment;
+import io.distric.grpc.v1.Assignments;
+import io.distric.grpc.v1.Report;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Starts and interrupts attempts, and gives each at most one report. Confined to the loop. */
+final class Attempts {
+
+  private static final System.Logger LOG = System.getLogger(Worker.class.getName());
+
+  private final Settings settings;
+  private final Slots slots;
+  private final Executor loop;
+  private final BiConsumer<Integer, Report> reports;
+
+  /** The slots limit the number of threads. */
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(Loop.daemons("distric-task"));
+
+  /** The attempts whose outcome is still wanted, by task. */
+  private final Map<ByteString, Attempt> running = new HashMap<>();
+
+  private final Set<Attempt.Id> unstored = new HashSet<>();
+
+  /** When attempts have ended, the earliest first. */
+  private final Map<Attempt.Id, Long> endedAt = new LinkedHashMap<>();
+
+  private final Set<String> warnedOfIsolation = new HashSet<>();
+
+  /**
+   * Has no attempts yet.
+   *
+   * @param reports gets each report with the number of its partition
+   */
+  Attempts(Settings settings, Slots slots, Executor loop, BiConsumer<Integer, Report> reports) {
+    this.settings = settings;
+    this.slots = slots;
+    this.loop = loop;
+    this.reports = reports;
+  }
+
+  boolean isEmpty() {
+    return running.isEmpty();
+  }
+
+  void apply(Assignments orders, int resultBytesMax) {
+    orders.getCancelList().forEach(this::cancel);
+    if (orders.getComplete()) {
+      Set<ByteString> listed =
+          orders.getStartList().stream().map(Assignment::getTask).collect(Collectors.toSet());
+      select(attempt -> attempt.partition() == orders.getPartition()).stream()
+          .map(attempt -> attempt.id().task())
+          .filter(task -> !listed.contains(task))
+          .forEach(this::cancel);
+    }
+    for (Assignment assignment : orders.getStartList()) {
+      Attempt attempt = new Attempt(orders.getPartition(), assignment);
+      if (!isKnown(attempt.id())) {
+        cancel(assignment.getTask());
+        start(attempt, resultBytesMax);
+      }
+    }
+  }
+
+  private boolean isKnown(Attempt.Id id) {
+    Attempt current = running.get(id.task());
+    return current != null && current.attempt() >= id.number()
+        || unstored.contains(id)
+        || endedAt.containsKey(id);
+  }
+
+  private void start(Attempt attempt, int resultBytesMax) {
+    String type = attempt.assignment().getType();
+    Offer<?> offer = slots.offer(type);
+    if (offer == null) {
+      end(attempt, attempt.failed("unknown_type", "this worker has no task '" + type + "'", false));
+    } else if (attempt.assignment().hasIsolation() && settings.isolationRequired()) {
+      end(attempt, attempt.failed("isolation_unavailable", lacksIsolation(type), false));
+    } else if (!slots.take(type)) {
+      end(attempt, attempt.released("no free slot for '" + type + "'"));
+    } else {
+      if (attempt.assignment().hasIsolation() && warnedOfIsolation.add(type)) {
+        LOG.log(
+            System.Logger.Level.WARNING,
+            "Running a task without isolation: " + lacksIsolation(type));
+      }
+      launch(attempt, offer, resultBytesMax);
+    }
+  }
+
+  private static String lacksIsolation(String type) {
+    return "the task '%s' asks for isolation, which the worker library for Java cannot provide; run it as a plugin, or remove the options isolation and limits"
+        .formatted(type);
+  }
+
+  private void launch(Attempt attempt, Offer<?> offer, int resultBytesMax) {
+    running.put(attempt.id().task(), attempt);
+    try {
+      threads.execute(
+          () -> {
+            Report report =
+                attempt.failed("plugin_error", "the error of the task cannot be described", true);
+            try {
+              report = new Execution(attempt, resultBytesMax).run(offer, settings.secrets());
+            } finally {
+              Report outcome = report;
+              loop.execute(() -> finished(attempt, outcome));
+            }
+          });
+    } catch (OutOfMemoryError e) {
+      // The JVM also throws this error at the thread limit of the system or container.
+      finished(attempt, attempt.released("the worker cannot start another thread"));
+    }
+  }
+
+  /** An attempt that ignores its cancellation keeps its slot until this call. */
+  private void finished(Attempt attempt, Report report) {
+    slots.free(attempt.assignment().getType());
+    if (running.remove(attempt.id().task(), attempt)) {
+      end(attempt, report);
+    }
+  }
+
+  private void cancel(ByteString task) {
+    Attempt attempt = running.get(task);
+    if (attempt == null) {
+      return;
+    }
+    interrupt(attempt);
+    // Coordinators keep the lines of an attempt that they have already ended.
+    if (attempt.log().lines().isPresent()) {
+      end(attempt, attempt.failed("cancelled", "the attempt was cancelled", true));
+    } else {
+      endedAt.put(attempt.id(), System.nanoTime());
+    }
+  }
+
+  /** Interrupts attempts and returns them to the coordinators. */
+  void giveBack(Predicate<Attempt> condition, String reason) {
+    for (Attempt attempt : select(condition)) {
+      interrupt(attempt);
+      String lost =
+          "the attempt was interrupted: %s; the task does not start again, because it has the option at_most_once"
+              .formatted(reason);
+      end(
+          attempt,
+          attempt.assignment().getAtMostOnce()
+              ? attempt.failed("worker_lost", lost, false)
+              : attempt.released(reason));
+    }
+  }
+
+  /** Enforces time limits, and forgets old attempts. Call it several times a second. */
+  void check(long leaseNanos) {
+    for (Attempt attempt : select(candidate -> candidate.timeLeft().isZero())) {
+      interrupt(attempt);
+      end(attempt, attempt.failed("timeout", "the attempt has reached its time limit", true));
+    }
+    Iterator<Long> times = endedAt.values().iterator();
+    while (times.hasNext() && System.nanoTime() - times.next() > leaseNanos) {
+      times.remove();
+    }
+  }
+
+  void stored(Report report) {
+    Attempt.Id id = new Attempt.Id(report.getTask(), report.getAttempt());
+    unstored.remove(id);
+    endedAt.put(id, System.nanoTime());
+  }
+
+  /** Interrupts all attempts, without reports. */
+  void close() {
+    select(attempt -> true).forEach(this::interrupt);
+    threads.shutdown();
+  }
+
+  private List<Attempt> select(Predicate<Attempt> condition) {
+    return running.values().stream().filter(condition).toList();
+  }
+
+  private void interrupt(Attempt attempt) {
+    running.remove(attempt.id().task());
+    attempt.cancel();
+  }
+
+  private void end(Attempt attempt, Report report) {
+    unstored.add(attempt.id());
+    reports.accept(attempt.partition(), report);
+  }
+}

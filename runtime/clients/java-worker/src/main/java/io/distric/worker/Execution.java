@@ -1,0 +1,106 @@
+package io.distric.worker;
+
+import com.google.protobuf.ByteString;
+import io.distric.client.json.Json;
+import io.distric.client.json.JsonMap;
+import io.distric.grpc.v1.Assignment;
+import io.distric.grpc.v1.Failure;
+import io.distric.grpc.v1.Report;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the code of one attempt, and turns each outcome into a report. Confined to its thread. */
+final class Execution {
+
+  private static final System.Logger LOG = System.getLogger(Worker.class.getName());
+  private static final int DETAILS_BYTES_MAX = 64 << 10;
+
+  private final Attempt attempt;
+  private final Assignment assignment;
+  private final int resultBytesMax;
+  private Mask mask = Mask.NONE;
+
+  Execution(Attempt attempt, int resultBytesMax) {
+    this.attempt = attempt;
+    this.assignment = attempt.assignment();
+    this.resultBytesMax = resultBytesMax;
+  }
+
+  Report run(Offer<?> offer, Secrets secrets) {
+    attempt.runsOn(Thread.currentThread());
+    try {
+      if (attempt.isCancelled()) {
+        return attempt.released("the attempt was cancelled before it started");
+      }
+      return completed(offer.run(input(secrets), attempt));
+    } catch (TaskException e) {
+      return failed(e);
+    } catch (Throwable e) {
+      return thrown(e);
+    } finally {
+      attempt.runsOn(null);
+    }
+  }
+
+  private JsonMap input(Secrets secrets) {
+    JsonMap input = Json.parseObject(assignment.getInput().toStringUtf8());
+    if (assignment.getSecretsCount() == 0) {
+      return input;
+    }
+    Map<String, String> values = secrets.read(assignment.getSecretsList());
+    mask = new Mask(values.values());
+    attempt.log().hide(mask);
+    return Secrets.fill(input, assignment.getSecretsList(), values);
+  }
+
+  private Report completed(@Nullable Object result) {
+    ByteString json;
+    try {
+      json = ByteString.copyFromUtf8(result == null ? "{}" : mask.inJson(Json.write(result)));
+      if (json.size() <= resultBytesMax) {
+        // The writer does not check Json.raw and unknown subclasses of Number.
+        var unused = Json.parse(json.toStringUtf8());
+      }
+    } catch (IllegalArgumentException e) {
+      throw new TaskException(
+          "effect_unknown",
+          "the result of %s is not JSON: %s".formatted(assignment.getType(), e.getMessage()));
+    }
+    if (json.size() > resultBytesMax) {
+      throw new TaskException(
+          "result_too_large",
+          "the result has %d bytes, but the coordinators accept at most %d"
+              .formatted(json.size(), resultBytesMax));
+    }
+    return attempt.completed(json);
+  }
+
+  private Report failed(TaskException failure) {
+    ByteString details = ByteString.copyFromUtf8(mask.inJson(failure.details().toString()));
+    boolean hasDetails = !failure.details().isEmpty() && details.size() <= DETAILS_BYTES_MAX;
+    return attempt.failed(
+        Failure.newBuilder()
+            .setCode(mask.inMessage(failure.code()))
+            .setMessage(AttemptLog.cut(mask.inMessage(failure.getMessage())))
+            .setRetryable(failure.isRetryable())
+            .setRetryAfterMillis(TimeUnit.MILLISECONDS.convert(failure.retryAfter()))
+            .setDetailsBytes(hasDetails ? details : ByteString.EMPTY));
+  }
+
+  private Report thrown(Throwable thrown) {
+    if (!attempt.isCancelled()) {
+      StringWriter stack = new StringWriter();
+      thrown.printStackTrace(new PrintWriter(stack));
+      String text = AttemptLog.cut(mask.inMessage(stack.toString().strip()));
+      attempt.log().error(text);
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "Task %s of type '%s' threw %s".formatted(attempt.taskId(), assignment.getType(), text));
+    }
+    return failed(
+        new TaskException("plugin_error", assignment.getType() + " threw " + thrown).retryable());
+  }
+}

@@ -1,0 +1,244 @@
+package io.distric.worker;
+
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import io.distric.grpc.v1.CoordinatorMessage;
+import io.distric.grpc.v1.Hello;
+import io.distric.grpc.v1.Welcome;
+import io.distric.grpc.v1.WorkerMessage;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
+import java.net.ConnectException;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The stream to one address, which is opened again when it breaks. Confined to the loop. */
+final class Link {
+
+  private static final System.Logger LOG = System.getLogger(Worker.class.getName());
+  private static final Pattern ADDRESS =
+      Pattern.compile("(?:[A-Za-z0-9_.-]+|\\[[0-9A-Fa-f:.]+\\]):([0-9]{1,5})");
+  private static final int MESSAGE_BYTES_MAX = 64 << 20;
+  private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final long REOPEN_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+
+  /** A coordinator can learn of a new key a moment after the others. */
+  private static final long DENIAL_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private static final MethodDescriptor<WorkerMessage, CoordinatorMessage> CONNECT =
+      MethodDescriptor.newBuilder(
+              new Format<>(WorkerMessage.parser()), new Format<>(CoordinatorMessage.parser()))
+          .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
+          .setFullMethodName("distric.v1.Workers/Connect")
+          .build();
+
+  private final String address;
+  private final Credentials credentials;
+  private final Executor loop;
+  private final BiConsumer<Link, CoordinatorMessage> receiver;
+  private @Nullable Stream stream;
+  private Welcome welcome = Welcome.getDefaultInstance();
+  private String coordinator = "";
+  private int streamNumber;
+  private long activeAt = System.nanoTime() - REOPEN_NANOS;
+  private boolean stopped;
+  private String problem = "";
+  private @Nullable Long deniedSince;
+
+  Link(
+      String address,
+      Credentials credentials,
+      Executor loop,
+      BiConsumer<Link, CoordinatorMessage> receiver) {
+    this.address = address;
+    this.credentials = credentials;
+    this.loop = loop;
+    this.receiver = receiver;
+  }
+
+  static boolean isAddress(String text) {
+    Matcher address = ADDRESS.matcher(text);
+    return address.matches() && Integer.parseInt(address.group(1)) <= 0xffff;
+  }
+
+  String address() {
+    return address;
+  }
+
+  /** Node id of the coordinator that has last answered; empty if none has. */
+  String coordinator() {
+    return coordinator;
+  }
+
+  /** The last message of the coordinator about itself; empty without a connection. */
+  Welcome welcome() {
+    return welcome;
+  }
+
+  /** Changes each time that a stream ends. */
+  int streamNumber() {
+    return streamNumber;
+  }
+
+  boolean isConnected() {
+    return !welcome.getCoordinator().isEmpty();
+  }
+
+  boolean leads(int partition) {
+    return welcome.getLeadsList().contains(partition);
+  }
+
+  /** Whether the machine of the coordinator refuses connections. */
+  boolean isStopped() {
+    return stopped;
+  }
+
+  /** Returns the reason if the coordinator keeps refusing the key or the certificate. */
+  Optional<String> denial() {
+    return deniedSince != null && activeAt - deniedSince >= DENIAL_NANOS && stream == null
+        ? Optional.of(
+            "the coordinator at %s refuses the key or the certificate of the worker: %s"
+                .formatted(address, problem))
+        : Optional.empty();
+  }
+
+  /** Opens the stream if it is time, and closes a silent one. Call it several times a second. */
+  void check(Supplier<Hello> greeting) {
+    long idle = System.nanoTime() - activeAt;
+    if (stream != null && idle > SILENCE_NANOS) {
+      broken(Status.UNAVAILABLE.withDescription("no message for 3 s"));
+    } else if (stream == null && idle >= REOPEN_NANOS) {
+      try {
+        stream = new Stream();
+      } catch (RuntimeException e) {
+        broken(Status.UNAVAILABLE.withDescription("the settings cannot be used").withCause(e));
+        return;
+      }
+      send(WorkerMessage.newBuilder().setHello(greeting.get()).build());
+      activeAt = System.nanoTime();
+    }
+  }
+
+  void send(WorkerMessage message) {
+    if (stream != null) {
+      stream.call.sendMessage(message);
+    }
+  }
+
+  void close() {
+    if (stream != null) {
+      stream.channel.shutdownNow();
+    }
+    stream = null;
+    streamNumber++;
+    welcome = Welcome.getDefaultInstance();
+    activeAt = System.nanoTime();
+  }
+
+  private void received(CoordinatorMessage message) {
+    activeAt = System.nanoTime();
+    if (message.hasWelcome()) {
+      if (!isConnected()) {
+        LOG.log(Level.INFO, "Connected to the coordinator at " + address);
+      }
+      welcome = message.getWelcome();
+      coordinator = welcome.getCoordinator();
+      stopped = false;
+      problem = "";
+      deniedSince = null;
+    }
+    receiver.accept(this, message);
+  }
+
+  private void broken(Status status) {
+    close();
+    Throwable cause = status.getCause();
+    stopped =
+        cause instanceof ConnectException && String.valueOf(cause.getMessage()).contains("refused");
+    if (status.getCode() != Status.Code.UNAUTHENTICATED
+        && status.getCode() != Status.Code.PERMISSION_DENIED) {
+      deniedSince = null;
+    } else if (deniedSince == null) {
+      deniedSince = activeAt;
+    }
+    String reason =
+        status.getDescription() == null ? status.getCode().name() : status.getDescription();
+    reason = stopped ? "nothing listens there" : reason + (cause == null ? "" : " (" + cause + ")");
+    if (!reason.equals(problem)) {
+      LOG.log(
+          Level.WARNING,
+          "No connection to the coordinator at %s: %s. Trying again".formatted(address, reason));
+    }
+    problem = reason;
+  }
+
+  /** Has a channel of its own, because a shared one would wait longer after each failure. */
+  private final class Stream extends ClientCall.Listener<CoordinatorMessage> {
+
+    private final ManagedChannel channel =
+        Grpc.newChannelBuilder(
+                "dns:///" + address.replace("[", "%5B").replace("]", "%5D"), credentials.channel())
+            .executor(loop)
+            .maxInboundMessageSize(MESSAGE_BYTES_MAX)
+            .disableRetry()
+            .disableServiceConfigLookUp()
+            .build();
+    private final ClientCall<WorkerMessage, CoordinatorMessage> call =
+        channel.newCall(CONNECT, CallOptions.DEFAULT);
+
+    Stream() {
+      call.start(this, credentials.headers());
+      call.request(1);
+    }
+
+    @Override
+    public void onMessage(CoordinatorMessage message) {
+      if (equals(stream)) {
+        call.request(1);
+        received(message);
+      }
+    }
+
+    @Override
+    public void onClose(Status status, Metadata trailers) {
+      if (equals(stream)) {
+        broken(status);
+      }
+    }
+  }
+
+  /** Writes and reads messages, so that applications do not need the artifact grpc-protobuf. */
+  private record Format<T extends MessageLite>(Parser<T> parser)
+      implements MethodDescriptor.Marshaller<T> {
+
+    @Override
+    public InputStream stream(T message) {
+      return new ByteArrayInputStream(message.toByteArray());
+    }
+
+    @Override
+    public T parse(InputStream bytes) {
+      try {
+        return parser.parseFrom(bytes);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+}

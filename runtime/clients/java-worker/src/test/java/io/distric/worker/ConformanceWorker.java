@@ -1,0 +1,144 @@
+package io.distric.worker;
+
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
+import io.distric.client.json.JsonMap;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** The program that the conformance suite tests. Its README describes the task types. */
+public final class ConformanceWorker {
+
+  private static final List<Level> LEVELS =
+      List.of(Level.DEBUG, Level.INFO, Level.WARNING, Level.ERROR);
+
+  record Echo(Object value) {}
+
+  record Nothing() {}
+
+  record Timed(String file, long millis) {}
+
+  record Fail(String code, String message, boolean retryable) {}
+
+  record Throw(String message) {}
+
+  record Large(int length) {}
+
+  record Unusual(String kind) {}
+
+  record Lines(String text, int count) {}
+
+  record Typed(
+      String text,
+      double number,
+      boolean flag,
+      List<Object> items,
+      JsonMap fields,
+      Optional<String> note) {}
+
+  private ConformanceWorker() {}
+
+  public static void main(String[] arguments) {
+    offer(Worker.fromEnvironment()).run();
+  }
+
+  static Worker offer(Worker worker) {
+    return worker
+        .task("conformance.echo", Echo.class, (input, context) -> input)
+        .task("conformance.context", Nothing.class, (input, context) -> describe(context))
+        .task("conformance.wait", Timed.class, ConformanceWorker::pause)
+        .task(
+            "conformance.single", Timed.class, TaskOptions.NONE.slots(1), ConformanceWorker::pause)
+        .task("conformance.compute", Timed.class, ConformanceWorker::compute)
+        .task("conformance.fail", Fail.class, (input, context) -> fail(input))
+        .task(
+            "conformance.throw",
+            Throw.class,
+            (input, context) -> {
+              throw new IOException(input.message());
+            })
+        .task(
+            "conformance.large",
+            Large.class,
+            (input, context) -> new Echo("x".repeat(input.length())))
+        .task(
+            "conformance.unusual",
+            Unusual.class,
+            (input, context) -> Map.of("odd", odd(input.kind())))
+        .task("conformance.log", Lines.class, ConformanceWorker::log)
+        .task("conformance.typed", Typed.class, (input, context) -> null);
+  }
+
+  private static Object describe(Context context) {
+    return Map.of(
+        "attempt", context.attempt(),
+        "idempotency_key", context.idempotencyKey(),
+        "instance_id", context.instanceId(),
+        "task_id", context.taskId(),
+        "step", context.step(),
+        "millis_left", context.timeLeft().toMillis(),
+        "traceparent", context.traceparent().orElse(""),
+        "tracestate", context.tracestate().orElse(""));
+  }
+
+  private static Object pause(Timed input, Context context) throws Exception {
+    mark(input, "started", context);
+    context.log().info("waiting");
+    try {
+      var _ = new CountDownLatch(1).await(input.millis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      mark(input, "cancelled", context);
+      throw e;
+    }
+    mark(input, "finished", context);
+    return Map.of("attempt", context.attempt());
+  }
+
+  private static Object compute(Timed input, Context context) throws IOException {
+    mark(input, "started", context);
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(input.millis());
+    while (System.nanoTime() - end < 0) {
+      Thread.onSpinWait();
+    }
+    mark(input, "finished", context);
+    return Map.of("attempt", context.attempt());
+  }
+
+  private static void mark(Timed input, String word, Context context) throws IOException {
+    Files.writeString(Path.of(input.file()), word + " " + context.attempt() + "\n", CREATE, APPEND);
+  }
+
+  private static Object fail(Fail input) {
+    TaskException failure = new TaskException(input.code(), input.message());
+    throw input.retryable() ? failure.retryable() : failure;
+  }
+
+  private static Object odd(String kind) {
+    List<Object> cycle = new ArrayList<>();
+    cycle.add(List.of(cycle));
+    return switch (kind) {
+      case "nan" -> Double.NaN;
+      case "cycle" -> cycle;
+      case "function" -> (Runnable) () -> {};
+      case "bytes" -> new byte[] {-1, -2};
+      default -> Instant.parse("2020-01-02T03:04:05Z");
+    };
+  }
+
+  private static Object log(Lines input, Context context) {
+    for (int i = 0; i < input.count(); i++) {
+      context.log().add(LEVELS.get(i % LEVELS.size()), i + " " + input.text());
+    }
+    return Map.of("text", input.text(), "reversed", new StringBuilder(input.text()).reverse());
+  }
+}
