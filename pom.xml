@@ -24,6 +24,8 @@
     <module>verticles</module>
     <module>runtime/clients/conformance</module>
     <module>examples</module>
+    <!-- Its tests start the jar of verticles. -->
+    <module>runtime/clients/java-worker</module>
   </modules>
 
   <properties>

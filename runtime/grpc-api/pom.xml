@@ -16,6 +16,8 @@
   <description>The gRPC services of a node, as .proto files and Java classes.</description>
 
   <properties>
+    <!-- The worker library runs on Java 17. -->
+    <maven.compiler.release>17</maven.compiler.release>
     <!-- All of its Java is generated. -->
     <jacoco.skip.check>true</jacoco.skip.check>
     <tests.required>false</tests.required>

@@ -55,6 +55,7 @@ record BannedUse(Pattern use, String where, List<String> except, String instead)
               "/src/main/",
               "use io.distric.config",
               "/config/",
+              "/clients/java-worker/",
               "/client/Client.java"));
 
   static List<Finding> check(JavaText file) {
