@@ -14,14 +14,17 @@ import java.util.Optional;
  * @param tokens access keys by their hash
  * @param audit audit log, oldest record first; empty until all coordinators can write it
  * @param approvals approval of catalog changes by a second person
+ * @param logins logouts, and the names of people
  */
-public record AccessState(Map<String, Token> tokens, List<AuditRecord> audit, Approvals approvals) {
+public record AccessState(
+    Map<String, Token> tokens, List<AuditRecord> audit, Approvals approvals, Logins logins) {
 
   /** Maximum number of audit records. A constant, because all replicas must behave the same. */
   static final int AUDIT_MAX = 20_000;
 
   /** No keys and no records. */
-  public static final AccessState EMPTY = new AccessState(Map.of(), List.of(), Approvals.NONE);
+  public static final AccessState EMPTY =
+      new AccessState(Map.of(), List.of(), Approvals.NONE, Logins.NONE);
 
   public AccessState {
     tokens = Collections.unmodifiableMap(new LinkedHashMap<>(tokens));
@@ -30,7 +33,10 @@ public record AccessState(Map<String, Token> tokens, List<AuditRecord> audit, Ap
 
   /** Returns whether there is nothing to store. */
   public boolean isEmpty() {
-    return tokens.isEmpty() && audit.isEmpty() && approvals.equals(Approvals.NONE);
+    return tokens.isEmpty()
+        && audit.isEmpty()
+        && approvals.equals(Approvals.NONE)
+        && logins.equals(Logins.NONE);
   }
 
   /** Finds an access key by its id. */
@@ -53,7 +59,7 @@ public record AccessState(Map<String, Token> tokens, List<AuditRecord> audit, Ap
     List<AuditRecord> records = new ArrayList<>(audit);
     records.add(record);
     int excess = Math.max(0, records.size() - AUDIT_MAX);
-    return new AccessState(tokens, records.subList(excess, records.size()), approvals);
+    return new AccessState(tokens, records.subList(excess, records.size()), approvals, logins);
   }
 
   /** Adds a record of a change that created no catalog version. */
@@ -65,7 +71,12 @@ public record AccessState(Map<String, Token> tokens, List<AuditRecord> audit, Ap
 
   /** Replaces the proposals. */
   public AccessState with(Approvals changed) {
-    return new AccessState(tokens, audit, changed);
+    return new AccessState(tokens, audit, changed, logins);
+  }
+
+  /** Replaces the data about logins. */
+  public AccessState with(Logins changed) {
+    return new AccessState(tokens, audit, approvals, changed);
   }
 
   /** Applies a change to the access keys. */
@@ -75,6 +86,12 @@ public record AccessState(Map<String, Token> tokens, List<AuditRecord> audit, Ap
       case TokenChange.None _ -> {
         return this;
       }
+      case TokenChange.EndLogin end -> {
+        return with(logins.with(end.logout(), end.when()));
+      }
+      case TokenChange.NamePerson person -> {
+        return with(logins.withName(person.client(), person.name()));
+      }
       case TokenChange.Create create -> next.put(create.token().hash(), create.token());
       case TokenChange.Revoke revoke ->
           next.values().removeIf(token -> token.id().equals(revoke.id()));
@@ -82,6 +99,6 @@ public record AccessState(Map<String, Token> tokens, List<AuditRecord> audit, Ap
           next.replaceAll(
               (hash, token) -> token.id().equals(use.id()) ? token.used(use.when()) : token);
     }
-    return new AccessState(next, audit, approvals);
+    return new AccessState(next, audit, approvals, logins);
   }
 }

@@ -47,7 +47,10 @@ public record Approvals(boolean required, long last, List<Proposal> proposals) {
 
   /** Returns the open proposals of an author. */
   public List<Proposal> openBy(String who) {
-    return proposals.stream().filter(Proposal::isOpen).filter(p -> p.who().equals(who)).toList();
+    return proposals.stream()
+        .filter(Proposal::isOpen)
+        .filter(p -> People.same(p.who(), who))
+        .toList();
   }
 
   /** Returns why a client cannot decide about a proposal, or null if it can. */
@@ -92,7 +95,7 @@ public record Approvals(boolean required, long last, List<Proposal> proposals) {
   }
 
   private static @Nullable Problem refusal(Proposal proposal, Status status, String who) {
-    boolean own = proposal.who().equals(who);
+    boolean own = People.same(proposal.who(), who);
     if (status == Status.WITHDRAWN) {
       return own
           ? null

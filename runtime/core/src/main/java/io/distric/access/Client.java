@@ -2,22 +2,30 @@ package io.distric.access;
 
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sender of a request, identified by its access key.
+ * The sender of a request, identified by its access key, its certificate or single sign-on.
  *
  * @param roles roles of its key
  * @param events filter for the events that it may follow: required values by name, such as {@code
  *     topic}; empty: all
  * @param namedRoles roles that users have named; they only allow to answer waits with these roles
+ * @param displayName name for people to read; differs from {@code name} only for {@link People}
  */
 public record Client(
-    String name, Set<Role> roles, Map<String, String> events, Set<String> namedRoles) {
+    String name,
+    Set<Role> roles,
+    Map<String, String> events,
+    Set<String> namedRoles,
+    String displayName) {
 
   /** Client name of the messages that workflows send. */
   public static final String WORKFLOWS = "/workflows";
@@ -27,6 +35,10 @@ public record Client(
    * refused with an error that asks to repeat them.
    */
   public static final Client UNCHECKED = new Client("", Set.of());
+
+  /** The same for an access token of single sign-on. */
+  public static final Client UNCHECKED_TOKEN =
+      new Client("", Set.of(), Map.of(), Set.of(), "token");
 
   /** Name of clients with the key in the data folder of a node. */
   public static final String WITH_NODE_KEY = "dev";
@@ -40,6 +52,11 @@ public record Client(
     namedRoles = Set.copyOf(namedRoles);
   }
 
+  /** A client that is not a person. */
+  public Client(String name, Set<Role> roles, Map<String, String> events, Set<String> namedRoles) {
+    this(name, roles, events, namedRoles, name);
+  }
+
   /** A client without named roles. */
   public Client(String name, Set<Role> roles, Map<String, String> events) {
     this(name, roles, events, Set.of());
@@ -48,6 +65,24 @@ public record Client(
   /** A client that may follow all events, if its roles allow this. */
   public Client(String name, Set<Role> roles) {
     this(name, roles, Map.of());
+  }
+
+  /** Returns a person with roles as users write them. */
+  public static Client person(String id, String name, Collection<String> roleWords) {
+    Set<Role> roles = EnumSet.noneOf(Role.class);
+    Set<String> named = new TreeSet<>();
+    roleWords.forEach(word -> Role.find(word).ifPresentOrElse(roles::add, () -> named.add(word)));
+    return new Client(id, roles, Map.of(), named, name);
+  }
+
+  /** Returns whether this node could not check the key or the token of the client. */
+  public boolean isUnchecked() {
+    return equals(UNCHECKED) || equals(UNCHECKED_TOKEN);
+  }
+
+  /** Returns the client as the audit log shows it. */
+  public String who() {
+    return People.isPerson(name) ? People.who(name, displayName) : name;
   }
 
   /** Returns its built-in and named roles as users write them. */
@@ -68,16 +103,29 @@ public record Client(
               + " leader of the catalog; try again, or use another node",
           1);
     }
+    if (equals(UNCHECKED_TOKEN)) {
+      return ProblemCode.NOT_READY.retry(
+          "this node cannot check the access token, because it has not got the signing key from"
+              + " the provider, or the upgrade of the cluster is not finished; try again",
+          1);
+    }
     if (has(needed)) {
       return null;
+    }
+    if (People.isPerson(name)) {
+      return ProblemCode.ROLE_MISSING.problem(
+          "oidc.roles gives %s the roles [%s], but this request needs one of %s"
+              .formatted(who(), Role.words(roles), Role.words(needed)));
     }
     return ProblemCode.ROLE_MISSING.problem(
         "the key of client '%s' has the roles %s, but this request needs one of %s"
             .formatted(name, Role.words(roles), Role.words(needed)));
   }
 
-  /** Whether a name belongs to an endpoint or to workflows, so that no other client may have it. */
+  /** Whether a name belongs to an endpoint, to workflows or to a person, and to nobody else. */
   public static boolean isReserved(String name) {
-    return name.equals(WORKFLOWS) || EndpointClients.endpoint(name) != null;
+    return name.equals(WORKFLOWS)
+        || EndpointClients.endpoint(name) != null
+        || People.isPerson(name);
   }
 }

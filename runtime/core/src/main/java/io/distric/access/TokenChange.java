@@ -1,7 +1,15 @@
 package io.distric.access;
 
-/** A change to the access keys. */
+/** A change to the access keys or the logins. */
 public sealed interface TokenChange {
+
+  /** Returns whether the audit log gets a record. A client without rights must not fill the log. */
+  default boolean isAudited() {
+    return switch (this) {
+      case None _, Create _, Revoke _ -> true;
+      case Use _, EndLogin _, NamePerson _ -> false;
+    };
+  }
 
   /** No change of the keys. Used for entries that only add a record to the audit log. */
   record None() implements TokenChange {}
@@ -18,4 +26,14 @@ public sealed interface TokenChange {
    * @param when time in milliseconds since the epoch
    */
   record Use(String id, long when) implements TokenChange {}
+
+  /**
+   * A client logs out.
+   *
+   * @param when time in milliseconds since the epoch
+   */
+  record EndLogin(Logins.Logout logout, long when) implements TokenChange {}
+
+  /** A person is new, or has another name. */
+  record NamePerson(String client, String name) implements TokenChange {}
 }

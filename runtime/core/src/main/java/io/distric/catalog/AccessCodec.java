@@ -3,6 +3,7 @@ package io.distric.catalog;
 import io.distric.access.AccessState;
 import io.distric.access.Approvals;
 import io.distric.access.AuditRecord;
+import io.distric.access.Logins;
 import io.distric.access.Role;
 import io.distric.access.Token;
 import io.distric.access.TokenChange;
@@ -27,6 +28,8 @@ final class AccessCodec {
   private static final int CREATE = 1;
   private static final int REVOKE = 2;
   private static final int USE = 3;
+  private static final int END_LOGIN = 4;
+  private static final int NAME_PERSON = 5;
 
   /** Marks a named role, so that it never becomes a built-in role that a later release adds. */
   private static final String NAMED = "+";
@@ -42,7 +45,8 @@ final class AccessCodec {
     Map<String, Token> tokens = new LinkedHashMap<>();
     FieldCodec.readAll(in, AccessCodec::readToken)
         .forEach(token -> tokens.put(token.hash(), token));
-    return new AccessState(tokens, FieldCodec.readAll(in, AccessCodec::readRecord), Approvals.NONE);
+    return new AccessState(
+        tokens, FieldCodec.readAll(in, AccessCodec::readRecord), Approvals.NONE, Logins.NONE);
   }
 
   static void write(DataOutputStream out, TokenChange change) throws IOException {
@@ -61,6 +65,16 @@ final class AccessCodec {
         FieldCodec.write(out, use.id());
         out.writeLong(use.when());
       }
+      case TokenChange.EndLogin end -> {
+        out.writeByte(END_LOGIN);
+        LoginCodec.write(out, end.logout());
+        out.writeLong(end.when());
+      }
+      case TokenChange.NamePerson person -> {
+        out.writeByte(NAME_PERSON);
+        FieldCodec.write(out, person.client());
+        FieldCodec.write(out, person.name());
+      }
     }
   }
 
@@ -71,6 +85,8 @@ final class AccessCodec {
       case CREATE -> new TokenChange.Create(readToken(in));
       case REVOKE -> new TokenChange.Revoke(FieldCodec.read(in));
       case USE -> new TokenChange.Use(FieldCodec.read(in), in.readLong());
+      case END_LOGIN -> new TokenChange.EndLogin(LoginCodec.readLogout(in), in.readLong());
+      case NAME_PERSON -> new TokenChange.NamePerson(FieldCodec.read(in), FieldCodec.read(in));
       default -> throw new UnknownEntryException("a change of access keys has the type " + kind);
     };
   }

@@ -2,6 +2,7 @@ package io.distric.catalog;
 
 import io.distric.access.AccessState;
 import io.distric.access.Client;
+import io.distric.access.Logins;
 import io.distric.access.ReviewStep;
 import io.distric.access.Role;
 import io.distric.access.Sha256;
@@ -30,6 +31,7 @@ public final class AccessService {
   private static final long USE_INTERVAL_MILLIS = Duration.ofHours(1).toMillis();
   private static final long ELECTION_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
   private static final long RETRY_MILLIS = 50;
+  private static final long NAME_INTERVAL_MILLIS = Duration.ofSeconds(10).toMillis();
 
   private final CatalogMachine machine;
   private final ReplicaGroup group;
@@ -40,6 +42,9 @@ public final class AccessService {
 
   /** Times of uses that were sent to the log, by the ids of keys. */
   private final Map<String, Long> usesSent = new ConcurrentHashMap<>();
+
+  /** Times at which the names of people were sent to the log, by their client names. */
+  private final Map<String, Long> namesSent = new ConcurrentHashMap<>();
 
   AccessService(
       CatalogMachine machine,
@@ -109,6 +114,42 @@ public final class AccessService {
     return write(new Review(clock.millis(), author.who(), author.from(), step));
   }
 
+  /** Returns whether all coordinators know logouts and people. */
+  public boolean allowsLogins() {
+    return !state().logins().equals(Logins.NONE) || upgrade.allowsLogins();
+  }
+
+  /**
+   * Ends a login at all coordinators. Returns when this node knows the logout. Has no effect during
+   * an upgrade from a release without logins.
+   *
+   * @return the error if the logout was not stored; empty after a success
+   */
+  public Optional<Problem> logOut(Logins.Logout logout) throws InterruptedException {
+    long now = clock.millis();
+    return allowsLogins()
+        ? write(new Administer(now, "", "", "", new TokenChange.EndLogin(logout, now)))
+        : Optional.empty();
+  }
+
+  /**
+   * Stores the name of a person, if it is new. The audit log needs it for answers to waits, which
+   * have only the client name. Does not block.
+   */
+  public void noteName(Client person) {
+    long now = clock.millis();
+    if (person.displayName().equals(state().logins().names().get(person.name()))
+        || now - namesSent.getOrDefault(person.name(), 0L) < NAME_INTERVAL_MILLIS
+        || !allowsLogins()) {
+      return;
+    }
+    if (namesSent.size() >= Logins.NAMES_MAX) {
+      namesSent.clear();
+    }
+    namesSent.put(person.name(), now);
+    submit(now, new TokenChange.NamePerson(person.name(), person.displayName()));
+  }
+
   /**
    * Returns whether all coordinators know the audit log. Its first record proves this, also to a
    * node that starts and does not know the releases of the others yet.
@@ -170,7 +211,15 @@ public final class AccessService {
       return Client.UNCHECKED;
     }
     Map<String, Token> tokens = state().tokens();
-    Token token = tokens.isEmpty() ? null : tokens.get(Sha256.hex(key));
+    return holder(tokens.isEmpty() ? null : tokens.get(Sha256.hex(key)));
+  }
+
+  /** Does the same as {@link #client} for the id of a key. */
+  public @Nullable Client clientWithKeyId(String id) {
+    return freshness.isFresh() ? holder(state().token(id).orElse(null)) : Client.UNCHECKED;
+  }
+
+  private @Nullable Client holder(@Nullable Token token) {
     if (token == null || token.expired(clock.millis())) {
       return null;
     }
@@ -184,9 +233,12 @@ public final class AccessService {
     long last = Math.max(token.usedAt(), usesSent.getOrDefault(token.id(), 0L));
     if (now - last >= USE_INTERVAL_MILLIS) {
       usesSent.put(token.id(), now);
-      TokenChange use = new TokenChange.Use(token.id(), now);
-      CompletableFuture<Object> _ =
-          group.submitToLeader(CatalogEntryCodec.encode(new Administer(now, "", "", "", use)));
+      submit(now, new TokenChange.Use(token.id(), now));
     }
+  }
+
+  private void submit(long now, TokenChange change) {
+    CompletableFuture<Object> _ =
+        group.submitToLeader(CatalogEntryCodec.encode(new Administer(now, "", "", "", change)));
   }
 }

@@ -6,7 +6,6 @@ import io.distric.access.Proposal.Status;
 import io.distric.access.ReviewStep;
 import io.distric.access.Reviews;
 import io.distric.access.Sha256;
-import io.distric.access.TokenChange;
 import io.distric.api.Problem;
 import io.distric.catalog.CatalogApplied.Activated;
 import io.distric.catalog.CatalogApplied.BlobsMissing;
@@ -90,7 +89,7 @@ final class CatalogState {
       // Otherwise, proposals would expire only with the next step of a review.
       access = reviews(entry.when()).state();
     }
-    if (!(entry.change() instanceof TokenChange.Use)) {
+    if (entry.change().isAudited()) {
       beginAudit();
       access = access.recorded(entry.when(), entry.who(), entry.what(), entry.from());
     }

@@ -2,6 +2,7 @@ package io.distric.catalog;
 
 import io.distric.access.AccessState;
 import io.distric.access.Approvals;
+import io.distric.access.Logins;
 import io.distric.access.Sha256;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -41,8 +42,10 @@ record CatalogView(
    */
   private static final int FORMAT_WITH_SECTIONS = 3;
 
-  /** Number of the only section, which has the proposals. Its value has no meaning. */
+  /** Number of the section with the proposals. Its value has no meaning. */
   private static final int APPROVALS = 5;
+
+  private static final int LOGINS = 6;
 
   private static final int END = 0;
 
@@ -89,7 +92,9 @@ record CatalogView(
 
   void writeTo(OutputStream stream) throws IOException {
     DataOutputStream out = new DataOutputStream(stream);
-    boolean sections = !access.approvals().equals(Approvals.NONE);
+    boolean approvals = !access.approvals().equals(Approvals.NONE);
+    boolean logins = !access.logins().equals(Logins.NONE);
+    boolean sections = approvals || logins;
     int withAccess = sections ? FORMAT_WITH_SECTIONS : FORMAT_WITH_ACCESS;
     out.writeByte(access.isEmpty() ? FORMAT : withAccess);
     FieldCodec.writeAll(out, versions, CatalogView::write);
@@ -97,9 +102,15 @@ record CatalogView(
     if (!access.isEmpty()) {
       AccessCodec.write(out, access);
     }
-    if (sections) {
+    if (approvals) {
       out.writeInt(APPROVALS);
       ReviewCodec.write(out, access.approvals());
+    }
+    if (logins) {
+      out.writeInt(LOGINS);
+      LoginCodec.write(out, access.logins());
+    }
+    if (sections) {
       out.writeInt(END);
     }
     out.flush();
@@ -129,13 +140,16 @@ record CatalogView(
       throws IOException {
     AccessState all = access;
     for (int section = in.readInt(); section != END; section = in.readInt()) {
-      if (section != APPROVALS) {
-        throw new IOException(
-            ("the snapshot of the catalog has the unknown section %d; start the newer release that"
-                    + " wrote it")
-                .formatted(section));
-      }
-      all = all.with(ReviewCodec.readApprovals(in));
+      all =
+          switch (section) {
+            case APPROVALS -> all.with(ReviewCodec.readApprovals(in));
+            case LOGINS -> all.with(LoginCodec.readLogins(in));
+            default ->
+                throw new IOException(
+                    ("the snapshot of the catalog has the unknown section %d; start the newer"
+                         + " release that wrote it")
+                        .formatted(section));
+          };
     }
     return all;
   }

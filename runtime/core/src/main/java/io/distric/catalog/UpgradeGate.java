@@ -39,6 +39,11 @@ final class UpgradeGate {
     return available.test(EngineFeature.APPROVALS);
   }
 
+  /** Returns whether all coordinators know logouts and people. */
+  boolean allowsLogins() {
+    return available.test(EngineFeature.LOGINS);
+  }
+
   /** Checks the items that a change creates or updates. */
   void check(ChangePlan plan) throws RefusedException {
     if (!available.test(EngineFeature.LARGE_CATALOG_ITEMS)) {

@@ -239,6 +239,9 @@ public enum EngineFeature {
   /** A temporary error does not rule out the effect that an earlier attempt may have had. */
   UNDO_OF_EARLIER_ATTEMPTS(6),
 
+  /** The log of the catalog stores logouts, and knows people who use single sign-on. */
+  LOGINS(6),
+
   /** A value in the URL of an HTTP task cannot change the rest of the path. */
   URL_PATH_PROTECTION(6);
 
