@@ -54,7 +54,7 @@ public final class WebhookRoutes implements Routes {
     String url = body.text("url").strip();
     String from = body.fields().fields().containsKey("from") ? body.text("from") : "now";
     Changed<Webhooks.State> created =
-        webhooks.create(new Webhooks.Request(url, types(body), from, call.client().name()));
+        webhooks.create(new Webhooks.Request(url, types(body), from, call.client().who()));
     String secret = created.value().webhook().secret().text();
     return answer(call, "create", created).name("secret").text(secret).endObject();
   }

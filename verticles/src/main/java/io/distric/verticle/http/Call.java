@@ -38,7 +38,7 @@ public final class Call {
 
   /** Returns the client and its address, for the audit log. */
   public Author author() {
-    return new Author(client.name(), Objects.requireNonNullElse(ClientAddress.of(request()), ""));
+    return new Author(client.who(), Objects.requireNonNullElse(ClientAddress.of(request()), ""));
   }
 
   /** Returns the ids of the operations that the roles of the client allow, sorted. */

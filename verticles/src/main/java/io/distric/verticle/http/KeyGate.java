@@ -23,10 +23,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Identifies clients by their key, {@code Authorization: Bearer dk_…} or {@code X-API-Key}, or by
  * their certificate. Browsers cannot add a key when they open a stream, so they send a {@link
- * Tickets ticket} in the URL. If the node has no key, all clients are {@code anonymous}. One object
- * for each node. Thread-safe.
+ * Tickets ticket} in the URL. The console sends the token of its login in place of a key or a
+ * ticket. If the node has no key, all clients are {@code anonymous}. One object for each node.
+ * Thread-safe.
  */
 public final class KeyGate {
+
+  /** Beginning of the tokens of logins. */
+  public static final String LOGIN_PREFIX = "dc_";
 
   private static final CharSequence API_KEY = HttpHeaders.createOptimized("x-api-key");
   private static final String BEARER = "bearer ";
@@ -36,6 +40,7 @@ public final class KeyGate {
   private final Client holder;
   private final Function<String, @Nullable Client> tokens;
   private final Tickets tickets;
+  private final Clients logins;
   private final @Nullable NodeTls tls;
   private final RateLimits rates;
   private final NodeMemory memory;
@@ -47,6 +52,7 @@ public final class KeyGate {
    * @param tokens finds clients by other keys; returns null if a key is invalid, and {@link
    *     Client#UNCHECKED} if this is not known yet
    * @param tickets finds clients by their tickets
+   * @param logins finds clients by the {@link #loginToken} and the cookie of their request
    * @param tls finds clients by their certificates; null if the node has no TLS
    * @param config configuration with the limits
    */
@@ -54,12 +60,14 @@ public final class KeyGate {
       @Nullable String key,
       Function<String, @Nullable Client> tokens,
       Tickets tickets,
+      Clients logins,
       @Nullable NodeTls tls,
       IngestConfig config) {
     this.key = key == null ? null : key.getBytes(StandardCharsets.UTF_8);
     this.holder = holder(key);
     this.tokens = tokens;
     this.tickets = tickets;
+    this.logins = logins;
     this.tls = tls;
     this.rates = new RateLimits(config.ratePerSecond(), config.rateBurst());
     this.memory = new NodeMemory(config);
@@ -82,7 +90,7 @@ public final class KeyGate {
 
   /** Returns whether a request has a key or ticket, valid or not. */
   boolean hasKey(HttpServerRequest request) {
-    return given(request) != null || ticketOf(request).isPresent();
+    return given(request) != null || ticketOf(request).isPresent() || loginToken(request) != null;
   }
 
   /** Returns the rate limits of the clients, which all servers of the node share. */
@@ -107,6 +115,10 @@ public final class KeyGate {
 
   /** Also accepts an expired ticket if the request has {@code opened} its stream. */
   private @Nullable Client identify(HttpServerRequest request, boolean opened) {
+    Client loggedIn = loginToken(request) == null ? null : logins.identify(request);
+    if (loggedIn != null) {
+      return loggedIn;
+    }
     Optional<String> ticket = ticketOf(request);
     if (ticket.isPresent()) {
       Tickets.Stream stream = Tickets.Stream.find(HttpResponses.path(request)).orElseThrow();
@@ -169,7 +181,7 @@ public final class KeyGate {
     return ProblemCode.UNAUTHORIZED.problem(
         "the request has no valid key; send Authorization: Bearer dk_… or X-API-Key: dk_… with the"
             + " key that distric dev prints, or with one from distric token create. A ticket is"
-            + " valid for one minute, and only for streams");
+            + " valid for one minute, and only for streams. Logins and access tokens expire");
   }
 
   /** Returns the client that sent these headers, or null if it may not send messages. */
@@ -202,8 +214,21 @@ public final class KeyGate {
     if (given == null) {
       return null;
     }
-    boolean known = MessageDigest.isEqual(key, given.getBytes(StandardCharsets.UTF_8));
-    return known ? holder : tokens.apply(given);
+    return isOwnKey(given) ? holder : tokens.apply(given);
+  }
+
+  /** Returns whether a text is the key of the node. */
+  public boolean isOwnKey(String given) {
+    return key != null && MessageDigest.isEqual(key, given.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns the token of a login that a request has in place of a key or a ticket, or null. */
+  public static @Nullable String loginToken(HttpServerRequest request) {
+    String given = given(request);
+    if (given == null && request.query() != null && HttpMethod.GET.equals(request.method())) {
+      given = request.getParam(TICKET);
+    }
+    return given != null && given.startsWith(LOGIN_PREFIX) ? given : null;
   }
 
   /** Returns the ticket of a request that opens a stream. Other requests have none. */

@@ -60,6 +60,7 @@ import io.distric.verticle.http.OperatorVerticle;
 import io.distric.verticle.http.RequestGate;
 import io.distric.verticle.http.Routes;
 import io.distric.verticle.ingest.IngestVerticle;
+import io.distric.verticle.login.Authentication;
 import io.distric.verticle.news.ClusterNews;
 import io.distric.verticle.news.LeaderWork;
 import io.distric.verticle.news.NodeNews;
@@ -89,6 +90,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -145,7 +147,16 @@ record ClientServers(
             access::state,
             access::isCurrent,
             InstantSource.system());
-    KeyGate gate = new KeyGate(key, access::client, tickets, cluster.tls(), config.ingest());
+    Authentication authentication = new Authentication(config, key, identity.clusterId(), access);
+    resources.add("single sign-on", authentication);
+    KeyGate gate =
+        new KeyGate(
+            key,
+            authentication::client,
+            tickets,
+            authentication.logins(),
+            cluster.tls(),
+            config.ingest());
     Supplier<ClusterStatus> reported =
         () -> cluster.addReports(status.get()).withHold(partitions.isHeld());
     EventStreams streams = streams(gate);
@@ -165,7 +176,11 @@ record ClientServers(
             access::record,
             gateway::reach,
             NodeRoutes.operations());
-    ClientPorts ports = openPorts(gate, evaluators, withConsole(new ApiRouter(requests, routes)));
+    ClientPorts ports =
+        openPorts(
+            gate,
+            evaluators,
+            withConsole(new ApiRouter(requests, routes), authentication.routes(gate)));
     resources.add(
         "gRPC services", cluster.serveClients(gate, evaluators, streams, registry, tracing));
     return ports;
@@ -312,11 +327,12 @@ record ClientServers(
   }
 
   /** Returns a function that creates the handler of an event loop for the console and the API. */
-  private Function<Vertx, Handler<HttpServerRequest>> withConsole(ApiRouter api)
-      throws IOException {
+  private Function<Vertx, Handler<HttpServerRequest>> withConsole(
+      ApiRouter api, Consumer<Router> logins) throws IOException {
     ConsoleFiles files = config.console().enabled() ? ConsoleFiles.load() : ConsoleFiles.NONE;
     return vertx -> {
-      Handler<HttpServerRequest> router = api.create(vertx);
+      Router router = api.create(vertx);
+      logins.accept(router);
       return request -> {
         if (!files.answers(request)) {
           router.handle(request);

@@ -83,7 +83,7 @@ public final class AnswerRecorder {
       Optional<Problem> problem =
           known.contains(what)
               ? Optional.empty()
-              : access.record(new Author(answer.who(), ""), what);
+              : access.record(new Author(access.state().logins().who(answer.who()), ""), what);
       if (problem.isPresent()) {
         LOG.debug("an answer is not in the audit log yet: {}", problem.get().detail());
         break;

@@ -140,7 +140,7 @@ final class FastPathTest {
     Tickets tickets =
         new Tickets(
             "", KeyGate.holder(null), () -> AccessState.EMPTY, () -> true, InstantSource.system());
-    return new KeyGate(null, other -> null, tickets, null, config);
+    return new KeyGate(null, other -> null, tickets, request -> null, null, config);
   }
 
   /** Has no length, so that Vert.x handles it. */

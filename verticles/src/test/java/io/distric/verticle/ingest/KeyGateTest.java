@@ -28,6 +28,7 @@ final class KeyGateTest {
                 () -> AccessState.EMPTY,
                 () -> false,
                 InstantSource.system()),
+            request -> null,
             null,
             NodeConfig.defaults().ingest());
 

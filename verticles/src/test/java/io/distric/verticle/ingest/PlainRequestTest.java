@@ -99,7 +99,8 @@ final class PlainRequestTest {
     Tickets tickets =
         new Tickets(
             "", KeyGate.holder(key), () -> AccessState.EMPTY, () -> true, InstantSource.system());
-    return new KeyGate(key, other -> null, tickets, null, NodeConfig.defaults().ingest());
+    return new KeyGate(
+        key, other -> null, tickets, request -> null, null, NodeConfig.defaults().ingest());
   }
 
   private static @Nullable PlainRequest of(HttpRequest request) {

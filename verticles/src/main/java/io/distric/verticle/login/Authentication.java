@@ -1,0 +1,130 @@
+package io.distric.verticle.login;
+
+import io.distric.access.Client;
+import io.distric.access.Role;
+import io.distric.catalog.AccessService;
+import io.distric.config.NodeConfig;
+import io.distric.config.OidcConfig;
+import io.distric.verticle.http.Call;
+import io.distric.verticle.http.Clients;
+import io.distric.verticle.http.KeyGate;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.ext.web.Router;
+import java.io.IOException;
+import java.net.URI;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Connects the parts of logins and single sign-on that a node's settings ask for. Thread-safe. */
+public final class Authentication implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Authentication.class);
+
+  private final NodeConfig config;
+  private final AccessService access;
+  private final SignedCookies cookies;
+  private final LoginCookies logins;
+  private final @Nullable Provider provider;
+  private final @Nullable AccessTokens tokens;
+  private final @Nullable SsoRoutes sso;
+
+  /**
+   * Begins to ask the provider for its keys, if there is one. Does not wait for it.
+   *
+   * @param key the key that all coordinators share; null if clients need none
+   */
+  public Authentication(
+      NodeConfig config, @Nullable String key, String clusterId, AccessService access)
+      throws IOException {
+    InstantSource clock = InstantSource.system();
+    OidcConfig oidc = config.oidc();
+    this.config = config;
+    this.access = access;
+    // Cookies contain roles, so they must become invalid when the roles of groups change.
+    String secret =
+        String.join(
+            "\n",
+            Objects.requireNonNullElse(key, ""),
+            oidc.issuer(),
+            oidc.clientSecret(),
+            oidc.groupsClaim(),
+            oidc.roles());
+    cookies = new SignedCookies(secret, clusterId, clock);
+    logins =
+        new LoginCookies(
+            cookies, access, KeyGate.holder(key), config.console().loginDuration(), clock);
+    if (oidc.issuer().isEmpty()) {
+      provider = null;
+      tokens = null;
+      sso = null;
+      return;
+    }
+    oidc.grants().stream()
+        .flatMap(grant -> Role.confusion(grant.role()).stream())
+        .forEach(warning -> LOG.warn("oidc.roles: {}", warning));
+    ProviderHttp http = new ProviderHttp(oidc);
+    provider = new Provider(oidc.issuer(), http, clock);
+    tokens = oidc.audience().isEmpty() ? null : new AccessTokens(oidc, provider, access, clock);
+    URI console = config.console().address().orElse(null);
+    if (console == null || oidc.clientId().isEmpty()) {
+      sso = null;
+    } else {
+      URI callback = console.resolve(SsoRoutes.CALLBACK);
+      CodeFlow flow = new CodeFlow(oidc, callback, provider, http, clock);
+      sso = new SsoRoutes(console, flow, cookies, logins, access);
+    }
+    provider.start();
+  }
+
+  /** Returns the client that has an access key or an access token, or null if it is invalid. */
+  public @Nullable Client client(String key) {
+    return tokens != null && AccessTokens.isToken(key) ? tokens.client(key) : access.client(key);
+  }
+
+  /** Finds clients by their logins. */
+  public Clients logins() {
+    return config.console().enabled() && !config.http().insecure() ? logins : request -> null;
+  }
+
+  /** Returns a function that adds the routes for browsers to the router of an event loop. */
+  public Consumer<Router> routes(KeyGate gate) {
+    if (!config.console().enabled()) {
+      return router -> {};
+    }
+    LoginRoutes routes = new LoginRoutes(gate, cookies, logins, access, config.oidc());
+    return router -> {
+      add(router, HttpMethod.GET, "/login", routes::show);
+      add(router, HttpMethod.POST, "/login", routes::logIn);
+      add(router, HttpMethod.POST, "/logout", routes::logOut);
+      if (sso != null) {
+        add(router, HttpMethod.GET, "/sso", sso::start);
+        add(router, HttpMethod.GET, "/" + SsoRoutes.CALLBACK, sso::finish);
+      }
+    };
+  }
+
+  @Override
+  public void close() {
+    if (provider != null) {
+      provider.close();
+    }
+  }
+
+  private static void add(Router router, HttpMethod method, String path, Consumer<Call> handler) {
+    router
+        .route(method, path)
+        // The last route of the API refuses all other paths.
+        .order(-1)
+        .handler(
+            context -> {
+              context.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+              context.response().putHeader("X-Content-Type-Options", "nosniff");
+              handler.accept(Call.withoutKey(context));
+            });
+  }
+}
