@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,12 +40,14 @@ import org.slf4j.LoggerFactory;
  * once, so that a message can be sent again if its result is unknown. Confined to the partition's
  * context.
  */
-final class ScheduledRuns {
+public final class ScheduledRuns {
 
   private static final Logger LOG = LoggerFactory.getLogger(ScheduledRuns.class);
 
   /** Name of the client that sends the messages. */
   private static final String CLIENT = "schedule";
+
+  private static final Pattern MESSAGE_ID = Pattern.compile("(?s).+@[-\\d]+T[:\\d]+Z");
 
   /** Nobody waits for the replies: the state shows which times were accepted. */
   private static final String NO_REPLY = "distric.schedules.replies";
@@ -67,6 +70,11 @@ final class ScheduledRuns {
 
   ScheduledRuns(int partition) {
     this.partition = partition;
+  }
+
+  /** Returns whether a message stands for a planned time. No rule has seen such a message. */
+  public static boolean hasSent(String client, String messageId) {
+    return client.equals(CLIENT) && MESSAGE_ID.matcher(messageId).matches();
   }
 
   /**

@@ -13,6 +13,7 @@ import io.distric.facts.UsedRows;
 import io.distric.protocol.EventBatch;
 import io.distric.storage.EventJournal;
 import io.distric.verticle.RefusedException;
+import io.distric.verticle.coordinate.ScheduledRuns;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -184,6 +185,7 @@ public final class StoredMessages {
       Event.KeptMessage body = accepted.message();
       // A workflow that was started by its name has a message that no rule has seen.
       boolean evaluated = accepted.instances().isEmpty() || !accepted.matched().isEmpty();
+      evaluated &= !ScheduledRuns.hasSent(accepted.client(), accepted.messageId());
       if (evaluated && body != null && isInPeriod(body.receivedAt())) {
         write(
             "journal",

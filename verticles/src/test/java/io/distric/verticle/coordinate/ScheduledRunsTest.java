@@ -2,6 +2,7 @@ package io.distric.verticle.coordinate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.ActiveSchedules;
@@ -51,6 +52,8 @@ final class ScheduledRunsTest {
     assertEquals(List.of("2026-10-24T15:00:00Z"), times(due));
     Command.Run run = due.messages().getFirst().runs().getFirst();
     assertEquals("{\"day\":\"2026-10-24\"}", new String(run.input(), StandardCharsets.UTF_8));
+    Command.AcceptMessage message = due.messages().getFirst();
+    assertTrue(ScheduledRuns.hasSent(message.client(), message.messageId()));
     assertEquals("schedule:nightly", run.fields().text(Field.BUSINESS_KEY));
     assertEquals(
         KeyLimit.OnRunning.SKIP, Objects.requireNonNull(KeyLimit.of(run.fields())).onRunning());
