@@ -1,6 +1,7 @@
 package io.distric.verticle.launch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -117,6 +118,34 @@ final class ReadYourWritesTest {
       assertEquals(List.of(), failures.stream().limit(5).toList(), failures.size() + " failures");
       assertTrue(batches.get() > 0);
     }
+  }
+
+  @Test
+  void shouldCountAndExamineAllCoordinatorsAtAnyOfThem() throws Exception {
+    // given
+    long before = count("instances", "failed");
+
+    // when
+    for (int n = 0; n < 3; n++) {
+      cluster.node(n).send("{\"bad\": 1}");
+    }
+
+    // then
+    LocalCluster.await("three more failures", () -> count("instances", "failed") >= before + 3);
+    assertEquals(before + 3, count("instances", "failed"));
+    String findings = cluster.node(2).get("/api/v1/cluster/findings").body();
+    assertTrue(findings.contains("failed workflow instances can be retried"), findings);
+    assertFalse(findings.contains("gives no report"), findings);
+  }
+
+  /** Returns a sum over the activity of all three coordinators. */
+  private long count(String what, String status) throws Exception {
+    JsonObject activity = new JsonObject(cluster.node(1).get("/api/v1/cluster/activity").body());
+    JsonArray all = activity.getJsonArray("coordinators");
+    assertEquals(3, all.size(), activity::encode);
+    return all.stream()
+        .mapToLong(it -> ((JsonObject) it).getJsonObject(what).getLong(status))
+        .sum();
   }
 
   private int sendUntil(AtomicBoolean done) throws Exception {
