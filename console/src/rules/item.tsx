@@ -168,7 +168,7 @@ function Source({ stored, draft, check, onChange }: PartProps & { onChange: ((dr
 }
 
 function CheckResult({ check }: { check: Check | undefined }) {
-  const changes = check?.changes?.map((it) => `${it.change === 'created' ? 'creates' : 'changes'} ${it.kind} ${it.id}`);
+  const changes = check?.changes?.map((it) => `${it.change === 'created' ? 'create' : 'change'} ${it.kind} ${it.id}`);
   return (
     <div class="check" role="status" tabIndex={0}>
       {!check && <p class="muted">Checking…</p>}
@@ -180,7 +180,7 @@ function CheckResult({ check }: { check: Check | undefined }) {
         </p>
       ))}
       {changes && (
-        <p class="muted">{changes.length > 0 ? `Saving ${changes.join(', ')}.` : 'Saving changes nothing.'}</p>
+        <p class="muted">{changes.length > 0 ? `Save will ${changes.join(', ')}.` : 'The catalog already has this content.'}</p>
       )}
     </div>
   );

@@ -25,7 +25,7 @@ export const KINDS = {
   list: { title: 'Lists', template: 'list currencies = ["EUR", "USD"]\n' },
   macro: { title: 'Macros', template: 'macro is_round(value) = value % 100 == 0\n' },
   chain: { title: 'Chains', template: 'chain checks {\n  first_rule -> second_rule\n}\n' },
-  schedule: { title: 'Schedules', template: 'schedule nightly {\n  at "0 2 * * *"\n  run review\n}\n' },
+  schedule: { title: 'Schedules', template: 'schedule nightly "0 2 * * *" run review\n' },
   endpoint: { title: 'Endpoints', template: 'endpoint checkout {\n  verify stripe(secret("stripe_hook"))\n}\n' },
   connection: { title: 'Connections', template: 'connection payments {\n  url "https://pay.example/v1"\n}\n' },
 };

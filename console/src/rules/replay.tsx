@@ -50,7 +50,7 @@ function Report({ report }: { report: Schema<'ReplayReport'> }) {
     .map(([id, { before, after }]) => [`Matches of ${id}`, `${formatCount(before)} → ${formatCount(after)}`] as const);
   const parts = Object.entries(report.changes)
     .filter(([, count]) => count > 0)
-    .map(([part, count]) => [`Other ${part}`, formatCount(count, 'message')] as const);
+    .map(([part, count]) => [`Changed ${part}`, formatCount(count, 'message')] as const);
   const text = (value: unknown) => (value === undefined ? 'none' : stringify(value));
   return (
     <>

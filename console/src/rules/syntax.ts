@@ -26,9 +26,9 @@ const tokens = StreamLanguage.define({
 
 /** A new line has the indentation of the line above it, and two more blanks after a `{`. */
 const indentation = indentService.of((context, offset) => {
-  const above = context.lineAt(offset, -1);
-  const opens = above.text.trimEnd().endsWith('{') && !context.textAfterPos(offset).trimStart().startsWith('}');
-  return context.lineIndent(above.from) + (opens ? 2 : 0);
+  const line = context.state.doc.lineAt(offset);
+  const opens = line.text.slice(0, offset - line.from).trimEnd().endsWith('{');
+  return line.text.search(/\S|$/) + (opens ? 2 : 0);
 });
 
 export const ruleLanguage = [tokens, indentation];
