@@ -16,18 +16,22 @@ public final class InstanceJson {
 
   private InstanceJson() {}
 
-  /** Writes an instance with its tasks. */
+  /** Writes an instance with its tasks, but without logs, for a list. */
   public static void write(JsonText out, InstanceRecord instance) {
-    write(out, instance, task -> Optional.empty());
+    write(out, instance, task -> Optional.empty(), AttemptLogs.NONE);
   }
 
   /**
-   * Writes an instance with its tasks.
+   * Writes an instance with its tasks and their logs.
    *
    * @param waitingFor returns what a task waits for, if this is known
    */
   public static void write(
       JsonText out, InstanceRecord instance, Function<TaskRecord, Optional<String>> waitingFor) {
+    write(out, instance, waitingFor, AttemptLogs.of(instance));
+  }
+
+  private static void write(JsonText out, InstanceRecord instance, Function<TaskRecord, Optional<String>> waitingFor, AttemptLogs logs) {
     out.object();
     out.name("workflow_instance_id").id(instance.id());
     out.name("workflow_id").text(instance.workflow());
@@ -65,28 +69,35 @@ public final class InstanceJson {
     out.name("completed_at").timeOrNothing(instance.completedAt());
     out.name("tasks").list();
     for (TaskRecord task : instance.tasks()) {
-      write(out, instance.id(), task, waitingFor.apply(task));
+      fields(out.object(), instance.id(), task, waitingFor.apply(task));
+AttemptJson.log(out, logs.find(task.step(), task.attempt()));
+out.endObject();
     }
     out.endList();
-    String past = instance.fields().text(TaggedFields.Field.PAST_ATTEMPTS);
-    if (past != null) {
-      out.name("past_attempts").raw(past.getBytes(StandardCharsets.UTF_8));
-    }
+    AttemptJson.past(out, instance, logs);
     out.endObject();
   }
 
-  public static void write(JsonText out, UUID instance, TaskRecord task) {
-    write(out, instance, task, Optional.empty());
+  /** Writes a task without its log, for a list. */
+public static void write(JsonText out, UUID instance, TaskRecord task) {
+fields(out.object(), instance, task, Optional.empty());
+out.endObject();
   }
 
   /**
-   * Writes a task.
+   * Writes a task with its past attempts and the logs.
    *
    * @param waitingFor describes the event for which the task waits; empty if unknown
    */
-  public static void write(
-      JsonText out, UUID instance, TaskRecord task, Optional<String> waitingFor) {
-    out.object();
+  public static void write(JsonText out, InstanceRecord instance, TaskRecord task, Optional<String> waitingFor) {
+    AttemptLogs logs = AttemptLogs.of(instance);
+    fields(out.object(), instance.id(), task, waitingFor);
+    AttemptJson.log(out, logs.find(task.step(), task.attempt()));
+    AttemptJson.past(out, instance, logs, task.step()::equals);
+    out.endObject();
+  }
+
+  private static void fields(JsonText out, UUID instance, TaskRecord task, Optional<String> waitingFor) {
     out.name("task_instance_id").id(task.id());
     out.name("workflow_instance_id").id(instance);
     out.name("task_definition_id").text(task.step());
@@ -100,7 +111,6 @@ public final class InstanceJson {
     waitingFor.ifPresent(event -> out.name("waiting_for").text(event));
     out.name("result").raw(task.result());
     failure(out, task.error());
-    out.endObject();
   }
 
   /** Writes the field {@code error}. */

@@ -1,5 +1,6 @@
 package io.distric.api;
 
+import java.util.Optional;
 import io.distric.command.TaggedFields;
 import java.util.List;
 import java.util.UUID;
@@ -33,6 +34,16 @@ public record InstanceRecord(
     long completedAt,
     List<TaskRecord> tasks,
     TaggedFields fields) {
+
+  /** Returns the task with an id. */
+  public Optional<TaskRecord> task(UUID task) {
+    return tasks.stream().filter(each -> each.id().equals(task)).findFirst();
+  }
+
+  /** Returns a copy with other additional fields. */
+  public InstanceRecord with(TaggedFields others) {
+    return new InstanceRecord(id, workflow, version, status, messageId, ruleId, input, output, error, createdAt, completedAt, tasks, others);
+  }
 
   /** Returns the step that runs this instance, or null if a rule has started it. */
   public @Nullable Parent parent() {

@@ -38,11 +38,16 @@ final class CommandReader {
         Command command = withoutFields(tag);
         // A later release can write fields for each command.
         TaggedFields fields = fields();
-        yield command instanceof Command.FailTask fail
-            ? fail.withDetails(fields.textOrEmpty(TaggedFields.Field.ERROR_DETAILS))
-            : command;
+        yield fields.size() > 0 && command instanceof Command.EndAttempt report ? withFields(report, fields) : command;
       }
     };
+  }
+
+  private static Command withFields(Command.EndAttempt report, TaggedFields fields) {
+    Command logged = report.withLog(LogLines.of(fields.bytes(TaggedFields.Field.LOG)));
+    return logged instanceof Command.FailTask fail
+        ? fail.withDetails(fields.textOrEmpty(TaggedFields.Field.ERROR_DETAILS))
+        : logged;
   }
 
   private Command withoutFields(int tag) {

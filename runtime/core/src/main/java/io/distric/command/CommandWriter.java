@@ -86,7 +86,10 @@ final class CommandWriter {
       return TaggedFields.NONE.with(TaggedFields.Field.LEASE, Long.toString(lose.leaseMillis()));
     }
     if (command instanceof Command.FailTask fail && !fail.details().isEmpty()) {
-      return TaggedFields.NONE.with(TaggedFields.Field.ERROR_DETAILS, fail.details());
+      return logOf(fail).with(TaggedFields.Field.ERROR_DETAILS, fail.details());
+    }
+    if (command instanceof Command.EndAttempt report) {
+      return logOf(report);
     }
     if (command instanceof Command.SendSignal signal) {
       return TaggedFields.NONE
@@ -95,6 +98,10 @@ final class CommandWriter {
           .with(TaggedFields.Field.BUSINESS_KEY, signal.businessKey());
     }
     return command instanceof Command.AcceptMessage accept ? accept.fields() : TaggedFields.NONE;
+  }
+
+  private static TaggedFields logOf(Command.EndAttempt report) {
+    return report.log().isEmpty() ? TaggedFields.NONE : TaggedFields.NONE.withBytes(TaggedFields.Field.LOG, report.log().toByteArray());
   }
 
   private void writeContent(Command command) {

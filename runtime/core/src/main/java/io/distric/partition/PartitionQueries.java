@@ -75,7 +75,15 @@ public final class PartitionQueries implements InstanceQueries {
         return open;
       }
     }
-    return history.find(instance);
+    return history.find(instance).map(this::withLateLogs);
+  }
+
+  private InstanceRecord withLateLogs(InstanceRecord finished) {
+    InstanceRecord instance = finished;
+    for (PartitionMachine machine : machines) {
+      instance = machine.engine().withLateLogs(instance);
+    }
+    return instance;
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.distric.command.Command;
 import io.distric.command.LogLines;
 import io.distric.secret.Mask;
 import io.distric.task.api.TaskLog;
+import java.time.InstantSource;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,7 @@ public final class AttemptLog implements TaskLog {
     Objects.requireNonNull(level, "the level of a log line must not be null");
     String masked = mask.inMessage(String.valueOf(text));
     synchronized (this) {
-      builder().add(System.currentTimeMillis(), level, masked);
+      builder().add(InstantSource.system().millis(), level, masked);
     }
   }
 

@@ -47,8 +47,8 @@ final class DeadLetters implements StatePart<DeadLetters.Change> {
   /** A change of dead letters that a command asks for. */
   sealed interface Change {}
 
-  /** A dead letter has got another version of its workflow. */
-  record Moved(InstanceState after) implements Change {}
+  /** A dead letter has got another version of its workflow, or the log of an attempt. */
+  record Replaced(InstanceState after) implements Change {}
 
   private record Discarded(List<UUID> instances) implements Change {}
 
@@ -87,7 +87,7 @@ final class DeadLetters implements StatePart<DeadLetters.Change> {
   public void apply(Change change) {
     switch (change) {
       case Discarded discarded -> discarded.instances.forEach(this::release);
-      case Moved(InstanceState after) -> {
+      case Replaced(InstanceState after) -> {
         release(after.header.id());
         add(after);
       }

@@ -43,7 +43,9 @@ final class EngineState {
   /** Signals of rules that wait for their instances. */
   final KeptSignals keptSignals = new KeptSignals();
 
-  final RefusedRecords refused = new RefusedRecords();
+  final LateLogs lateLogs = new LateLogs();
+
+final RefusedRecords refused = new RefusedRecords();
 
   /** The accepted records of sources. */
   final SourcePositions sources = new SourcePositions(refused);
@@ -89,6 +91,7 @@ final class EngineState {
           case SOURCES -> sources;
           case REFUSED_RECORDS -> refused;
           case KEPT_SIGNALS -> keptSignals;
+case LATE_LOGS -> lateLogs;
           case DEAD_LETTERS -> deadLetters;
         };
     if (part.section() != section) {

@@ -1,5 +1,6 @@
 package io.distric.workflow;
 
+import io.distric.api.AttemptLogs;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
@@ -36,7 +37,7 @@ final class InstanceDraft implements OpenInstances.Change {
   int ended;
 
   List<Signal> signals = List.of();
-  private List<PastAttempt> pastAttempts = List.of();
+  private AttemptHistory attempts = AttemptHistory.NONE;
 
   /** Whether the nested instance stays in the state, because its tasks may have to be undone. */
   private boolean held;
@@ -82,12 +83,12 @@ final class InstanceDraft implements OpenInstances.Change {
     this.failedTask = state.failedTask;
     this.ended = state.ended;
     this.signals = state.signals;
-    this.pastAttempts = state.pastAttempts;
+    this.attempts = state.attempts;
   }
 
   InstanceState toState() {
     return new InstanceState(
-        header, phase, compensating, error, failedTask, ended, tasks, signals, pastAttempts);
+        header, phase, compensating, error, failedTask, ended, tasks, signals, attempts);
   }
 
   InstanceScope scope() {
@@ -161,13 +162,16 @@ final class InstanceDraft implements OpenInstances.Change {
   /** Keeps the last attempt of a task for operators, before the next one begins. */
   void keepAttempt(int ordinal, Event.Failure cause) {
     if (context.has(EngineFeature.PAST_ATTEMPTS)) {
-      pastAttempts =
-          PastAttempt.add(
-              pastAttempts, plan.node(ordinal).id(), task(ordinal), context.now(), cause);
+      attempts = attempts.withPast(plan.node(ordinal).id(), task(ordinal), context.now(), cause);
     }
   }
 
-  /** Cancels a task, and interrupts it if it is running. */
+  /** Keeps the lines that an attempt has logged. */
+void keep(AttemptLogs.Entry log) {
+attempts = attempts.withLog(log);
+}
+
+/** Cancels a task, and interrupts it if it is running. */
   void cancel(int ordinal) {
     TaskState task = tasks[ordinal];
     if (task != null && task.stage() == TaskState.Stage.RUNNING) {

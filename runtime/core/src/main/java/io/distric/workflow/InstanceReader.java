@@ -81,7 +81,7 @@ final class InstanceReader {
         ended,
         tasks,
         hasNested ? NestedCodec.readSignals(in) : List.of(),
-        hasNested ? NestedCodec.readAttempts(in) : List.of());
+        hasNested ? NestedCodec.readAttempts(in) : AttemptHistory.NONE);
   }
 
   private InstanceHeader header(EngineState state) {

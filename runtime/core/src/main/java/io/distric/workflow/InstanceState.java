@@ -31,8 +31,7 @@ final class InstanceState {
   /** Signals that no step has taken, in the order of their arrival. */
   final List<Signal> signals;
 
-  /** Earlier attempts of the tasks, the oldest first. */
-  final List<PastAttempt> pastAttempts;
+  final AttemptHistory attempts;
 
   /** Estimated memory in bytes. */
   final long bytes;
@@ -66,7 +65,7 @@ final class InstanceState {
       int ended,
       @Nullable TaskState[] tasks,
       List<Signal> signals,
-      List<PastAttempt> pastAttempts) {
+      AttemptHistory attempts) {
     this.high = header.high;
     this.low = header.low;
     this.header = header;
@@ -77,18 +76,23 @@ final class InstanceState {
     this.ended = ended;
     this.tasks = tasks;
     this.signals = signals;
-    this.pastAttempts = pastAttempts;
+    this.attempts = attempts;
     this.bytes =
         header.bytes()
             + bytes(tasks)
             + signals.stream().mapToLong(Signal::bytes).sum()
-            + pastAttempts.stream().mapToLong(PastAttempt::bytes).sum();
+            + attempts.bytes();
   }
 
   /** Returns the same state with other constant properties. */
   InstanceState with(InstanceHeader other) {
     return new InstanceState(
-        other, phase, compensating, error, failedTask, ended, tasks, signals, pastAttempts);
+        other, phase, compensating, error, failedTask, ended, tasks, signals, attempts);
+  }
+
+  /** Returns the same state with other data about its attempts. */
+  InstanceState with(AttemptHistory history) {
+    return new InstanceState(header, phase, compensating, error, failedTask, ended, tasks, signals, history);
   }
 
   private static long bytes(@Nullable TaskState[] tasks) {

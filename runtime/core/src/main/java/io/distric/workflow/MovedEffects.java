@@ -86,7 +86,7 @@ final class MovedEffects {
     }
     if (!Resets.isFinished(node, task)
         && !node.task().type().equals(READ)
-        && isUnknown(task, node.id(), old.toState().pastAttempts)) {
+        && isUnknown(task, node.id(), old.toState().attempts.past())) {
       return step(old, node.id())
           + " may have had its effect, and has other parameters in that version; check its"
           + " effect, then keep its parameters or give it the option idempotency_key";

@@ -46,7 +46,7 @@ final class Moves {
     state.definitions.requireAll(header, added.keySet());
     InstanceState moved = moved(decision, instance, header, open != null);
     if (open == null) {
-      decision.change(state.deadLetters, new DeadLetters.Moved(moved));
+      decision.change(state.deadLetters, new DeadLetters.Replaced(moved));
     } else {
       decision.change(state.open, new OpenInstances.Moved(open, moved));
     }
@@ -281,6 +281,6 @@ final class Moves {
         open ? instance.ended : (int) ended,
         tasks,
         instance.signals,
-        instance.pastAttempts);
+        instance.attempts);
   }
 }

@@ -1,5 +1,6 @@
 package io.distric.workflow;
 
+import io.distric.api.AttemptLogs;
 import io.distric.api.Event;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
@@ -15,6 +16,12 @@ import org.jspecify.annotations.Nullable;
  * number in calls of {@link WireReader#list} is the minimum size of an element in bytes.
  */
 final class NestedCodec {
+
+  /**
+   * Is added to the number of past attempts, which is always lower, if logs follow them. Instances
+   * have logs only at an engine level whose releases read this form.
+   */
+  private static final int LOGS_FOLLOW = 64;
 
   private NestedCodec() {}
 
@@ -80,9 +87,10 @@ final class NestedCodec {
     return in.list(3, () -> readSignal(in));
   }
 
-  static void writeAttempts(WireWriter out, List<PastAttempt> attempts) {
-    out.varint(attempts.size());
-    for (PastAttempt past : attempts) {
+  static void writeAttempts(WireWriter out, AttemptHistory attempts) {
+    boolean hasLogs = !attempts.logs().isEmpty();
+    out.varint(attempts.past().size() + (hasLogs ? LOGS_FOLLOW : 0));
+    for (PastAttempt past : attempts.past()) {
       out.text(past.step());
       out.varint(past.attempt());
       out.text(past.worker());
@@ -91,19 +99,19 @@ final class NestedCodec {
       out.text(past.error().code());
       out.text(past.error().message());
     }
+if (hasLogs) {
+attempts.logs().writeTo(out);
+}
   }
 
-  static List<PastAttempt> readAttempts(WireReader in) {
-    return in.list(
-        7,
-        () ->
-            new PastAttempt(
-                in.text(),
-                in.varintIn(0, Integer.MAX_VALUE),
-                in.text(),
-                in.signed(),
-                in.signed(),
-                new Event.Failure(in.text(), in.text())));
+  static AttemptHistory readAttempts(WireReader in) {
+    int count = in.varintIn(0, LOGS_FOLLOW + PastAttempt.KEPT_MAX);
+    List<PastAttempt> past = new ArrayList<>();
+    for (int left = count % LOGS_FOLLOW; left > 0; left--) {
+      past.add(new PastAttempt(in.text(), in.varintIn(0, Integer.MAX_VALUE), in.text(), in.signed(), in.signed(), new Event.Failure(in.text(), in.text())));
+    }
+    AttemptLogs logs = count < LOGS_FOLLOW ? AttemptLogs.NONE : AttemptLogs.readFrom(in);
+    return count == 0 ? AttemptHistory.NONE : new AttemptHistory(List.copyOf(past), logs);
   }
 
   /**
@@ -176,7 +184,7 @@ final class NestedCodec {
           tasks.accept(step.task());
         }
         write(out, run.signals());
-        writeAttempts(out, run.pastAttempts());
+        writeAttempts(out, run.attempts());
         out.text(run.cause().code());
         out.text(run.cause().message());
         write(out, run.undoFailure());

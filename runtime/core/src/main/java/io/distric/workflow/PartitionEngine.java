@@ -171,6 +171,11 @@ public final class PartitionEngine {
         .orElse(List.of());
   }
 
+  /** Adds the logs that have arrived after the end of an instance to its record. Any thread. */
+  public InstanceRecord withLateLogs(InstanceRecord instance) {
+    return state.lateLogs.addTo(instance);
+  }
+
   /** Returns the outcome that each move would have. Does not change the state. */
   public List<Outcome> tryMoves(List<Command.MoveInstance> moves) {
     return atLevel(() -> new Moves(state).tryAll(queryContext(), moves));

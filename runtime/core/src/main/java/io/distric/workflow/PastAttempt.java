@@ -53,11 +53,11 @@ record PastAttempt(
 
   /** Returns the attempts as a JSON list, or null if there are none. */
   static @Nullable String toText(InstanceState instance) {
-    if (instance.pastAttempts.isEmpty()) {
+    if (instance.attempts.past().isEmpty()) {
       return null;
     }
     JsonText out = new JsonText(256).list();
-    for (PastAttempt past : instance.pastAttempts) {
+    for (PastAttempt past : instance.attempts.past()) {
       out.object();
       out.name("task_definition_id").text(past.step);
       out.name("attempt").number(past.attempt);

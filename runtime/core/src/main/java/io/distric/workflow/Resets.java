@@ -22,14 +22,14 @@ final class Resets {
   private final InstanceState failed;
   private final InstanceHeader header;
   private final @Nullable TaskState[] tasks;
-  private List<PastAttempt> past;
+  private AttemptHistory past;
 
   Resets(EntryContext context, InstanceState failed) {
     this.resumesNested = context.has(EngineFeature.NESTED_RETRIES);
     this.failed = failed;
     this.header = failed.header;
     this.tasks = failed.tasks.clone();
-    this.past = failed.pastAttempts;
+    this.past = failed.attempts;
     for (int i = 0; i < tasks.length; i++) {
       TaskState task = tasks[i];
       // The key history of the outermost instance has counted these undos.
@@ -132,7 +132,7 @@ final class Resets {
 
   private void reset(PlanNode node, TaskState task, @Nullable NestedRuns kept) {
     if (task.error() != null) {
-      past = PastAttempt.add(past, node.id(), task, task.completedAt(), task.error());
+      past = past.withPast( node.id(), task, task.completedAt(), task.error());
     }
     tasks[node.ordinal()] =
         task.attempt() == 0 && kept == null

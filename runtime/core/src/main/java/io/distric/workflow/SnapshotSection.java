@@ -24,6 +24,7 @@ enum SnapshotSection {
   SOURCES(2 * 24 + 1, EngineFeature.TAGGED_FIELDS),
   REFUSED_RECORDS(2 * 25 + 1, EngineFeature.TAGGED_FIELDS),
   KEPT_SIGNALS(2 * 30 + 1, EngineFeature.RULE_SIGNALS),
+  LATE_LOGS(2 * 40 + 1, EngineFeature.TASK_LOGS),
   DEAD_LETTERS(2 * 4 + 1, EngineFeature.TAGGED_FIELDS);
 
   /** The sections that follow the header. The header ends with the numbers of their elements. */

@@ -159,7 +159,7 @@ final class SnapshotWriter {
     }
     if (hasNested) {
       NestedCodec.write(block, state.signals);
-      NestedCodec.writeAttempts(block, state.pastAttempts);
+      NestedCodec.writeAttempts(block, state.attempts);
     }
   }
 

@@ -25,7 +25,7 @@ record StoppedRun(
     UUID id,
     List<Step> steps,
     List<Signal> signals,
-    List<PastAttempt> pastAttempts,
+    AttemptHistory attempts,
     Event.Failure cause,
     Event.@Nullable Failure undoFailure,
     boolean hasEffects) {
@@ -75,7 +75,7 @@ record StoppedRun(
         instance.id(),
         List.copyOf(steps),
         state.signals,
-        state.pastAttempts,
+        state.attempts,
         undoFailed ? Resets.cause(state) : error,
         undoFailed ? Compensation.withoutEarlierFailure(error) : null,
         NestedUndos.leavesEffects(instance));
@@ -88,7 +88,7 @@ record StoppedRun(
   /** Returns the instance with its place, such as {@code element 3 of 'each'}, in the failures. */
   StoppedRun at(String place) {
     Event.Failure undo = undoFailure == null ? null : NestedEnds.at(place, undoFailure);
-    return new StoppedRun(id, steps, signals, pastAttempts, cause, undo, hasEffects);
+    return new StoppedRun(id, steps, signals, attempts, cause, undo, hasEffects);
   }
 
   /** Returns the state at its end, for the plan of a header. */
@@ -105,7 +105,7 @@ record StoppedRun(
       tasks[node.ordinal()] = old == null ? null : before[old];
     }
     Moves.continueAttempts(header.plan, before, tasks);
-    return new InstanceState(header, Phase.MAIN, false, cause, -1, 0, tasks, signals, pastAttempts);
+    return new InstanceState(header, Phase.MAIN, false, cause, -1, 0, tasks, signals, attempts);
   }
 
   /** Returns the estimated memory in bytes. */
@@ -117,6 +117,6 @@ record StoppedRun(
     return bytes
         + (undoFailure == null ? 0 : undoFailure.message().length())
         + signals.stream().mapToLong(Signal::bytes).sum()
-        + pastAttempts.stream().mapToLong(PastAttempt::bytes).sum();
+        + attempts.bytes();
   }
 }

@@ -115,9 +115,7 @@ final class InstanceTableTest {
         null,
         -1,
         0,
-        new TaskState[0],
-        List.of(),
-        List.of());
+        new TaskState[0], List.of(), AttemptHistory.NONE);
   }
 
   /** Returns the instance with a task whose timer has another time, or which has no timer. */
@@ -130,10 +128,10 @@ final class InstanceTableTest {
     InstanceState.Phase phase =
         random.nextBoolean() ? InstanceState.Phase.MAIN : InstanceState.Phase.ON_FAILURE;
     return new InstanceState(
-        header, phase, false, null, -1, 0, new TaskState[] {task}, List.of(), List.of());
-  }
+        header, phase, false, null, -1, 0, new TaskState[] {task}, List.of(), AttemptHistory.NONE);
+}
 
-  private InstanceHeader header(UUID id, long deadline) {
+private InstanceHeader header(UUID id, long deadline) {
     return new InstanceHeader(
         id,
         0,

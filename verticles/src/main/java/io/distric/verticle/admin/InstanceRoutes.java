@@ -130,10 +130,10 @@ public final class InstanceRoutes implements Routes {
   }
 
   private JsonText task(UUID id) throws IOException {
-    UUID instance = InstanceIds.instanceOf(id);
-    TaskRecord task = instances.task(id);
+    InstanceRecord instance = instances.withTask(id);
+TaskRecord task = instance.task(id).orElseThrow();
     JsonText out = new JsonText(512);
-    InstanceJson.write(out, instance, task, waitingFor(instance).apply(task));
+    InstanceJson.write(out, instance, task, waitingFor(instance.id()).apply(task));
     return out;
   }
 

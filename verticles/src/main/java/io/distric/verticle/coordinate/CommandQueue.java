@@ -48,7 +48,7 @@ final class CommandQueue {
     return size == 0;
   }
 
-  /** Bytes of the task results that wait. */
+  /** Bytes of the task results and logs that wait. */
   long resultBytes() {
     return resultBytes;
   }
@@ -127,7 +127,8 @@ final class CommandQueue {
   }
 
   private static int resultBytes(Command command) {
-    return command instanceof Command.CompleteTask done ? done.result().length : 0;
+    int log = command instanceof Command.EndAttempt ended ? ended.log().size() : 0;
+return log + (command instanceof Command.CompleteTask done ? done.result().length : 0);
   }
 
   private Deque<Pending> queue(Work work) {

@@ -1,5 +1,6 @@
 package io.distric.verticle.execute;
 
+import io.distric.command.LogLines;
 import io.distric.command.Command;
 import io.distric.config.ExecuteConfig;
 import io.distric.config.NodeConfig;
@@ -44,6 +45,9 @@ public final class ExecuteVerticle extends VerticleBase {
 
   private static final long TIME_LIMIT_CHECK_MILLIS = 100;
 
+  /** Time in which an interrupted attempt can end and report its log by itself. */
+  private static final long INTERRUPTED_MILLIS = 500;
+
   /** Memory of a task that only waits, for example for a timer: mainly its stack. */
   private static final int WAITING_BYTES = 4000;
 
@@ -62,7 +66,7 @@ public final class ExecuteVerticle extends VerticleBase {
   private final Map<String, String> labels;
   private final InstantSource clock;
   private final Counter retries;
-  private final RunningAttempts attempts = new RunningAttempts();
+  private final RunningAttempts attempts = new RunningAttempts(this::reportLogLater);
   private final EndedAttempts ended;
   private final ResourceSampler resources = new ResourceSampler();
 
@@ -328,7 +332,7 @@ public final class ExecuteVerticle extends VerticleBase {
   }
 
   private void runOnOwnThread(RunningAttempts.Attempt attempt) {
-    Command report = runner.run(attempt.assignment());
+    Command report = runner.run(attempt.assignment(), attempt.log());
     context.runOnContext(
         event -> {
           if (attempts.remove(attempt)) {
@@ -356,7 +360,27 @@ public final class ExecuteVerticle extends VerticleBase {
               assignment.attempt(),
               completed);
     }
+    attempt.reported();
     reports.add(assignment.partition(), report);
+  }
+
+  /**
+   * Reports the log of an interrupted attempt that has no report of its own, because its thread
+   * ignores the interrupt or the next attempt has replaced it.
+   */
+  private void reportLogLater(RunningAttempts.Attempt attempt) {
+    if (runner.thread(attempt.assignment()) == TaskThread.WAITING) {
+      return;
+    }
+    vertx.setTimer(
+        INTERRUPTED_MILLIS,
+        timer -> {
+          LogLines log = attempt.log().lines();
+          if (!attempt.isReported() && !log.isEmpty()) {
+            Assignment assignment = attempt.assignment();
+            reports.add(assignment.partition(), runner.failure(assignment, TaskError.TIMEOUT.code(), "the attempt was interrupted, but has not ended").withLog(log));
+          }
+        });
   }
 
   private Timer timer(String type, String status) {

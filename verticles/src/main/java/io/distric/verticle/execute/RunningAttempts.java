@@ -1,5 +1,7 @@
 package io.distric.verticle.execute;
 
+import io.distric.task.AttemptLog;
+import java.util.function.Consumer;
 import io.distric.protocol.Assignment;
 import io.distric.telemetry.TaskSpan;
 import io.distric.tracing.LogIds;
@@ -41,15 +43,33 @@ final class RunningAttempts {
   private final Map<String, Integer> byType = new HashMap<>();
   private final Map<String, Integer> isolatedByType = new HashMap<>();
   private final AtomicInteger stuck = new AtomicInteger();
+  private final Consumer<Attempt> onAbandoned;
+
+  /** Creates an empty set for tasks that log nothing. */
+RunningAttempts() {
+this(attempt -> {});
+}
+
+/**
+   * Creates an empty set.
+   *
+   * @param onAbandoned is called once for an attempt that is cancelled, replaced or overdue
+   */
+  RunningAttempts(Consumer<Attempt> onAbandoned) {
+    this.onAbandoned = onAbandoned;
+  }
 
   /** An attempt that starts when the object is created. */
   static final class Attempt {
     private final Assignment assignment;
     private final long startNanos = System.nanoTime();
     private final TaskSpan span = TaskSpan.open();
-    private final long deadlineNanos;
+    private final AttemptLog log = new AttemptLog();
+private final long deadlineNanos;
     private @Nullable Thread thread;
     private boolean stuck;
+private boolean abandoned;
+private boolean reported;
 
     /**
      * Starts an attempt.
@@ -75,7 +95,20 @@ final class RunningAttempts {
       return span;
     }
 
-    void runsOn(Thread runner) {
+    /** Records that the report of the attempt is on its way. */
+    void reported() {
+      reported = true;
+    }
+
+    boolean isReported() {
+      return reported;
+    }
+
+    AttemptLog log() {
+return log;
+}
+
+void runsOn(Thread runner) {
       thread = runner;
     }
 
@@ -115,7 +148,7 @@ final class RunningAttempts {
   void add(Attempt attempt) {
     Attempt older = running.put(attempt.assignment.task(), attempt);
     if (older != null) {
-      older.interrupt();
+      abandon(older);
       uncount(older);
     }
     count(attempt.assignment, 1);
@@ -149,9 +182,17 @@ final class RunningAttempts {
   void cancel(UUID task) {
     Attempt attempt = running.get(task);
     if (attempt != null) {
-      attempt.interrupt();
-    }
-  }
+abandon(attempt);
+}
+}
+
+private void abandon(Attempt attempt) {
+attempt.interrupt();
+if (!attempt.abandoned) {
+attempt.abandoned = true;
+onAbandoned.accept(attempt);
+}
+}
 
   /** Interrupts the tasks of a partition that are not in a list. */
   void cancelOthers(int partition, List<Assignment> listed) {
@@ -159,7 +200,7 @@ final class RunningAttempts {
     for (Attempt attempt : running.values()) {
       if (attempt.assignment.partition() == partition
           && !tasks.contains(attempt.assignment.task())) {
-        attempt.interrupt();
+abandon(attempt);
       }
     }
   }
@@ -173,8 +214,8 @@ final class RunningAttempts {
     for (Attempt attempt : byDeadline) {
       if (attempt.deadlineNanos - nanos > 0) {
         return;
-      }
-      attempt.interrupt();
+}
+abandon(attempt);
       if (!attempt.stuck && nanos - attempt.deadlineNanos >= STUCK.toNanos()) {
         warnOfStuck(attempt);
       }

@@ -178,7 +178,10 @@ final class WorkerMessages {
 
   static Reports encode(long id, ReportBatch batch) {
     Reports.Builder encoded = Reports.newBuilder().setId(id).setPartition(batch.partition());
-    batch.reports().forEach(report -> encoded.addReports(encode(report, batch.releaseReason())));
+    for (Command command : batch.reports()) {
+      Report report = encode(command, batch.releaseReason());
+      encoded.addReports(command instanceof Command.EndAttempt ended && !ended.log().isEmpty() ? report.toBuilder().setLog(LogMessages.encode(ended.log())).build() : report);
+    }
     return encoded.build();
   }
 
@@ -223,7 +226,10 @@ final class WorkerMessages {
    */
   static ReportBatch decode(Reports batch, String session) {
     List<Command> reports = new ArrayList<>(batch.getReportsCount());
-    batch.getReportsList().forEach(report -> reports.add(decode(report)));
+    for (Report report : batch.getReportsList()) {
+      Command command = decode(report);
+      reports.add(report.hasLog() && command instanceof Command.EndAttempt ended ? ended.withLog(LogMessages.decode(report.getLog())) : command);
+    }
     String releaseReason =
         batch.getReportsList().stream()
             .map(report -> report.getReleased().getReason())

@@ -87,14 +87,11 @@ public final class Instances {
             "there is no instance with the id " + id + missing()));
   }
 
-  /** Returns a task of an open or finished instance. */
-  public InstanceRecord.TaskRecord task(UUID id) throws IOException {
+  /** Returns the open or finished instance that has a task. */
+  public InstanceRecord withTask(UUID id) throws IOException {
     return gateway.confirmed(
         () ->
-            queries.find(InstanceIds.instanceOf(id)).stream()
-                .flatMap(instance -> instance.tasks().stream())
-                .filter(task -> task.id().equals(id))
-                .findFirst()
+            queries.find(InstanceIds.instanceOf(id)).filter(instance -> instance.task(id).isPresent())
                 .orElseThrow(
                     () ->
                         new RefusedException(

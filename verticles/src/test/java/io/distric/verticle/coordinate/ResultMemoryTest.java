@@ -1,5 +1,7 @@
 package io.distric.verticle.coordinate;
 
+import io.distric.task.api.TaskLog;
+import io.distric.command.LogLines;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -19,7 +21,23 @@ final class ResultMemoryTest {
 
   @Test
   void shouldKeepResultsBelowTheLimit() {
-    assertSame(batch, memory.limit(batch, 1499));
+    assertSame(batch, memory.limit(batch, 499));
+    assertEquals(batch, memory.limit(batch, 1499));
+  }
+
+  @Test
+  void shouldOnlyCountLogLinesFromHalfOfTheLimitOn() {
+    // given
+    LogLines log = new LogLines.Builder().add(1, TaskLog.Level.INFO, "a line").build();
+    Command logged = new Command.CompleteTask(new UUID(1, 1), 1, new byte[10], log);
+
+    // when
+    ReportBatch limited = memory.limit(new ReportBatch(0, "w", "s", List.of(logged), ""), 500);
+
+    // then
+    LogLines kept = ((Command.CompleteTask) limited.reports().getFirst()).log();
+    assertEquals(List.of(), kept.lines());
+    assertEquals(1, kept.dropped());
   }
 
   @Test

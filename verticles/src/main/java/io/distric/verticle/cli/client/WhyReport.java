@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.access.VisibleText;
 import io.distric.client.Client;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.ItemList;
@@ -50,7 +51,7 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
                 .sorted(Comparator.comparing(it -> String.valueOf(it.getString("started_at"))))
                 .toList());
     if (output.json()) {
-      terminal.print(item.put("attempts", attempts).encode());
+      terminal.print(VisibleText.of(item.put("attempts", attempts).encode()));
       return;
     }
     JsonObject error = instance.getJsonObject("error");

@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.access.VisibleText;
 import io.distric.client.Client;
 import io.distric.client.InstanceHandle;
 import io.distric.client.Listing;
@@ -8,6 +9,7 @@ import io.distric.client.ProblemException;
 import io.distric.client.Signal;
 import io.distric.client.json.Json;
 import io.distric.client.model.Instance;
+import io.distric.client.model.Task;
 import io.distric.client.model.View;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
@@ -21,6 +23,7 @@ import io.distric.verticle.cli.session.Terminal;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -32,6 +35,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     description = {
       "Lists instances or tasks, newest first, or shows one.",
+      "task show: also prints the lines that the attempts of the task have logged.",
       "why: shows what an instance or task waits for, and its attempts.",
       "instance cancel: stops an instance and undoes its tasks.",
       "instance retry: continues a failed instance.",
@@ -269,15 +273,25 @@ public final class WorkCommand implements CliCommand {
   private void show(Terminal terminal, View answer) {
     JsonObject item = AnswerJson.of(answer);
     if (output.json()) {
-      terminal.print(item.encode());
+      // The escapes are valid in JSON, and keep the remaining control characters from a terminal.
+      terminal.print(VisibleText.of(item.encode()));
       return;
     }
     JsonArray tasks = item.getJsonArray("tasks");
     boolean hasNested = NestedInstances.areIn(item);
     item.remove("tasks");
+    if (answer instanceof Task) {
+      List.of("log", "log_dropped", "past_attempts").forEach(item::remove);
+    }
+    for (Object past : item.getJsonArray("past_attempts", new JsonArray())) {
+      List.of("log", "log_dropped").forEach(((JsonObject) past)::remove);
+    }
     Table table = new Table("FIELD", "VALUE");
     item.forEach(field -> table.row(field.getKey(), String.valueOf(field.getValue())));
     table.print(terminal);
+    if (answer instanceof Task task) {
+      new TaskLogText(terminal).print(task);
+    }
     if (tasks != null) {
       terminal.print("");
       new ItemList("task_definition_id", "status", "attempt", "started_at", "completed_at", "error")

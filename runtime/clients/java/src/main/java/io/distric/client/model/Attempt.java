@@ -1,5 +1,6 @@
 package io.distric.client.model;
 
+import java.util.List;
 import io.distric.client.json.JsonMap;
 import java.time.Instant;
 
@@ -33,5 +34,15 @@ public record Attempt(JsonMap json) implements View {
 
   public Failure error() {
     return new Failure(json.object("error"));
+  }
+
+  /** The last lines that the attempt has logged. Empty in lists. */
+  public List<LogLine> log() {
+    return json.objects("log", LogLine::new);
+  }
+
+  /** The number of earlier lines that are not in {@link #log}. */
+  public long logDropped() {
+    return json.findNumber("log_dropped").orElse(0);
   }
 }

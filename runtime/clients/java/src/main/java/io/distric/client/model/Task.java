@@ -1,5 +1,6 @@
 package io.distric.client.model;
 
+import java.util.List;
 import io.distric.client.json.JsonMap;
 import java.time.Instant;
 import java.util.Optional;
@@ -61,5 +62,20 @@ public record Task(JsonMap json) implements View {
 
   public Optional<Failure> error() {
     return json.findObject("error").map(Failure::new);
+  }
+
+  /** The last lines that the last attempt has logged. Empty in lists. */
+  public List<LogLine> log() {
+    return json.objects("log", LogLine::new);
+  }
+
+  /** The number of earlier lines that are not in {@link #log}. */
+  public long logDropped() {
+    return json.findNumber("log_dropped").orElse(0);
+  }
+
+  /** The earlier attempts that have failed. Empty unless the task was read by its id. */
+  public List<Attempt> pastAttempts() {
+    return json.objects("past_attempts", Attempt::new);
   }
 }
