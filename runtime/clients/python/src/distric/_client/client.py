@@ -1,0 +1,134 @@
+"""The client, as applications see it."""
+
+import functools
+import math
+import ssl
+import uuid
+from collections.abc import Iterable, Mapping, Sequence
+from typing import TYPE_CHECKING, Any
+
+from .. import _settings
+from .._errors import InvalidRequestError
+from ..models import BatchItem, Receipt
+from . import messages
+from .catalog import Catalog
+from .events import EventStream
+from .instances import InstanceHandle, Instances
+from .request import Request, json_body, object_body, path
+from .server import Server, trusting
+from .tables import Tables
+from .transport import Transport
+
+if TYPE_CHECKING:
+    from typing_extensions import Unpack
+
+
+class Client:
+    """Calls the HTTP API. Create one client, and share it between threads.
+
+    `url` names the coordinators. Without arguments, the client reads DISTRIC_URL, DISTRIC_KEY and
+    DISTRIC_AUTHORITIES. `tls` replaces `authorities`, for example to add a client certificate.
+    `timeout` limits one attempt, and `retry_for` the retries of a call, both in seconds.
+    """
+
+    def __init__(
+        self,
+        url: str | Sequence[str] | None = None,
+        *,
+        key: str | None = None,
+        authorities: _settings.File | None = None,
+        tls: ssl.SSLContext | None = None,
+        timeout: float = 60,
+        retry_for: float = 30,
+    ) -> None:
+        if not 0 < timeout < math.inf or not retry_for >= 0:
+            raise InvalidRequestError("timeout must be above 0 seconds, and retry_for at least 0")
+        file = _settings.text(authorities, "DISTRIC_AUTHORITIES")
+        context = functools.cache(lambda: tls or trusting(file))
+        urls = _settings.items(url, "DISTRIC_URL", "http://127.0.0.1:8080") or [""]
+        servers = [Server(each, _settings.key(key), context) for each in urls]
+        self._transport = Transport(servers, timeout, retry_for)
+        self.instances = Instances(self._transport)
+        self.tables = Tables(self._transport)
+        self.catalog = Catalog(self._transport)
+
+    def __enter__(self) -> "Client":
+        return self
+
+    def __exit__(self, *error: object) -> None:
+        self.close()
+
+    def close(self) -> None:
+        """Closes idle connections."""
+        for server in self._transport.servers:
+            server.close()
+
+    def send(self, payload: object, **options: "Unpack[messages.MessageOptions]") -> Receipt:
+        """Sends a dict or a dataclass. The receipt has the `reply` of the rules, if any."""
+        request = messages.request(object_body(payload, "payload"), options)
+        receipt: Receipt = self._transport.call(request)
+        return receipt
+
+    def send_all(
+        self, payloads: Iterable[object], **options: "Unpack[messages.MessageOptions]"
+    ) -> list[BatchItem]:
+        """Sends a batch, and returns an item for each message. A refused one has an `error`."""
+        return messages.send_all(self._transport, payloads, options)
+
+    def run(
+        self,
+        workflow: str,
+        input: object = None,
+        *,
+        id: str | None = None,
+        key: str | None = None,
+        business_key: str | None = None,
+    ) -> InstanceHandle:
+        """Starts a workflow. Calls with the same `id` start one instance."""
+        request = Request(
+            "POST",
+            path("/workflows/{}/run", workflow),
+            {"business_key": business_key},
+            object_body({} if input is None else input, "input"),
+            {messages.ID_HEADER: id or uuid.uuid4(), "Message-Key": key},
+            repeatable=True,
+        )
+        return self.instance(self._transport.call(request)["instances"][0])
+
+    def instance(self, id: str) -> InstanceHandle:
+        """Returns the handle of an instance, without a request."""
+        return InstanceHandle(self._transport, id)
+
+    def events(
+        self,
+        *,
+        types: str | Sequence[str] | None = None,
+        workflow: str | None = None,
+        instance: str | None = None,
+        message: str | None = None,
+        client: str | None = None,
+        topic: str | None = None,
+        start: str = "now",
+    ) -> EventStream:
+        """Subscribes to the events that meet all conditions. `start` is now, start or a cursor."""
+        conditions = {
+            "type": types,
+            "workflow_id": workflow,
+            "workflow_instance_id": instance,
+            "message_id": message,
+            "client": client,
+            "topic": topic,
+        }
+        return EventStream(self._transport, conditions, start)
+
+    def request(
+        self,
+        method: str,
+        path: str,
+        body: object = None,
+        *,
+        query: Mapping[str, object] | None = None,
+    ) -> Any:
+        """Calls any route below /api/v1 that answers with JSON, such as GET /cluster/status."""
+        data = None if body is None else json_body(body, "body")
+        return self._transport.call(Request(method.upper(), path, query or {}, data))

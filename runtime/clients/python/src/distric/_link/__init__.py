@@ -1,0 +1,1 @@
+"""The connection process of a worker. No code of the application can block it."""

@@ -1,0 +1,229 @@
+"""Decides which attempts start and which are interrupted, by the rules for workers."""
+
+import itertools
+import logging
+import time
+from collections import Counter, deque
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from .. import _pipe
+from . import protocol
+from .coordinators import Coordinators
+from .reports import Reports
+
+_ENDED_MAX = 1 << 17
+# The coordinator cancels an attempt by its own clock, a moment before or after ours.
+_DEADLINE_SLACK_SECONDS = 0.25
+
+
+@dataclass(slots=True)
+class _Attempt:
+    number: int
+    partition: int
+    task: bytes
+    attempt: int
+    type: str
+    deadline: float
+    exclusive: bool
+    at_most_once: bool
+    #: The report for the lines of a cancelled attempt.
+    interruption: _pipe.Failure | None = None
+
+
+class Attempts:
+    """The attempts of the worker. Confined to the event loop."""
+
+    def __init__(
+        self,
+        configuration: _pipe.Configure,
+        coordinators: Coordinators,
+        tell: Callable[[_pipe.ToWorker], None],
+    ) -> None:
+        self.reports = Reports(coordinators.leader, self._stored)
+        #: The attempts whose outcome counts, by task.
+        self.running: dict[bytes, _Attempt] = {}
+        #: The slots in use, by task type. An interrupted function keeps its slot until it returns.
+        self.busy: Counter[str] = Counter()
+        self.instances = 1
+        self.draining = False
+        self._settings = configuration.settings
+        self._types = {each.name: each for each in configuration.types}
+        self._coordinators = coordinators
+        self._tell = tell
+        self._numbers = itertools.count()
+        self._started: dict[int, _Attempt] = {}
+        self._terms: dict[int, int] = {}
+        #: Tasks with their attempts, from the assignment until a lease after the end.
+        self._seen: set[tuple[bytes, int]] = set()
+        self._ended: deque[tuple[float, bytes, int]] = deque()
+        self._not_isolated: set[str] = set()
+
+    def slots(self, task_type: str | None = None) -> int:
+        if self.draining or not self.instances:
+            return 0
+        own = self._types[task_type].slots if task_type else None
+        return min(own or self._settings.slots * self.instances, 2**31 - 1)
+
+    def assign(self, orders: protocol.Assignments) -> bool:
+        """Follows the orders of a leader. Returns false if they come from a former one."""
+        partition = orders.partition
+        if orders.term < self._terms.get(partition, 0):
+            return False
+        self._terms[partition] = orders.term
+        for task in orders.cancel:
+            if task in self.running:
+                self._cancel(self.running[task])
+        if orders.complete:
+            listed = {assignment.task for assignment in orders.start}
+            for attempt in list(self.running.values()):
+                if attempt.partition == partition and attempt.task not in listed:
+                    self._cancel(attempt)
+        for assignment in orders.start:
+            self._start(partition, assignment)
+        return True
+
+    def finished(self, message: _pipe.Finished) -> None:
+        attempt = self._started.pop(message.number)
+        self.busy[attempt.type] -= 1
+        if self.running.get(attempt.task) is attempt and message.outcome is not None:
+            del self.running[attempt.task]
+            self._report(attempt, message.outcome, message.log)
+        elif attempt.interruption and message.log:
+            self._report(attempt, attempt.interruption, message.log)
+
+    def logged(self, message: _pipe.Logged) -> None:
+        attempt = self._started.get(message.number)
+        if attempt and attempt.interruption:
+            self._report(attempt, attempt.interruption, message.log)
+            attempt.interruption = None
+
+    def check(self, now: float) -> None:
+        """Interrupts attempts whose time limit or lease has ended, and forgets old ones."""
+        silent = self._coordinators.silent_partitions(now)
+        lost = self._coordinators.lost_partitions(now)
+        for partition in lost:
+            self._terms.pop(partition, None)
+        for attempt in list(self.running.values()):
+            if attempt.partition in lost or (attempt.exclusive and attempt.partition in silent):
+                self._give_back(attempt, "the worker had no contact with the leader for a lease")
+            elif now >= attempt.deadline:
+                self._cancel(attempt)
+        oldest = now - self._coordinators.lease
+        while self._ended and (self._ended[0][0] < oldest or len(self._ended) > _ENDED_MAX):
+            self._seen.discard(self._ended.popleft()[1:])
+
+    def give_back_all(self, reason: str) -> None:
+        for attempt in list(self.running.values()):
+            self._give_back(attempt, reason)
+
+    def _start(self, partition: int, assignment: protocol.Assignment) -> None:
+        task = assignment.task
+        other = self.running.get(task)
+        if (task, assignment.attempt) in self._seen or (
+            other and other.attempt > assignment.attempt
+        ):
+            return
+        if other:
+            self._cancel(other)
+        self._seen.add((task, assignment.attempt))
+        attempt = _Attempt(
+            number=next(self._numbers),
+            partition=partition,
+            task=task,
+            attempt=assignment.attempt,
+            type=assignment.type,
+            deadline=time.monotonic() + assignment.millis_left / 1000,
+            exclusive=assignment.exclusive,
+            at_most_once=assignment.at_most_once,
+        )
+        if refusal := self._refusal(assignment):
+            self._report(attempt, refusal)
+            return
+        self.running[task] = self._started[attempt.number] = attempt
+        self.busy[attempt.type] += 1
+        self._tell(_start_message(attempt, assignment, self._coordinators.result_bytes_max))
+
+    def _refusal(self, assignment: protocol.Assignment) -> _pipe.Failure | protocol.Released | None:
+        name = assignment.type
+        if name not in self._types:
+            return _pipe.Failure("unknown_type", f"this worker has no task '{name}'")
+        if self.busy[name] >= self.slots(name):
+            reason = "the worker stops" if self.draining else f"no free slot for '{name}'"
+            return protocol.Released(reason=reason)
+        if assignment.HasField("isolation"):
+            problem = (
+                f"The task '{name}' asks for isolation, which workers in Python do not provide"
+            )
+            if self._settings.isolation_required:
+                return _pipe.Failure("isolation_unavailable", problem)
+            if name not in self._not_isolated:
+                self._not_isolated.add(name)
+                self._tell(_pipe.Notice(logging.WARNING, f"{problem}; it runs without"))
+        return None
+
+    def _interrupt(self, attempt: _Attempt) -> None:
+        del self.running[attempt.task]
+        self._tell(_pipe.Cancel(attempt.number))
+
+    def _cancel(self, attempt: _Attempt) -> None:
+        self._interrupt(attempt)
+        now = time.monotonic()
+        self._ended.append((now, attempt.task, attempt.attempt))
+        if now >= attempt.deadline - _DEADLINE_SLACK_SECONDS:
+            attempt.interruption = _pipe.Failure("timeout", "the time limit was reached", True)
+        else:
+            attempt.interruption = _pipe.Failure("cancelled", "the attempt was cancelled", True)
+
+    def _give_back(self, attempt: _Attempt, reason: str) -> None:
+        self._interrupt(attempt)
+        if not attempt.at_most_once:
+            self._report(attempt, protocol.Released(reason=reason))
+            return
+        message = f"the attempt was interrupted: {reason}; with at_most_once, it is not repeated"
+        self._report(attempt, _pipe.Failure("worker_lost", message))
+
+    def _report(
+        self,
+        attempt: _Attempt,
+        outcome: bytes | _pipe.Failure | protocol.Released,
+        log: _pipe.Lines | None = None,
+    ) -> None:
+        report = protocol.Report(task=attempt.task, attempt=attempt.attempt)
+        if isinstance(outcome, bytes):
+            report.completed = outcome
+        elif isinstance(outcome, _pipe.Failure):
+            report.failed.CopyFrom(protocol.Failure(**outcome._asdict()))
+        else:
+            report.released.CopyFrom(outcome)
+        if log:
+            report.log.dropped = min(log.dropped, 2**31 - 1)
+            for millis, level, text in log.lines:
+                report.log.lines.add(time_millis=millis, level=f"LEVEL_{level.upper()}", text=text)
+        self.reports.add(attempt.partition, report)
+
+    def _stored(self, report: protocol.Report) -> None:
+        self._ended.append((time.monotonic(), report.task, report.attempt))
+
+
+def _start_message(
+    attempt: _Attempt, assignment: protocol.Assignment, result_bytes_max: int
+) -> _pipe.Start:
+    return _pipe.Start(
+        number=attempt.number,
+        type=attempt.type,
+        task=attempt.task,
+        instance=assignment.instance,
+        step=assignment.step,
+        attempt=attempt.attempt,
+        deadline=attempt.deadline,
+        idempotency_key=assignment.idempotency_key,
+        input=assignment.input,
+        traceparent=assignment.traceparent,
+        tracestate=assignment.tracestate,
+        secrets=[
+            (text.pointer, [(it.HasField("secret"), it.secret or it.text) for it in text.parts])
+            for text in assignment.secrets
+        ],
+        result_bytes_max=result_bytes_max,
+    )

@@ -1,0 +1,161 @@
+"""The gRPC stream to one coordinator."""
+
+import asyncio
+import logging
+import random
+import time
+from collections.abc import AsyncIterator
+from pathlib import Path
+from typing import Any, Protocol
+
+import grpc
+
+from .._pipe import Settings
+from . import protocol
+
+_SILENCE_SECONDS_MAX = 3
+_QUEUED_MAX = 10_000
+_OPTIONS = (
+    ("grpc.max_receive_message_length", -1),
+    ("grpc.enable_http_proxy", 0),
+    # Otherwise, a new channel inherits the growing backoff of the last one.
+    ("grpc.use_local_subchannel_pool", 1),
+)
+_DENIALS = (grpc.StatusCode.UNAUTHENTICATED, grpc.StatusCode.PERMISSION_DENIED)
+
+
+class Listener(Protocol):
+    """The owner of streams."""
+
+    def greeting(self) -> protocol.WorkerMessage:
+        """Returns the first message of a stream."""
+
+    def received(self, stream: "Stream", message: protocol.CoordinatorMessage) -> None:
+        """Handles a message."""
+
+    def notice(self, level: int, text: str) -> None:
+        """Writes a line to the log."""
+
+
+class Stream:
+    """Opens the stream again whenever it breaks. Confined to the event loop."""
+
+    def __init__(self, address: str, settings: Settings, listener: Listener) -> None:
+        self.address = address
+        #: The node id of the coordinator that has last answered.
+        self.coordinator = ""
+        #: The last Welcome; None without a connection.
+        self.welcome: protocol.Welcome | None = None
+        #: Whether the machine answers that nothing listens at the address.
+        self.refused = False
+        #: Since when, and why, the coordinator rejects the key or the certificate.
+        self.denial: tuple[float, str] | None = None
+        #: Counts the connections. Messages that were sent over an earlier one may be lost.
+        self.generation = 0
+        self.heard_at = time.monotonic()
+        self._settings = settings
+        self._listener = listener
+        self._problem = ""
+        self._call: Any = None
+        self._queue: asyncio.Queue[protocol.WorkerMessage] = asyncio.Queue()
+        self._task = asyncio.create_task(self._keep_open())
+
+    def leads(self, partition: int) -> bool:
+        return self.welcome is not None and partition in self.welcome.leads
+
+    def send(self, message: protocol.WorkerMessage) -> None:
+        """Sends a message, unless there is no connection."""
+        if self.welcome is not None:
+            self._queue.put_nowait(message)
+
+    def check(self, now: float) -> None:
+        """Breaks a connection that is silent or takes no messages. Raises the error of a bug."""
+        if self._task.done():
+            self._task.result()
+        stuck = now - self.heard_at > _SILENCE_SECONDS_MAX or self._queue.qsize() > _QUEUED_MAX
+        if stuck and self._call is not None:
+            self._call.cancel()
+
+    def close(self) -> None:
+        self.welcome = None
+        self._call = None
+        self._task.cancel()
+
+    async def _keep_open(self) -> None:
+        while True:
+            problem = await self._connect()
+            self.welcome = self._call = None
+            self.generation += 1
+            if problem != self._problem:
+                self._problem = problem
+                text = f"No connection to the coordinator at {self.address}: {problem}"
+                self._listener.notice(logging.WARNING, text)
+            await asyncio.sleep(random.uniform(0.2, 0.5))
+
+    async def _connect(self) -> str:
+        """Reads the stream until it ends, and returns the reason."""
+        try:
+            async with self._channel() as channel:
+                await self._read(channel)
+        except grpc.aio.AioRpcError as error:
+            return self._explain(error.code(), error.details() or error.code().name)
+        except OSError as error:
+            return f"cannot read '{error.filename}': {error.strerror}"
+        except asyncio.CancelledError:
+            # gRPC raises this error also if only the call was cancelled.
+            if self._call is None:
+                raise
+            self.refused = False
+            return f"it has not answered for {_SILENCE_SECONDS_MAX} s"
+        return "it has closed the stream"
+
+    def _channel(self) -> Any:
+        settings = self._settings
+        if not settings.authorities:
+            return grpc.aio.insecure_channel(self.address, _OPTIONS)
+        # Each connection reads the files again, so that it uses a renewed certificate.
+        files = (settings.authorities, settings.certificate_key, settings.certificate)
+        contents = [Path(file).read_bytes() if file else None for file in files]
+        credentials = grpc.ssl_channel_credentials(*contents)
+        return grpc.aio.secure_channel(self.address, credentials, _OPTIONS)
+
+    async def _read(self, channel: Any) -> None:
+        connect = channel.stream_stream(
+            "/distric.v1.Workers/Connect",
+            request_serializer=protocol.WorkerMessage.SerializeToString,
+            response_deserializer=protocol.CoordinatorMessage.FromString,
+        )
+        key = self._settings.key
+        self.heard_at = time.monotonic()
+        self._queue = asyncio.Queue()
+        self._call = call = connect(
+            self._outgoing(self._queue),
+            metadata=[("authorization", f"Bearer {key}")] if key else [],
+        )
+        async for message in call:
+            self.heard_at = time.monotonic()
+            if self.welcome is None and message.HasField("welcome"):
+                self.refused, self.denial, self._problem = False, None, ""
+                self.coordinator = message.welcome.coordinator
+                text = f"Connected to the coordinator '{self.coordinator}' at {self.address}"
+                self._listener.notice(logging.INFO, text)
+            self._listener.received(self, message)
+
+    async def _outgoing(
+        self, queue: asyncio.Queue[protocol.WorkerMessage]
+    ) -> AsyncIterator[protocol.WorkerMessage]:
+        yield self._listener.greeting()
+        while True:
+            yield await queue.get()
+
+    def _explain(self, code: Any, details: str) -> str:
+        self.refused = "connection refused" in details.lower()
+        if code in _DENIALS:
+            self.denial = (self.denial[0] if self.denial else time.monotonic(), details)
+        elif code == grpc.StatusCode.UNAVAILABLE:
+            self.denial = None
+        if self.refused:
+            return "nothing listens there; start a node, or correct DISTRIC_COORDINATORS"
+        if details.startswith("failed to connect"):
+            return f"{details}; check that this is its gRPC port, and that both or neither use TLS"
+        return details

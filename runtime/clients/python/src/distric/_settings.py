@@ -1,0 +1,41 @@
+"""Reads settings from arguments and environment variables. Arguments win."""
+
+import os
+import re
+from collections.abc import Sequence
+from pathlib import Path
+
+from ._errors import InvalidRequestError
+
+File = str | os.PathLike[str]
+
+
+def text(argument: File | None, variable: str, default: str = "") -> str:
+    """Returns the argument, else the variable, else the default."""
+    return (os.environ.get(variable) or default) if argument is None else os.fspath(argument)
+
+
+def items(argument: str | Sequence[str] | None, variable: str, default: str = "") -> list[str]:
+    """Returns a list, which a text separates with commas."""
+    if argument is None or isinstance(argument, str):
+        argument = text(argument, variable, default).split(",")
+    return list(dict.fromkeys(item.strip() for item in argument if item.strip()))
+
+
+def read(file: str, setting: str) -> bytes:
+    """Returns the content of the file that a setting names."""
+    try:
+        return Path(file).read_bytes()
+    except OSError as error:
+        raise InvalidRequestError(f"cannot read '{file}' ({setting}): {error.strerror}") from None
+
+
+def key(argument: str | None) -> str:
+    """Returns the access key, or an empty text."""
+    value = text(argument, "DISTRIC_KEY").strip()
+    file = text(None, "DISTRIC_HTTP_KEY_FILE")
+    if argument is None and not value and file:
+        value = read(file, "DISTRIC_HTTP_KEY_FILE").decode(errors="replace").strip()
+    if not re.fullmatch("[ -~]*", value):
+        raise InvalidRequestError("the key must consist of printable ASCII characters")
+    return value

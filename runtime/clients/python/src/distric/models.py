@@ -1,0 +1,285 @@
+"""The answers of the HTTP API. tools/generate.py writes this file from openapi.json."""
+
+# ruff: noqa
+# fmt: off
+from __future__ import annotations
+
+from decimal import Decimal
+from typing import TYPE_CHECKING, Any, Literal, TypedDict
+
+if TYPE_CHECKING:
+    from typing_extensions import NotRequired
+
+
+class AwaitedSignal(TypedDict):
+    name: str
+    task_definition_id: str
+    roles: list[str]
+    payload: dict[str, Any]
+    since: str
+    until: str | None
+
+
+class BatchItem(TypedDict):
+    index: int
+    status: Literal['accepted', 'replied', 'unmatched', 'refused']
+    reply: NotRequired[dict[str, Any]]
+    message_id: NotRequired[str]
+    duplicate: NotRequired[bool]
+    catalog_version: NotRequired[int]
+    matched: NotRequired[list[str]]
+    instances: NotRequired[list[str]]
+    partition: NotRequired[int]
+    position: NotRequired[str | None]
+    results: NotRequired[list[Result]]
+    error: NotRequired[Problem]
+
+
+class CatalogOutcome(TypedDict):
+    proposal: NotRequired[Proposal]
+    catalog_version: int
+    dry_run: bool
+    counts: ChangeCounts
+    changes: list[ItemChange]
+    diagnostics: NotRequired[list[Diagnostic]]
+    warnings: NotRequired[list[str]]
+
+
+class ChangeCounts(TypedDict):
+    created: NotRequired[int]
+    updated: NotRequired[int]
+    deleted: NotRequired[int]
+    unchanged: NotRequired[int]
+
+
+class Diagnostic(TypedDict):
+    code: str
+    severity: Literal['error', 'warning', 'hint']
+    message: str
+    file: str
+    line: int
+    column: int
+    pointer: str
+    hint: str
+
+
+class Explanations(TypedDict):
+    rules: NotRequired[list[RuleExplanation]]
+    near_misses: NotRequired[list[str]]
+    error: NotRequired[str]
+
+
+class Failure(TypedDict):
+    code: str
+    message: str
+
+
+class Instance(TypedDict):
+    position: NotRequired[str]
+    workflow_instance_id: str
+    workflow_id: str
+    workflow_version: int
+    status: Literal['pending', 'running', 'completed', 'failed', 'compensating', 'compensated', 'cancelled']
+    message_id: str
+    rule_id: str
+    parent_instance_id: NotRequired[str]
+    parent_task: NotRequired[str]
+    violations: NotRequired[list[InstanceViolationsItem]]
+    sender: NotRequired[str | None]
+    affinity: NotRequired[str | None]
+    business_key: NotRequired[str]
+    planned_at: NotRequired[str]
+    starts_at: NotRequired[str]
+    waiting_for: NotRequired[str]
+    awaited_signals: NotRequired[list[AwaitedSignal]]
+    input: Any
+    output: Any
+    error: Failure | None
+    created_at: str
+    completed_at: str | None
+    tasks: list[Task]
+    past_attempts: NotRequired[list[PastAttempt]]
+    warnings: NotRequired[list[str]]
+
+
+class InstanceCounts(TypedDict):
+    total: StatusCounts
+    workflows: list[StatusCounts]
+
+
+class InstanceViolationsItem(TypedDict):
+    pointer: str
+    reason: str
+
+
+class ItemChange(TypedDict):
+    kind: str
+    id: str
+    change: str
+    version: int
+
+
+class LiveTable(TypedDict):
+    name: str
+    key: list[str]
+    declared: bool
+    rows: int
+    bytes: int
+
+
+class LogLine(TypedDict):
+    time: str
+    level: Literal['debug', 'info', 'warn', 'error']
+    text: str
+
+
+class PastAttempt(TypedDict):
+    task_definition_id: str
+    attempt: int
+    assigned_worker: str
+    started_at: str
+    completed_at: str
+    error: Failure
+    log: NotRequired[list[LogLine]]
+    log_dropped: NotRequired[int]
+
+
+class Problem(TypedDict):
+    type: str
+    title: str
+    status: int
+    detail: str
+    code: str
+    instance: str
+    pointer: NotRequired[str]
+    retry_after: NotRequired[int]
+    outcome: NotRequired[str]
+    diagnostics: NotRequired[list[Diagnostic]]
+    diagnostics_left_out: NotRequired[int]
+
+
+Proposal = TypedDict("Proposal", {
+    "proposal_id": "int",
+    "kind": "Literal['edit', 'rollback', 'end_of_approval']",
+    "status": "Literal['open', 'approved', 'rejected', 'withdrawn', 'replaced', 'expired']",
+    "who": "str",
+    "from": "str",
+    "what": "str",
+    "catalog_version": "int",
+    "created_at": "str",
+    "expires_at": "str",
+    "decided_by": "NotRequired[str]",
+    "decided_at": "NotRequired[str]",
+    "comment": "NotRequired[str]",
+    "outdated": "NotRequired[list[str]]",
+    "before_source": "NotRequired[str]",
+    "after_source": "NotRequired[str]",
+    "before": "NotRequired[dict[str, Any]]",
+    "after": "NotRequired[dict[str, Any]]",
+    "descriptors": "NotRequired[dict[str, Literal['added', 'changed', 'removed']]]",
+})
+
+
+class Receipt(TypedDict):
+    message_id: str
+    status: Literal['accepted', 'replied', 'unmatched']
+    reply: NotRequired[dict[str, Any]]
+    duplicate: bool
+    catalog_version: int
+    matched: list[str]
+    instances: list[str]
+    signals: NotRequired[list[SignalReceipt]]
+    partition: int
+    position: str | None
+    violations: NotRequired[list[ReceiptViolationsItem]]
+    results: NotRequired[list[Result]]
+    explain: NotRequired[Explanations]
+    warnings: NotRequired[list[str]]
+
+
+class ReceiptViolationsItem(TypedDict):
+    pointer: str
+    reason: str
+
+
+class Result(TypedDict):
+    workflow_instance_id: str
+    workflow_id: str
+    status: Literal['pending', 'running', 'completed', 'failed', 'compensating', 'compensated', 'cancelled']
+    output: Any
+    error: Failure | None
+
+
+class Row(TypedDict):
+    key: str
+    row: dict[str, Any]
+    expires_at: NotRequired[str]
+
+
+class RuleExplanation(TypedDict):
+    rule_id: str
+    matched: bool
+    outcome: str
+    reason: str
+    condition: NotRequired[str]
+    values: dict[str, Any]
+    missing: NotRequired[list[str]]
+    shares: NotRequired[list[RuleExplanationSharesItem]]
+    conditions_held: int
+    conditions_failed: int
+    line: NotRequired[int]
+    column: NotRequired[int]
+
+
+class RuleExplanationSharesItem(TypedDict):
+    score: str
+    points: float | Decimal
+    total: float | Decimal
+
+
+class SignalReceipt(TypedDict):
+    workflow_id: str
+    signal: str
+    status: Literal['delivered', 'kept', 'unmatched', 'refused']
+    workflow_instance_id: str | None
+
+
+class StatusCounts(TypedDict):
+    workflow_id: NotRequired[str]
+    pending: int
+    running: int
+    compensating: int
+    dead_letters: int
+
+
+StreamFrame = TypedDict("StreamFrame", {
+    "op": "Literal['subscribed', 'event', 'gap', 'error']",
+    "id": "str | None",
+    "cursor": "NotRequired[str]",
+    "type": "NotRequired[str]",
+    "subject": "NotRequired[str]",
+    "time": "NotRequired[str]",
+    "data": "NotRequired[dict[str, Any]]",
+    "from": "NotRequired[str]",
+    "to": "NotRequired[str]",
+    "error": "NotRequired[Problem]",
+})
+
+
+class Task(TypedDict):
+    task_instance_id: str
+    workflow_instance_id: str
+    task_definition_id: str
+    task_type: str
+    status: Literal['pending', 'running', 'completed', 'failed', 'compensating', 'compensated', 'cancelled', 'skipped']
+    assigned_worker: str | None
+    started_at: str | None
+    completed_at: str | None
+    retry_count: int
+    attempt: int
+    waiting_for: NotRequired[str]
+    result: Any
+    error: Failure | None
+    log: NotRequired[list[LogLine]]
+    log_dropped: NotRequired[int]
+    past_attempts: NotRequired[list[PastAttempt]]

@@ -1,0 +1,111 @@
+"""The client with a real node."""
+
+import asyncio
+import threading
+from decimal import Decimal
+
+import pytest
+from conftest import SECONDS_MAX
+
+import distric
+
+
+def test_should_send_once_with_exact_numbers(node):
+    value = [2**53 + 1, Decimal("12345678901234567.89"), 0.1, "é"]
+    message = {"type": "copy", "value": value}
+
+    first = node.client.send(message, id="once", wait=SECONDS_MAX, headers={"from": "Zoë"})
+    second = node.client.send(message, id="once", headers={"from": "Zoë"})
+
+    assert first["results"][0]["output"] == {"value": value}
+    assert (first["duplicate"], second["duplicate"]) == (False, True)
+
+
+def test_should_page_through_the_instances_of_a_batch(node):
+    receipts = node.client.send_all(({"type": "copy", "value": n} for n in range(25)), wait=30)
+
+    listed = node.client.instances.list(workflow="copy", status=["completed"], page_size=10)
+
+    started = {receipt["instances"][0] for receipt in receipts}
+    assert len(started) == 25
+    assert started <= {instance["workflow_instance_id"] for instance in listed}
+
+
+def test_should_wait_for_a_signal(node):
+    approval = node.client.run("approval", {"id": "a/1 ü"})
+    with pytest.raises(distric.WaitTimeoutError):
+        approval.result(timeout=0.05)
+
+    node.client.instances.signal("approval", "a/1 ü", "answered", {"ok": True}, id="s1")
+
+    assert approval.result(timeout=SECONDS_MAX) == {"answer": {"ok": True}}
+
+
+def test_should_cancel(node):
+    approval = node.client.run("approval", {"id": "a2"})
+    assert node.client.instances.count("approval")["total"]["running"] >= 1
+
+    approval.cancel("too late")
+
+    with pytest.raises(distric.InstanceFailedError, match="is cancelled"):
+        approval.result(timeout=SECONDS_MAX)
+
+
+def test_should_raise_typed_errors(node):
+    with pytest.raises(distric.ProblemError) as missing:
+        node.client.run("unknown")
+    with pytest.raises(distric.ProblemError) as refused:
+        distric.Client(node.url, key="wrong").request("GET", "/cluster/status")
+    with pytest.raises(distric.ProblemError) as large:
+        node.client.send({"text": "x" * 8_000_000})
+    with pytest.raises(distric.InvalidRequestError, match="payload has the type list"):
+        node.client.send([1])
+
+    assert (missing.value.kind, missing.value.code[:3]) == ("not_found", "DC-")
+    assert (refused.value.kind, large.value.status) == ("not_allowed", 413)
+
+
+def test_should_change_live_tables(node):
+    tables = node.client.tables
+    rows = ({"card": str(n), "reason": "x" * 500} for n in range(700))
+
+    assert tables.load("blocked", rows) == 700
+    tables.put("blocked", "a/b", {"reason": "stolen"}, ttl=600)
+    tables.delete("blocked", 7)
+
+    assert node.client.send({"card": "a/b"})["reply"] == {"decision": "deny", "reason": "stolen"}
+    assert tables.find("blocked", 7) is None
+    assert "expires_at" in tables.find("blocked", "a/b")
+    assert len(list(tables.rows("blocked"))) == 700
+    tables.clear("blocked")
+    assert [table["rows"] for table in tables.list()] == [0]
+
+
+def test_should_continue_events_at_a_cursor(node):
+    conditions = {"types": ["instance.completed"], "workflow": "copy"}
+    with node.client.events(**conditions) as events:
+        first = node.client.run("copy", {"value": 1})
+        assert next(events)["data"]["workflow_instance_id"] == first.id
+    second = node.client.run("copy", {"value": 2})
+
+    with node.client.events(**conditions, start=events.cursor) as events:
+        assert next(events)["data"]["workflow_instance_id"] == second.id
+        threading.Timer(0.05, events.close).start()
+        assert list(events) == []
+
+
+def test_should_not_block_the_event_loop(node):
+    async def main(client):
+        approval = await client.run("approval", {"id": "a3"})
+        result = asyncio.create_task(approval.result(timeout=SECONDS_MAX))
+        async with await client.events(types="instance.completed", instance=approval.id) as events:
+            with pytest.raises(asyncio.TimeoutError):
+                await asyncio.wait_for(anext(events), 0.05)
+            await approval.signal("answered", {"n": 1})
+            event = await asyncio.wait_for(anext(events), SECONDS_MAX)
+        listed = [it["status"] async for it in client.instances.list(business_key="a3")]
+        return await result, event["type"], listed
+
+    outcome = asyncio.run(main(distric.AsyncClient(node.url, key=node.key)))
+
+    assert outcome == ({"answer": {"n": 1}}, "instance.completed", ["completed"])

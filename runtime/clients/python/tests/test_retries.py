@@ -1,0 +1,128 @@
+"""The client with servers that fail."""
+
+import contextlib
+import json
+import socket
+import threading
+import time
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+import pytest
+
+import distric
+
+LOST = b""
+
+
+def answer(status, body, *headers):
+    text = json.dumps(body)
+    head = [f"HTTP/1.1 {status} X", f"Content-Length: {len(text)}", "Connection: close", *headers]
+    return "\r\n".join([*head, "", text]).encode()
+
+
+def problem(status):
+    return {"code": "DC-1001", "status": status, "detail": "busy"}
+
+
+def stream(*frames):
+    events = "".join(f"data: {json.dumps(frame)}\n\n" for frame in frames)
+    return f"HTTP/1.1 200 X\r\nContent-Type: text/event-stream\r\n\r\n:\n\n{events}".encode()
+
+
+@pytest.fixture
+def serve():
+    """Starts a server that gives these answers in turn. Returns its URL and its requests."""
+    with contextlib.ExitStack() as servers:
+
+        def start(*answers):
+            requests = []
+
+            class Handler(BaseHTTPRequestHandler):
+                def do_GET(self):
+                    body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+                    requests.append((self.path, self.headers["Idempotency-Key"], body))
+                    self.wfile.write(answers[len(requests) - 1])
+
+                def do_POST(self):
+                    self.do_GET()
+
+            server = servers.enter_context(ThreadingHTTPServer(("127.0.0.1", 0), Handler))
+            threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+            servers.callback(server.shutdown)
+            return f"http://127.0.0.1:{server.server_port}", requests
+
+        yield start
+
+
+def test_should_fail_over_with_the_same_id(serve):
+    first, lost = serve(answer(200, {"status": "accepted"})[:-5])
+    second, answered = serve(answer(200, {"status": "accepted"}))
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        client = distric.Client([f"http://127.0.0.1:{closed.getsockname()[1]}", first, second])
+
+        assert client.send({"a": 1}) == {"status": "accepted"}
+
+    assert lost == answered
+    assert lost[0][1]
+
+
+def test_should_wait_as_long_as_the_node_asks(serve):
+    busy, _ = serve(answer(429, problem(429), "Retry-After: 1"), answer(200, {}))
+    other, requests = serve()
+    began = time.monotonic()
+
+    distric.Client([busy, other]).send({})
+
+    assert time.monotonic() - began >= 1
+    assert requests == []
+
+
+def test_should_not_repeat_what_may_have_had_its_effect(serve):
+    url, requests = serve(LOST)
+
+    with pytest.raises(distric.UnreachableError) as raised:
+        distric.Client(url).instance("i").signal("paid")
+
+    assert raised.value.outcome_unknown
+    assert len(requests) == 1
+
+
+def test_should_repeat_the_refused_part_of_a_batch(serve):
+    items = [
+        {"index": n, "status": "refused", "error": problem(it)} for n, it in [(0, 400), (1, 429)]
+    ]
+    url, requests = serve(answer(200, items), answer(200, {"status": "accepted"}))
+
+    receipts = distric.Client(url).send_all([{"n": 0}, {"n": 1}], id="b")
+
+    assert receipts == [items[0], {"index": 1, "status": "accepted"}]
+    assert requests[1][1:] == ("b#1", b'{"n":1}')
+
+
+@pytest.mark.parametrize("wrong", [b"HTTP/1.1 200 X\r\n\r\n", answer(200, []), answer(404, "no")])
+def test_should_refuse_answers_that_no_node_gives(serve, wrong):
+    url, _ = serve(wrong)
+
+    with pytest.raises(distric.UnreachableError):
+        distric.Client(url).send_all([{}])
+
+
+def test_should_respect_the_time_limit():
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        url = f"http://127.0.0.1:{silent.getsockname()[1]}"
+
+        with pytest.raises(distric.UnreachableError, match="timed out"):
+            distric.Client(url, timeout=0.1, retry_for=0).instance("i").get()
+
+
+def test_should_resume_events_at_another_coordinator(serve):
+    event, gap = {"op": "event", "cursor": "c1"}, {"op": "gap", "from": "c1", "to": "c5"}
+    first, _ = serve(stream({"op": "subscribed", "cursor": "c0"}, event) + b'data: {"op')
+    second, requests = serve(stream({"op": "subscribed", "cursor": "c1"}, gap))
+
+    with distric.Client([first, second]).events(topic="t") as events:
+        assert [next(events), next(events)] == [event, gap]
+
+    assert requests[0][0] == "/api/v1/stream?topic=t&from=c1"
+    assert events.cursor == "c5"

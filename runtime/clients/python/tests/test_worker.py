@@ -1,0 +1,122 @@
+"""What is special about workers in Python. The conformance suite tests the protocol."""
+
+import asyncio
+import contextlib
+import signal
+import subprocess
+import sys
+from dataclasses import dataclass
+from decimal import Decimal
+
+import pytest
+from conftest import LEASE_SECONDS, LIBRARY, SECONDS_MAX, wait_until
+
+import distric
+
+
+@dataclass
+class Line:
+    price: Decimal
+    count: int = 1
+
+
+@dataclass
+class Bill:
+    total: Decimal
+
+
+def price(lines: list[Line]) -> Bill:
+    return Bill(sum(line.price * line.count for line in lines))
+
+
+def act(kind: str, context: distric.Context) -> object:
+    if kind == "exit":
+        sys.exit(3)
+    if kind == "coroutine":
+        return asyncio.sleep(0, "awaited")
+    if context.attempt == 1:
+        raise distric.TaskError("busy", "try again", retryable=True, retry_after=0.01)
+    raise distric.TaskError("declined", "no money", details={"limit": Decimal("1.5")})
+
+
+@pytest.fixture(scope="module")
+def client(node):
+    worker = distric.Worker()
+    worker.task("py.price", price)
+    worker.task("py.act", act)
+    with node.running(worker):
+        yield node.client
+
+
+@contextlib.contextmanager
+def blocking_worker(variables):
+    command = [sys.executable, LIBRARY / "tests/blocking_worker.py"]
+    with subprocess.Popen(command, env={**variables, "DISTRIC_WORKER_GRACE": "0"}) as process:
+        try:
+            yield process
+        finally:
+            process.kill()
+
+
+def test_should_convert_input_and_result(client):
+    lines = [Line(Decimal("12345678901234567.89")), Line(Decimal("0.01"), 3)]
+
+    bill = client.run("price", {"lines": lines}).result(Bill, timeout=SECONDS_MAX)
+
+    assert bill == Bill(Decimal("12345678901234567.92"))
+
+
+def test_should_await_the_coroutine_of_a_plain_function(client):
+    result = client.run("act", {"kind": "coroutine"}).result(timeout=SECONDS_MAX)
+
+    assert result == {"result": "awaited"}
+
+
+def test_should_fail_only_the_task_that_exits(client):
+    with pytest.raises(distric.InstanceFailedError, match="SystemExit: 3") as raised:
+        client.run("act", {"kind": "exit"}).result(timeout=SECONDS_MAX)
+
+    assert raised.value.code == "plugin_error"
+
+
+def test_should_retry_until_the_error_is_final(client):
+    task = client.run("act", {"kind": "decline"}).wait(SECONDS_MAX)["tasks"][0]
+
+    assert (task["attempt"], task["error"]["code"]) == (2, "declined")
+
+
+def test_should_run_on_the_loop_of_the_application(node):
+    async def main():
+        loop = asyncio.get_running_loop()
+        worker = distric.Worker(node.coordinators, key=node.key)
+
+        @worker.task("py.on_loop")
+        async def on_loop() -> bool:
+            return asyncio.get_running_loop() is loop
+
+        running = asyncio.create_task(worker.run_async())
+        async with distric.AsyncClient(node.url, key=node.key) as client:
+            result = await (await client.run("on_loop")).result(timeout=SECONDS_MAX)
+        running.cancel()
+        await asyncio.wait([running], timeout=SECONDS_MAX)
+        return result, running.cancelled()
+
+    assert asyncio.run(main()) == ({"same": True}, True)
+
+
+def test_should_keep_the_lease_and_stop_while_a_task_holds_the_interpreter(
+    node, variables, tmp_path
+):
+    def block(name, seconds):
+        return node.client.run("block", {"file": str(tmp_path / name), "seconds": seconds})
+
+    with blocking_worker(variables) as process:
+        assert block("first", LEASE_SECONDS + 2).result(timeout=SECONDS_MAX) == {"attempt": 1}
+        endless = block("second", 600)
+        wait_until((tmp_path / "second").exists)
+
+        process.terminate()
+
+        wait_until(lambda: endless.get()["tasks"][0]["status"] != "running")
+        assert process.wait(SECONDS_MAX) == -signal.SIGKILL
+        endless.cancel()
