@@ -42,19 +42,6 @@ async def wait(file: str, millis: float, context: distric.Context) -> object:
     return {"attempt": context.attempt}
 
 
-@worker.task("conformance.single", slots=1)
-def single(file: str, millis: float, context: distric.Context) -> object:
-    mark(file, "started", context)
-    context.log.info("waiting")
-    try:
-        context.sleep(millis / 1000)
-    except distric.TaskCancelled:
-        mark(file, "cancelled", context)
-        raise
-    mark(file, "finished", context)
-    return {"attempt": context.attempt}
-
-
 @worker.task("conformance.compute")
 def compute(file: str, millis: float, context: distric.Context) -> object:
     mark(file, "started", context)
