@@ -22,6 +22,7 @@
     <module>rule-dsl</module>
     <module>runtime</module>
     <module>verticles</module>
+    <module>runtime/clients/python</module>
     <module>runtime/clients/conformance</module>
     <module>examples</module>
     <!-- Its tests start the jar of verticles. -->
