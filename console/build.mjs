@@ -73,6 +73,10 @@ async function write(files) {
 }
 
 const built = await bundle();
-checkSize('the first load', built.firstLoad.map((name) => built.files.get(name)), FIRST_LOAD_BYTES_MAX);
+checkSize(
+  'the first load',
+  built.firstLoad.map((name) => built.files.get(name)),
+  FIRST_LOAD_BYTES_MAX,
+);
 checkSize('the whole console', [...built.files.values()], TOTAL_BYTES_MAX);
 await (process.argv.includes('--check') ? compare(built.files) : write(built.files));

@@ -30,7 +30,9 @@ export class ApiError extends Error {
     /** Missing if the answer is not from a node, but for example from a proxy. */
     readonly problem: Schema<'Problem'> | undefined,
   ) {
-    super(problem?.detail ?? `The request was answered with status ${status}. Check that the node runs, and try again.`);
+    super(
+      problem?.detail ?? `The request was answered with status ${status}. Check that the node runs, and try again.`,
+    );
   }
 }
 

@@ -9,10 +9,11 @@ import { Navigation } from './navigation.tsx';
 import { SECTIONS, type PageEntry } from './pages.ts';
 import { route } from './router.ts';
 import { identity, loginNeeded, may } from './session.ts';
+import { UNLISTED_PAGES, WORK_SECTIONS } from './work-pages.ts';
 
 export function App() {
   if (!identity.value) return <Login />;
-  const pages = SECTIONS.flatMap((section) => section.pages);
+  const pages = [...[...SECTIONS, ...WORK_SECTIONS].flatMap((section) => section.pages), ...UNLISTED_PAGES];
   const id = route.value.path[0];
   const page = id === undefined ? pages.find((it) => may(it.needs)) : pages.find((it) => it.id === id);
   return (

@@ -17,7 +17,14 @@ export function useLoad<T>(request: () => Promise<T>, inputs: readonly unknown[]
   const [, redraw] = useState({});
   const latest = useRef(request);
   latest.current = request;
-  const load = useMemo(() => new Loader(() => latest.current(), () => redraw({})), inputs);
+  const load = useMemo(
+    () =>
+      new Loader(
+        () => latest.current(),
+        () => redraw({}),
+      ),
+    inputs,
+  );
   useEffect(() => load.stop, [load]);
   useEffect(load.reload, [load, identity.value]);
   useEffect(() => {

@@ -8,6 +8,7 @@ import { SECTIONS, type PageEntry } from './pages.ts';
 import { theme, timeZone } from './preferences.ts';
 import { href } from './router.ts';
 import { identity, login, logOut, may } from './session.ts';
+import { WORK_SECTIONS } from './work-pages.ts';
 
 export function Brand() {
   return (
@@ -19,7 +20,10 @@ export function Brand() {
 }
 
 export function Navigation({ current }: { current: PageEntry | undefined }) {
-  const sections = SECTIONS.map((it) => ({ ...it, pages: it.pages.filter((page) => may(page.needs)) }));
+  const sections = [...SECTIONS, ...WORK_SECTIONS].map((it) => ({
+    ...it,
+    pages: it.pages.filter((page) => may(page.needs)),
+  }));
   return (
     <header class="sidebar">
       <button class="skip" onClick={() => document.querySelector('main')?.focus()}>

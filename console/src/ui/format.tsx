@@ -12,7 +12,10 @@ export function formatTime(at: string | number, millis = false): string {
   const offset = timeZone.value === 'utc' ? 0 : date.getTimezoneOffset() * MINUTE;
   const shifted = new Date(date.getTime() - offset);
   if (Number.isNaN(shifted.getTime())) return String(at);
-  return shifted.toISOString().slice(0, millis ? -1 : -5).replace('T', ' ');
+  return shifted
+    .toISOString()
+    .slice(0, millis ? -1 : -5)
+    .replace('T', ' ');
 }
 
 /** Converts the value of an input of the type `datetime-local` to a time for the API. */

@@ -92,7 +92,11 @@ function Row<T>({ table, row, number }: { table: TableProps<T>; row: T; number: 
     if (!onControl && getSelection()?.isCollapsed !== false) onRowClick?.(row);
   }
   return (
-    <tr aria-rowindex={number} class={`${onRowClick ? 'clickable' : ''} ${selected?.(row) ? 'selected' : ''}`} onClick={click}>
+    <tr
+      aria-rowindex={number}
+      class={`${onRowClick ? 'clickable' : ''} ${selected?.(row) ? 'selected' : ''}`}
+      onClick={click}
+    >
       {columns.map(({ title, cell, right }) => {
         const content = cell(row);
         return (

@@ -1,0 +1,182 @@
+// The approvals that the user may answer.
+import { useState } from 'preact/hooks';
+import { idempotencyKey, PayloadFields, readPayload } from '../instances/fields.tsx';
+import type { Instance } from '../instances/model.ts';
+import { sendSignal } from '../instances/signal.tsx';
+import { api, type Schema } from '../shell/api.ts';
+import { useAction, useLoad } from '../shell/load.ts';
+import { href } from '../shell/router.ts';
+import { identity, may } from '../shell/session.ts';
+import { Button } from '../ui/controls.tsx';
+import { formValues } from '../ui/dialog.tsx';
+import { Empty, Loaded, Problem } from '../ui/feedback.tsx';
+import { formatCount, Time } from '../ui/format.tsx';
+import { Json } from '../ui/json.tsx';
+import { Card, Facts, Page } from '../ui/page.tsx';
+import { Table, type Column } from '../ui/table.tsx';
+
+interface Approval {
+  readonly key: string;
+  readonly instance: Instance;
+  readonly wait: Schema<'AwaitedSignal'>;
+}
+
+const REQUESTS_MAX = 5;
+const POLL_MILLIS = 5000;
+
+function mayAnswer({ roles }: Schema<'AwaitedSignal'>): boolean {
+  return roles.length > 0 && (identity.value?.roles ?? []).some((role) => role === 'admin' || roles.includes(role));
+}
+
+async function loadApprovals(): Promise<{ approvals: Approval[]; complete: boolean }> {
+  const approvals: Approval[] = [];
+  let cursor: string | undefined;
+  for (let requests = 0; requests === 0 || (cursor && requests < REQUESTS_MAX); requests++) {
+    const page = await api('get', '/api/v1/instances', {
+      query: { approvals: true, limit: 1000, cursor },
+      verbatim: true,
+    });
+    for (const instance of page.instances) {
+      for (const wait of instance.awaited_signals?.filter(mayAnswer) ?? []) {
+        approvals.push({
+          key: [instance.workflow_instance_id, wait.task_definition_id, wait.name].join(),
+          instance,
+          wait,
+        });
+      }
+    }
+    cursor = page.next ?? undefined;
+  }
+  return { approvals: approvals.sort((a, b) => a.wait.since.localeCompare(b.wait.since)), complete: !cursor };
+}
+
+export function InboxPage() {
+  const load = useLoad(loadApprovals, [], POLL_MILLIS);
+  const description = 'The approvals that your roles may answer, the oldest first.';
+  if (!may('sendSignal')) {
+    return (
+      <Page title="Inbox" description={description}>
+        <Card flush>
+          <Empty title="You may not answer approvals">
+            This needs the role client or operator, and the role that the wait names.
+          </Empty>
+        </Card>
+      </Page>
+    );
+  }
+  return (
+    <Page fill title="Inbox" description={description}>
+      <Loaded from={load}>
+        {({ approvals, complete }) => (
+          <>
+            {!complete && (
+              <p class="callout warn">
+                Only the newest {formatCount(REQUESTS_MAX * 1000)} waiting instances were searched.
+              </p>
+            )}
+            <Approvals approvals={approvals} onAnswer={load.reload} />
+          </>
+        )}
+      </Loaded>
+    </Page>
+  );
+}
+
+function Approvals({ approvals, onAnswer }: { approvals: readonly Approval[]; onAnswer: () => void }) {
+  const [answered, setAnswered] = useState<Approval>();
+  const open = approvals.filter((it) => it !== answered);
+  // The form stays with its approval while the list changes, so that an answer never goes to another one.
+  const [chosen, choose] = useState<Approval>();
+  const shown = chosen ?? open[0];
+  if (shown && !chosen) choose(shown);
+  if (!shown) {
+    return (
+      <Card flush>
+        <Empty title="Nothing waits for you">
+          Approvals appear here when a workflow waits for a signal from one of your roles.
+        </Empty>
+      </Card>
+    );
+  }
+  const columns: Column<Approval>[] = [
+    {
+      title: 'Workflow',
+      cell: (it) => (
+        <button class="link" onClick={() => choose(it)}>
+          {it.instance.workflow_id}
+        </button>
+      ),
+    },
+    { title: 'Business key', cell: (it) => it.instance.business_key },
+    { title: 'Signal', cell: (it) => it.wait.name },
+    { title: 'Since', width: 156, cell: (it) => <Time at={it.wait.since} /> },
+    { title: 'Until', width: 156, cell: (it) => <Time at={it.wait.until} /> },
+  ];
+  function next(): void {
+    setAnswered(open.find((it) => it.key === shown?.key));
+    choose(undefined);
+    onAnswer();
+  }
+  return (
+    <div class="split">
+      <Table
+        label="Approvals"
+        columns={columns}
+        rows={open}
+        rowKey={(it) => it.key}
+        selected={(it) => it.key === shown.key}
+        onRowClick={choose}
+      />
+      <Answer key={shown.key} approval={shown} gone={!open.some((it) => it.key === shown.key)} onDone={next} />
+    </div>
+  );
+}
+
+function Answer({
+  approval: { instance, wait },
+  gone,
+  onDone,
+}: {
+  approval: Approval;
+  gone: boolean;
+  onDone: () => void;
+}) {
+  const [key] = useState(idempotencyKey);
+  const send = useAction(async (form: HTMLFormElement) => {
+    await sendSignal(instance, wait.name, readPayload(wait.payload, formValues(form)), key);
+    onDone();
+  });
+  return (
+    <aside class="card" aria-label="Answer">
+      <div class="card-head">
+        <h2 class="clip">{[instance.workflow_id, instance.business_key].filter(Boolean).join(' · ')}</h2>
+        <a href={href(['instances', instance.workflow_instance_id])}>Open the instance</a>
+      </div>
+      <form
+        class="card-body stack approval"
+        onSubmit={(event) => {
+          event.preventDefault();
+          send.run(event.currentTarget);
+        }}
+      >
+        <Facts of={{ Step: wait.task_definition_id, Roles: wait.roles.join(', ') }} />
+        <Json label="Input" value={instance.input} />
+        {gone ? (
+          <p class="callout warn">This step has stopped waiting. Somebody else may have answered.</p>
+        ) : (
+          <PayloadFields declared={wait.payload} />
+        )}
+        <Problem error={send.error} />
+        <div class="row dialog-buttons">
+          {gone ? (
+            <Button onClick={onDone}>Next</Button>
+          ) : (
+            <Button submit kind="primary" icon="send" disabled={send.busy}>
+              Send the answer
+            </Button>
+          )}
+        </div>
+      </form>
+    </aside>
+  );
+}

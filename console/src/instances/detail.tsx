@@ -1,0 +1,161 @@
+// The page of one instance.
+import { useEffect, useMemo } from 'preact/hooks';
+import { api } from '../shell/api.ts';
+import { useReloadOnEvents } from '../shell/events.ts';
+import { useLoad } from '../shell/load.ts';
+import { href, parameter, setParameters } from '../shell/router.ts';
+import { Tabs } from '../ui/controls.tsx';
+import { Loaded, Problem } from '../ui/feedback.tsx';
+import { formatCount, formatDuration, formatTimesIn, Time } from '../ui/format.tsx';
+import { Json } from '../ui/json.tsx';
+import { Card, Facts, Page } from '../ui/page.tsx';
+import { Status } from '../ui/status.tsx';
+import { Actions } from './actions.tsx';
+import { Graph } from './graph.tsx';
+import {
+  isOpen,
+  isPart,
+  loadNested,
+  millisOf,
+  mostTelling,
+  reasonOfWait,
+  stepsOf,
+  type Instance,
+  type Step,
+} from './model.ts';
+import { Failure, StepPanel } from './step-panel.tsx';
+import { StepTable, Timeline } from './step-tables.tsx';
+
+const VIEWS = { graph: 'Graph', timeline: 'Timeline', table: 'Table', data: 'Input and output' };
+const EVENT_PAUSE_MILLIS = 300;
+/** Reasons of waits and the states of child workflows change without an event of this instance. */
+const POLL_MILLIS = 3000;
+
+async function loadInstance(id: string) {
+  const [instance, graph] = await Promise.all([
+    api('get', '/api/v1/instances/{id}', { path: { id }, verbatim: true }),
+    api('get', '/api/v1/instances/{id}/graph', { path: { id } }),
+  ]);
+  return { instance, graph: graph.steps };
+}
+
+export function InstancePage({ id }: { id: string }) {
+  const load = useLoad(() => loadInstance(id), [id]);
+  const instance = load.data?.instance;
+  const nested = useLoad(async () => instance && loadNested(instance), [id]);
+  const open = instance !== undefined && isOpen(instance);
+  useReloadOnEvents({ workflow_instance_id: id }, load.reload, EVENT_PAUSE_MILLIS);
+  useEffect(nested.reload, [instance?.tasks.map((task) => task.status).join()]);
+  useEffect(() => {
+    if (!open) return;
+    const timer = setInterval(() => document.hidden || [load, nested].forEach((it) => it.reload()), POLL_MILLIS);
+    return () => clearInterval(timer);
+  }, [open, load.reload]);
+  const steps = useMemo(
+    () => (load.data ? stepsOf(load.data.instance, load.data.graph, nested.data) : []),
+    [load.data, nested.data],
+  );
+  return (
+    <Page
+      fill
+      title={instance ? titleOf(instance) : 'Instance'}
+      parent={{ title: 'Instances', href: href(['instances']) }}
+      badges={instance && <Status of={instance.status} />}
+      actions={instance && <Actions instance={instance} onChange={load.reload} />}
+    >
+      <Loaded from={load}>
+        {({ instance, graph }) => (
+          <>
+            <Summary instance={instance} />
+            <State instance={instance} steps={steps} />
+            <Problem error={nested.error} />
+            {graph.length === 0 && steps.length > 1 && (
+              <p class="callout neutral">
+                The node does not have this version of the workflow, so the graph shows no order.
+              </p>
+            )}
+            <Views instance={instance} steps={steps} onChange={load.reload} />
+          </>
+        )}
+      </Loaded>
+    </Page>
+  );
+}
+
+function titleOf(instance: Instance): string {
+  const detail = isPart(instance) ? instance.parent_task : instance.business_key;
+  return detail ? `${instance.workflow_id} · ${detail}` : instance.workflow_id;
+}
+
+function Summary({ instance }: { instance: Instance }) {
+  const { parent_instance_id: parent, rule_id: rule, message_id: message } = instance;
+  return (
+    <Facts
+      across
+      of={{
+        Id: <span class="mono">{instance.workflow_instance_id}</span>,
+        Version: instance.workflow_version,
+        Parent: parent && <a href={href(['instances', parent])}>Open the parent</a>,
+        Rule: rule && <a href={href(['rules', 'rule', rule])}>{rule}</a>,
+        Message: message && <a href={href(['messages', message])}>{message}</a>,
+        Created: <Time at={instance.created_at} />,
+        Duration: formatDuration(millisOf(instance.created_at, instance.completed_at) ?? 0),
+      }}
+    />
+  );
+}
+
+/** Says why the instance has failed, or why it does not go on. */
+function State({ instance, steps }: { instance: Instance; steps: readonly Step[] }) {
+  const [first, ...others] = steps.filter((step) => reasonOfWait(step.task));
+  const wait = instance.waiting_for
+    ? `The instance waits for ${instance.waiting_for}.`
+    : first && `Step '${first.id}' waits for ${reasonOfWait(first.task)}.`;
+  return (
+    <>
+      <Failure of={instance.error} />
+      {wait && (
+        <p class="callout warn">
+          {formatTimesIn(wait)}
+          {!instance.waiting_for && others.length > 0 && ` Also waiting: ${formatCount(others.length, 'other step')}.`}
+        </p>
+      )}
+      {instance.violations?.map(({ pointer, reason }) => (
+        <p key={pointer} class="callout warn">
+          Input {pointer}: {reason}
+        </p>
+      ))}
+    </>
+  );
+}
+
+function Views({ instance, steps, onChange }: { instance: Instance; steps: readonly Step[]; onChange: () => void }) {
+  const view = (Object.keys(VIEWS) as (keyof typeof VIEWS)[]).find((it) => it === parameter('view')) ?? 'graph';
+  const selected = steps.find((step) => step.id === parameter('step')) ?? mostTelling(steps) ?? steps[0];
+  const shown = { steps, selected, onSelect: (step: Step) => setParameters({ step: step.id }) };
+  return (
+    <Tabs label="View" options={VIEWS} value={view} onChange={(chosen) => setParameters({ view: chosen })}>
+      {view === 'data' ? (
+        <div class="columns instance-data">
+          <Card title="Input">
+            <Json label="Input" value={instance.input} />
+          </Card>
+          <Card title="Output">
+            {instance.output == null ? (
+              <p class="muted">There is no output.</p>
+            ) : (
+              <Json label="Output" value={instance.output} />
+            )}
+          </Card>
+        </div>
+      ) : (
+        <div class="split">
+          {view === 'graph' && <Graph {...shown} />}
+          {view === 'timeline' && <Timeline instance={instance} {...shown} />}
+          {view === 'table' && <StepTable {...shown} />}
+          {selected && <StepPanel key={selected.id} instance={instance} step={selected} onChange={onChange} />}
+        </div>
+      )}
+    </Tabs>
+  );
+}

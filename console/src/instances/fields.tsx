@@ -1,0 +1,98 @@
+// A form for the fields that a wait declares as its payload.
+import { readJson } from '../shell/json.ts';
+import { Field } from '../ui/controls.tsx';
+
+/** Types by name. The name of an optional field ends with `?`. A type is a word, or an object such as `{enum: […]}`. */
+export type Declared = Record<string, unknown>;
+
+const NUMBER_PATTERNS: Record<string, string> = { int: '-?(0|[1-9]\\d*)', decimal: '-?(0|[1-9]\\d*)(\\.\\d+)?' };
+const TEXT_EXAMPLES: Record<string, string> = { string: '', timestamp: '2026-01-31T08:00:00Z', duration: '10m' };
+
+function fieldsOf(declared: Declared) {
+  return Object.entries(declared).map(([key, type]) => ({
+    input: `field:${key}`,
+    name: key.replace(/\?$/, ''),
+    required: !key.endsWith('?'),
+    word: typeof type === 'string' ? type : '',
+    choices: (type as { enum?: string[] } | null)?.enum,
+    type,
+  }));
+}
+
+type DeclaredField = ReturnType<typeof fieldsOf>[number];
+
+const isText = ({ word, choices }: DeclaredField) => choices !== undefined || Object.hasOwn(TEXT_EXAMPLES, word);
+
+/** Returns a key that lets the node recognize a repeated request. `randomUUID` would need HTTPS. */
+export function idempotencyKey(): string {
+  return `console-${crypto.getRandomValues(new BigUint64Array(2)).join('-')}`;
+}
+
+function Input({ field }: { field: DeclaredField }) {
+  const { input, name, required, word, choices } = field;
+  const label = required ? name : `${name} (optional)`;
+  if (word === 'boolean' || choices) {
+    const options = choices?.map((it) => [it, it]) ?? [
+      ['true', 'Yes'],
+      ['false', 'No'],
+    ];
+    return (
+      <Field label={label}>
+        <select name={input} required={required}>
+          <option value="">Choose…</option>
+          {options.map(([value, text]) => (
+            <option key={value} value={value}>
+              {text}
+            </option>
+          ))}
+        </select>
+      </Field>
+    );
+  }
+  const pattern = NUMBER_PATTERNS[word];
+  if (pattern || isText(field)) {
+    return (
+      <Field label={label} hint={pattern && (word === 'int' ? 'A whole number.' : 'A number, such as 12.50.')}>
+        <input
+          name={input}
+          required={required}
+          pattern={pattern}
+          placeholder={TEXT_EXAMPLES[word]}
+          autocomplete="off"
+        />
+      </Field>
+    );
+  }
+  return (
+    <Field label={label} hint={`JSON of the type ${word || JSON.stringify(field.type)}`}>
+      <textarea name={input} required={required} rows={3} />
+    </Field>
+  );
+}
+
+/** Without declared fields, the user types the payload as JSON. */
+export function PayloadFields({ declared }: { declared: Declared }) {
+  const fields = fieldsOf(declared);
+  if (fields.length > 0)
+    return (
+      <>
+        {fields.map((field) => (
+          <Input key={field.input} field={field} />
+        ))}
+      </>
+    );
+  return (
+    <Field label="Payload (optional)" hint="Any JSON value.">
+      <textarea name="payload" rows={4} />
+    </Field>
+  );
+}
+
+/** Reads the payload from a form with `PayloadFields`. Empty optional fields are left out. */
+export function readPayload(declared: Declared, value: (name: string) => string): unknown {
+  const fields = fieldsOf(declared);
+  if (fields.length === 0) return value('payload').trim() ? readJson(value('payload'), 'The payload') : {};
+  const read = (field: DeclaredField) =>
+    isText(field) ? value(field.input) : readJson(value(field.input), field.name);
+  return Object.fromEntries(fields.filter((it) => value(it.input) !== '').map((it) => [it.name, read(it)]));
+}

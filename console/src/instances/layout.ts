@@ -1,0 +1,121 @@
+// Places the steps of a workflow in rows, so that each step is below those that it waits for.
+
+export const NODE_WIDTH = 176;
+export const NODE_HEIGHT = 42;
+const ROW_HEIGHT = 70;
+const GAP = 20;
+const MARGIN = 20;
+/** More steps side by side continue in the next row. */
+const ROW_STEPS_MAX = 12;
+/** Edges that pass a row get a lane in it. Beyond this number of lanes, they pass behind the steps. */
+const LANES_MAX = 2000;
+
+interface Ordered {
+  readonly id: string;
+  readonly after: readonly string[];
+}
+
+/** A step, or the lane of an edge. `x` is its centre, and `y` its top. */
+export interface Slot {
+  x: number;
+  y: number;
+  readonly width: number;
+  readonly above: Slot[];
+}
+
+export interface Layout {
+  readonly slots: ReadonlyMap<string, Slot>;
+  readonly edges: readonly { to: string; path: string }[];
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Sorts the steps after their predecessors, and drops each edge that other edges imply. */
+function reduce(steps: readonly Ordered[]): Ordered[] {
+  const bits = new Map(steps.map((step, index) => [step.id, 1n << BigInt(index)]));
+  const ancestors = new Map<string, bigint>();
+  const sorted: Ordered[] = [];
+  let open = steps.map(({ id, after }) => ({ id, after: after.filter((it) => bits.has(it)) }));
+  for (let before = Infinity; open.length < before;) {
+    before = open.length;
+    open = open.filter(({ id, after }) => {
+      if (!after.every((it) => ancestors.has(it))) return true;
+      const implied = after.reduce((all, it) => all | (ancestors.get(it) ?? 0n), 0n);
+      ancestors.set(
+        id,
+        after.reduce((all, it) => all | (bits.get(it) ?? 0n), implied),
+      );
+      sorted.push({ id, after: after.filter((it) => !(implied & (bits.get(it) ?? 0n))) });
+      return false;
+    });
+  }
+  return sorted;
+}
+
+/** Moves each slot of a level below its predecessors, as far as its neighbours allow. Returns the next free `y`. */
+function place(level: readonly Slot[], top: number): number {
+  const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0) / (values.length || 1);
+  const wanted = (slot: Slot) => mean(slot.above.map((it) => it.x));
+  const sorted = level.map((slot) => ({ slot, x: wanted(slot) })).sort((a, b) => a.x - b.x);
+  const perRow = level.filter((slot) => slot.width > 0).length > ROW_STEPS_MAX ? ROW_STEPS_MAX : level.length;
+  let y = top;
+  for (let first = 0; first < sorted.length; first += perRow, y += ROW_HEIGHT) {
+    const row = sorted.slice(first, first + perRow);
+    let free = -Infinity;
+    for (const { slot, x } of row) {
+      slot.x = Math.max(x, free + slot.width / 2);
+      slot.y = y;
+      free = slot.x + slot.width / 2 + GAP;
+    }
+    const shift = mean(row.map(({ slot, x }) => slot.x - x));
+    row.forEach(({ slot }) => (slot.x -= shift));
+  }
+  return y;
+}
+
+function pathThrough(slots: readonly Slot[]): string {
+  const parts = slots.map((slot, index) => {
+    const previous = slots[index - 1];
+    if (!previous) return `M${slot.x} ${slot.y + NODE_HEIGHT}`;
+    const middle = slot.y - (ROW_HEIGHT - NODE_HEIGHT) / 2;
+    const curve = `V${slot.y - ROW_HEIGHT + NODE_HEIGHT}C${previous.x} ${middle} ${slot.x} ${middle} ${slot.x} ${slot.y}`;
+    return index === slots.length - 1 ? curve : `${curve}v${NODE_HEIGHT}`;
+  });
+  return parts.join('');
+}
+
+export function layOut(steps: readonly Ordered[]): Layout {
+  const placed = new Map<string, { slot: Slot; level: number }>();
+  const levels: Slot[][] = [];
+  const routes: { to: string; slots: Slot[] }[] = [];
+  const add = (level: number, width: number, above: Slot[]): Slot => {
+    const slot = { x: 0, y: 0, width, above };
+    (levels[level] ??= []).push(slot);
+    return slot;
+  };
+  let lanes = 0;
+  for (const { id, after } of reduce(steps)) {
+    const before = after.flatMap((it) => placed.get(it) ?? []);
+    const level = Math.max(-1, ...before.map((it) => it.level)) + 1;
+    const slot = add(level, NODE_WIDTH, []);
+    for (const from of before) {
+      const route = [from.slot];
+      for (let passed = from.level + 1; passed < level && lanes++ < LANES_MAX; passed++) {
+        route.push(add(passed, 0, route.slice(-1)));
+      }
+      slot.above.push(...route.slice(-1));
+      routes.push({ to: id, slots: [...route, slot] });
+    }
+    placed.set(id, { slot, level });
+  }
+  const bottom = levels.reduce((top, level) => place(level, top), MARGIN);
+  const all = levels.flat();
+  const left = Math.min(0, ...all.map((slot) => slot.x - slot.width / 2));
+  all.forEach((slot) => (slot.x += MARGIN - left));
+  return {
+    slots: new Map([...placed].map(([id, { slot }]) => [id, slot])),
+    edges: routes.map(({ to, slots }) => ({ to, path: pathThrough(slots) })),
+    width: Math.max(0, ...all.map((slot) => slot.x + slot.width / 2)) + MARGIN,
+    height: bottom - ROW_HEIGHT + NODE_HEIGHT + MARGIN,
+  };
+}

@@ -1,0 +1,41 @@
+import { useState } from 'preact/hooks';
+import { api } from '../shell/api.ts';
+import { Field } from '../ui/controls.tsx';
+import { FormDialog } from '../ui/dialog.tsx';
+import { notify } from '../ui/feedback.tsx';
+import { idempotencyKey, PayloadFields, readPayload } from './fields.tsx';
+import type { Instance } from './model.ts';
+
+/** Sends a signal. With the same key, a repeated request has no further effect. */
+export async function sendSignal(instance: Instance, name: string, payload: unknown, key: string): Promise<void> {
+  const path = { id: instance.workflow_instance_id };
+  const headers = { 'Idempotency-Key': key };
+  const { warnings } = await api('post', '/api/v1/instances/{id}/signals', { path, headers, body: { name, payload } });
+  notify([`The signal ${name} was sent.`, ...(warnings ?? [])].join(' '));
+}
+
+export function SignalDialog(props: { instance: Instance; onChange: () => void; onClose: () => void }) {
+  const { instance, onChange, onClose } = props;
+  const [awaited] = useState(instance.awaited_signals ?? []);
+  const [name, setName] = useState(awaited[0]?.name ?? '');
+  const [key] = useState(idempotencyKey);
+  const wait = awaited.find((it) => it.name === name);
+  const declared = wait?.payload ?? {};
+  async function send(value: (name: string) => string): Promise<void> {
+    await sendSignal(instance, name, readPayload(declared, value), key);
+    onChange();
+  }
+  return (
+    <FormDialog title="Send a signal" action="Send" onSubmit={send} onClose={onClose}>
+      <Field label="Name" hint={wait?.roles.length ? `Needs one of the roles ${wait.roles.join(', ')}.` : undefined}>
+        <input list="awaited" required value={name} onInput={(event) => setName(event.currentTarget.value)} />
+      </Field>
+      <datalist id="awaited">
+        {awaited.map((it) => (
+          <option key={it.name} value={it.name} />
+        ))}
+      </datalist>
+      <PayloadFields declared={declared} />
+    </FormDialog>
+  );
+}

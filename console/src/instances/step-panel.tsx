@@ -1,0 +1,171 @@
+// Everything about one step: its error or wait, input, result, attempts, log lines and nested instances.
+import type { ComponentChildren } from 'preact';
+import { api, type Schema } from '../shell/api.ts';
+import { useLoad } from '../shell/load.ts';
+import { href } from '../shell/router.ts';
+import { Loaded } from '../ui/feedback.tsx';
+import { formatCount, formatDuration, formatTime, formatTimesIn, Time } from '../ui/format.tsx';
+import { Json } from '../ui/json.tsx';
+import { Facts } from '../ui/page.tsx';
+import { Status } from '../ui/status.tsx';
+import { Table, type Column } from '../ui/table.tsx';
+import { RetryFrom } from './actions.tsx';
+import { millisOf, runsNested, type Instance, type Step } from './model.ts';
+import { durationOf } from './step-tables.tsx';
+
+const PARTS = { main: '', undo: ' (undo)', on_failure: ' (on failure)' };
+const LEVEL_TONES: Record<string, string> = { error: 'bad', warn: 'warn', warning: 'warn' };
+const STEPS_WITHOUT_WORKER = ['wait', 'fail', 'switch'];
+
+export function Failure({ of, children }: { of: Schema<'Failure'> | null | undefined; children?: ComponentChildren }) {
+  if (!of) return null;
+  return (
+    <div class="callout bad">
+      <strong>{of.code}</strong> {of.message} {children}
+    </div>
+  );
+}
+
+function Section({ title, children }: { title: string; children: ComponentChildren }) {
+  return (
+    <section class="panel-section">
+      <h3>{title}</h3>
+      {children}
+    </section>
+  );
+}
+
+export function StepPanel({ instance, step, onChange }: { instance: Instance; step: Step; onChange: () => void }) {
+  const { task } = step;
+  const isTask = !runsNested(step.type) && !STEPS_WITHOUT_WORKER.includes(step.type);
+  return (
+    <aside class="step-panel card" aria-label={`Step ${step.id}`}>
+      <div class="card-head">
+        <h2 class="clip">{step.id}</h2>
+        <span class="grow">{task && <Status of={step.status} />}</span>
+        <RetryFrom instance={instance} step={step} onChange={onChange} />
+      </div>
+      <div class="card-body stack" role="group" aria-label="Details" tabIndex={0}>
+        {task?.waiting_for && <p class="callout warn">Waits for {formatTimesIn(task.waiting_for)}.</p>}
+        <Failure of={task?.error} />
+        <Facts
+          of={{
+            Type: step.type + PARTS[step.part],
+            Progress: step.progress,
+            [step.type === 'wait' ? 'Answered by' : 'Worker']: task?.assigned_worker,
+            Attempt: task?.attempt || undefined,
+            Started: task?.started_at && <Time at={task.started_at} millis />,
+            Duration: durationOf(task),
+          }}
+        />
+        {step.nested.length > 0 && <NestedList step={step} />}
+        {task && isTask && <Input instance={instance} step={step} />}
+        {task?.result != null && (
+          <Section title="Result">
+            <Json label="Result" value={task.result} />
+          </Section>
+        )}
+        {task?.log && (
+          <Section title="Log">
+            <Log lines={task.log} dropped={task.log_dropped} />
+          </Section>
+        )}
+        {step.pastAttempts.length > 0 && <PastAttempts step={step} />}
+      </div>
+    </aside>
+  );
+}
+
+/** Searches the definition of a workflow, at any depth, for the parameters of a task. */
+function parametersIn(definition: unknown, id: string): unknown {
+  if (typeof definition !== 'object' || definition === null) return undefined;
+  const { params, ...rest } = definition as Record<string, unknown>;
+  if (rest.id === id && 'task' in rest) return params ?? {};
+  return Object.values(rest).reduce((found, value) => found ?? parametersIn(value, id), undefined);
+}
+
+async function loadInput(instance: Instance, id: string): Promise<{ input?: unknown; parameters?: unknown }> {
+  const path = { id: instance.workflow_instance_id };
+  const graph = await api('get', '/api/v1/instances/{id}/graph', { path, query: { input_of: id }, verbatim: true });
+  const input = graph.steps.find((step) => step.task_definition_id === id)?.input;
+  if (input !== undefined) return { input };
+  const workflow = await api('get', '/api/v1/workflows/{id}', { path: { id: instance.workflow_id } }).catch(() => null);
+  return { parameters: workflow?.version === instance.workflow_version ? parametersIn(workflow, id) : undefined };
+}
+
+function Input({ instance, step }: { instance: Instance; step: Step }) {
+  const load = useLoad(() => loadInput(instance, step.id), [step.id, step.status, instance.workflow_version]);
+  const why = step.task?.attempt
+    ? 'A node has the values only while the instance is open or a dead letter.'
+    : 'The task has not run.';
+  return (
+    <Section title="Input">
+      <Loaded from={load}>
+        {({ input, parameters }) =>
+          input !== undefined ? (
+            <Json label="Input" value={input} />
+          ) : (
+            <>
+              <p class="muted small">
+                {why} {parameters !== undefined && 'These are the parameters in the workflow.'}
+              </p>
+              {parameters !== undefined && <Json label="Parameters" value={parameters} />}
+            </>
+          )
+        }
+      </Loaded>
+    </Section>
+  );
+}
+
+function Log({ lines, dropped }: { lines: readonly Schema<'LogLine'>[]; dropped: number | undefined }) {
+  return (
+    <ol class="log">
+      {lines.map(({ time, level, text }, index) => (
+        <li key={index}>
+          <span class="muted">{formatTime(time, true).slice('2026-01-31 '.length)}</span>{' '}
+          <span class={`toned ${LEVEL_TONES[level] ?? 'neutral'}`}>{level}</span> {text}
+        </li>
+      ))}
+      {!!dropped && <li class="muted">Not kept: {formatCount(dropped, 'line')}.</li>}
+    </ol>
+  );
+}
+
+function PastAttempts({ step }: { step: Step }) {
+  return (
+    <Section title="Earlier attempts">
+      {step.pastAttempts.toReversed().map((attempt) => (
+        <div class="attempt" key={attempt.attempt}>
+          <p>
+            <span class="strong">{attempt.attempt}.</span> <span class="toned bad">{attempt.error.code}</span>{' '}
+            {attempt.error.message}
+          </p>
+          <p class="muted small">
+            <Time at={attempt.started_at} millis /> ·{' '}
+            {formatDuration(millisOf(attempt.started_at, attempt.completed_at) ?? 0)} · {attempt.assigned_worker}
+          </p>
+          {attempt.log && <Log lines={attempt.log} dropped={attempt.log_dropped} />}
+        </div>
+      ))}
+    </Section>
+  );
+}
+
+const NESTED_TITLES: Record<string, string> = { foreach: 'Elements', repeat: 'Rounds', workflow: 'Child workflow' };
+
+function NestedList({ step }: { step: Step }) {
+  const title = NESTED_TITLES[step.type] ?? '';
+  const name = (it: Instance) => (step.type === 'workflow' ? it.workflow_id : it.parent_task);
+  const columns: Column<Instance>[] = [
+    { title: 'Instance', cell: (it) => <a href={href(['instances', it.workflow_instance_id])}>{name(it)}</a> },
+    { title: 'Status', width: 140, cell: (it) => <Status of={it.status} /> },
+  ];
+  const rank = (it: Instance) => ({ failed: 0, cancelled: 2, completed: 3 })[it.status as string] ?? 1;
+  const rows = step.nested.toSorted((a, b) => rank(a) - rank(b));
+  return (
+    <Section title={title}>
+      <Table label={title} columns={columns} rows={rows} rowKey={(it) => it.workflow_instance_id} />
+    </Section>
+  );
+}

@@ -1,0 +1,133 @@
+// Keys, and the audit log.
+import { useState } from 'preact/hooks';
+import { api, type Schema } from '../shell/api.ts';
+import { ROWS_MAX, useLoad } from '../shell/load.ts';
+import { Button, Field } from '../ui/controls.tsx';
+import { Empty, Loaded } from '../ui/feedback.tsx';
+import { parseTime, Time } from '../ui/format.tsx';
+import { Page } from '../ui/page.tsx';
+import { Table, type Column } from '../ui/table.tsx';
+import { FormButton, removal, words } from './parts.tsx';
+
+type Key = Schema<'Token'>;
+type AuditRecord = Schema<'AuditRecord'>;
+
+const KEY_COLUMNS: Column<Key>[] = [
+  { title: 'Client', cell: (it) => it.client },
+  { title: 'Id', width: 120, cell: (it) => <code>{it.token_id}</code> },
+  { title: 'Roles', cell: (it) => it.roles.join(', ') },
+  { title: 'Created by', width: 120, cell: (it) => it.created_by },
+  { title: 'Created', width: 156, cell: (it) => <Time at={it.created_at} /> },
+  { title: 'Last used', width: 156, cell: (it) => <Time at={it.used_at} /> },
+  { title: 'Expires', width: 156, cell: (it) => <Time at={it.expires_at} /> },
+];
+
+export function KeysPage() {
+  const load = useLoad(() => api('get', '/api/v1/tokens'), []);
+  async function create(value: (name: string) => string): Promise<string | undefined> {
+    const body = {
+      client: value('client'),
+      roles: words(value('roles')),
+      expires_at: parseTime(value('expires')) || undefined,
+    };
+    const { key } = await api('post', '/api/v1/tokens', { body });
+    load.reload();
+    return key;
+  }
+  const revoke = removal<Key>(
+    'Revoke',
+    (it) => `the key of ${it.client}`,
+    'The key stops working at all coordinators.',
+    (it) => api('delete', '/api/v1/tokens/{id}', { path: { id: it.token_id } }).then(load.reload),
+  );
+  const form = (
+    <FormButton text="New key" title="New key" action="Create" onSubmit={create}>
+      <Field label="Client" hint="The name of the application or the person.">
+        <input name="client" required />
+      </Field>
+      <Field
+        label="Roles"
+        hint="Separated by commas: client, viewer, operator, author, approver, data, admin, or roles of your own."
+      >
+        <input name="roles" required />
+      </Field>
+      <Field label="Expires (optional)">
+        <input name="expires" type="datetime-local" />
+      </Field>
+    </FormButton>
+  );
+  const empty = <Empty title="No keys">Give each application its own key, with only the roles that it needs.</Empty>;
+  return (
+    <Page
+      fill
+      title="Keys"
+      description="Keys of applications and people. The key of the node is not listed."
+      actions={form}
+    >
+      <Loaded from={load}>
+        {({ tokens }) => (
+          <Table
+            label="Keys"
+            columns={[...KEY_COLUMNS, revoke]}
+            rows={tokens}
+            rowKey={(it) => it.token_id}
+            empty={empty}
+          />
+        )}
+      </Loaded>
+    </Page>
+  );
+}
+
+const AUDIT_COLUMNS: Column<AuditRecord>[] = [
+  { title: 'Number', width: 80, right: true, cell: (it) => it.number },
+  { title: 'Time', width: 156, cell: (it) => <Time at={it.created_at} /> },
+  { title: 'Who', width: 170, cell: (it) => it.who },
+  { title: 'What', cell: (it) => it.what },
+  { title: 'From', width: 130, cell: (it) => it.from },
+];
+
+/** The API lists the oldest record first. */
+async function newestRecords(): Promise<AuditRecord[]> {
+  let records: AuditRecord[] = [];
+  let cursor: string | undefined;
+  do {
+    const page = await api('get', '/api/v1/audit', { query: { cursor, limit: 1000 } });
+    records = [...records, ...page.records].slice(-ROWS_MAX);
+    cursor = page.next ?? undefined;
+  } while (cursor);
+  return records.reverse();
+}
+
+export function AuditPage() {
+  const load = useLoad(newestRecords, []);
+  const [search, setSearch] = useState('');
+  const matches = ({ who, what, from }: AuditRecord) =>
+    `${who} ${what} ${from}`.toLowerCase().includes(search.toLowerCase());
+  const actions = (
+    <>
+      <input
+        type="search"
+        aria-label="Search"
+        placeholder="Search"
+        onInput={(event) => setSearch(event.currentTarget.value)}
+      />
+      <Button icon="retry" label="Reload" onClick={load.reload} />
+    </>
+  );
+  return (
+    <Page fill title="Audit log" description="Who changed what, the newest change first." actions={actions}>
+      <Loaded from={load}>
+        {(records) => (
+          <Table
+            label="Audit log"
+            columns={AUDIT_COLUMNS}
+            rows={records.filter(matches)}
+            rowKey={(it) => it.number}
+            empty={<Empty title="No records" />}
+          />
+        )}
+      </Loaded>
+    </Page>
+  );
+}

@@ -1,0 +1,4 @@
+// The pages that are plain tables. They are loaded together.
+export { AuditPage, KeysPage } from './access.tsx';
+export { SourcesPage, WebhooksPage } from './connections.tsx';
+export { LimitsPage, SchedulesPage } from './planning.tsx';
