@@ -3424,6 +3424,8 @@ export interface operations {
                 message?: string;
                 /** @description only instances with this business key */
                 business_key?: string;
+                /** @description true: only instances with a step that waits for a signal and names roles; not together with waiting_for */
+                approvals?: boolean;
                 /** @description only instances with a step that waits for the signal with this name, also elements and rounds of loops */
                 waiting_for?: string;
                 /** @description only instances that failed with this error code */
@@ -3786,6 +3788,8 @@ export interface operations {
                 message?: string;
                 /** @description only tasks of instances with this business key */
                 business_key?: string;
+                /** @description true: only instances with a step that waits for a signal and names roles; not together with waiting_for */
+                approvals?: boolean;
                 /** @description only tasks of instances that wait for the signal with this name */
                 waiting_for?: string;
                 /** @description only tasks of instances that failed with this error code */

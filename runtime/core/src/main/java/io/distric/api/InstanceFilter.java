@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param parent the instance that runs it, see {@link InstanceRecord#parent}. If this is null, the
  *     elements and rounds of loops match only with {@code waitingFor}
  * @param businessKey business key of the instance
- * @param waitingFor name of a signal for which a step of the instance waits
+ * @param waitingFor name of a signal for which a step of the instance waits, or {@link #APPROVAL}
  */
 public record InstanceFilter(
     Set<Status> statuses,
@@ -38,6 +38,9 @@ public record InstanceFilter(
     @Nullable UUID parent,
     @Nullable String businessKey,
     @Nullable String waitingFor) {
+
+  /** Stands for the signal of any wait that names roles. */
+  public static final String APPROVAL = "\0approval";
 
   /** Selects all instances. */
   public static final InstanceFilter ALL =
@@ -115,10 +118,13 @@ public record InstanceFilter(
     String awaited = instance.fields().text(TaggedFields.Field.AWAITED_SIGNALS);
     return awaited != null
         && Json.trusted(awaited.getBytes(StandardCharsets.UTF_8)) instanceof Value.Items(var all)
-        && all.stream()
-            .anyMatch(
-                each ->
-                    each instanceof Value.Fields(var fields)
-                        && new Value.Text(signal).equals(fields.get("name")));
+        && all.stream().anyMatch(each -> fits(each, signal));
+  }
+
+  private static boolean fits(Value wait, String signal) {
+    return wait instanceof Value.Fields(var fields)
+        && (signal.equals(APPROVAL)
+            ? fields.get("roles") instanceof Value.Items(var roles) && !roles.isEmpty()
+            : new Value.Text(signal).equals(fields.get("name")));
   }
 }

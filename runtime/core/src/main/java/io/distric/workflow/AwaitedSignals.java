@@ -1,10 +1,12 @@
 package io.distric.workflow;
 
+import io.distric.api.InstanceFilter;
 import io.distric.codec.JsonText;
 import io.distric.dsl.print.ModelPrinter;
 import io.distric.dsl.value.Json;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the signals for which the steps of an instance wait, without its nested instances. */
@@ -12,12 +14,19 @@ final class AwaitedSignals {
 
   private AwaitedSignals() {}
 
-  private record Awaited(String name, String step, AnswerRule rule, TaskState task) {}
+  private record Awaited(String name, String step, AnswerRule rule, TaskState task) {
+    Stream<String> names() {
+      return rule.roles().isEmpty() ? Stream.of(name) : Stream.of(name, InstanceFilter.APPROVAL);
+    }
+  }
 
-  /** Returns the names in the order of the steps. */
+  /**
+   * Returns the names in the order of the steps, with {@link InstanceFilter#APPROVAL} after each
+   * approval.
+   */
   static List<String> names(InstanceState instance) {
     List<Awaited> all = of(instance);
-    return all.isEmpty() ? List.of() : all.stream().map(Awaited::name).toList();
+    return all.isEmpty() ? List.of() : all.stream().flatMap(Awaited::names).toList();
   }
 
   /** Returns a JSON list with an object for each step and name; null if no step waits. */

@@ -64,7 +64,19 @@ record PageRequest(InstanceFilter filter, Set<Status> statuses, String cursor, i
         taskStatuses,
         parent == null ? null : PathIds.parse(parent),
         request.getParam("business_key"),
-        request.getParam("waiting_for"));
+        waitingFor(request));
+  }
+
+  private static @Nullable String waitingFor(HttpServerRequest request) {
+    String signal = request.getParam("waiting_for");
+    if (!CatalogRequest.flag(request, "approvals")) {
+      return signal;
+    }
+    if (signal != null) {
+      throw RefusedException.badParameter(
+          "'approvals' cannot be combined with 'waiting_for'; leave one out", "approvals");
+    }
+    return InstanceFilter.APPROVAL;
   }
 
   private static long time(HttpServerRequest request, String parameter, long otherwise) {

@@ -34,6 +34,7 @@ final class InstanceApiTest {
       workflows:
         - {id: held, tasks: [{id: go, wait: {signal: go}}], output: {got: {ref: go.result}}}
         - {id: counted, tasks: [{id: go, wait: {signal: go}}, {id: end, task: core.fail, after: [go]}]}
+        - {id: approved, tasks: [{id: go, wait: {signal: go}, roles: [finance]}]}
         - id: drawn
           tasks:
             - {id: price, task: core.echo, params: {amount: 7}}
@@ -71,6 +72,22 @@ final class InstanceApiTest {
   @AfterAll
   static void stop() {
     node.close();
+  }
+
+  @Test
+  void shouldListTheInstancesThatWaitForAnApproval() throws Exception {
+    // given
+    String approval = run("approved", admin);
+    run("held", admin);
+
+    // when
+    JsonArray listed =
+        object(get("/api/v1/instances?approvals=true", admin)).getJsonArray("instances");
+
+    // then
+    assertEquals(1, listed.size());
+    assertEquals(approval, listed.getJsonObject(0).getString("workflow_instance_id"));
+    assertEquals(400, get("/api/v1/instances?approvals=true&waiting_for=go", admin).statusCode());
   }
 
   @Test
