@@ -57,8 +57,6 @@ public final class ConformanceWorker {
         .task("conformance.echo", Echo.class, (input, context) -> input)
         .task("conformance.context", Nothing.class, (input, context) -> describe(context))
         .task("conformance.wait", Timed.class, ConformanceWorker::pause)
-        .task(
-            "conformance.single", Timed.class, TaskOptions.NONE.slots(1), ConformanceWorker::pause)
         .task("conformance.compute", Timed.class, ConformanceWorker::compute)
         .task("conformance.fail", Fail.class, (input, context) -> fail(input))
         .task(
