@@ -1,0 +1,223 @@
+import http from "node:http";
+import https from "node:https";
+import { InvalidRequestError, messageOf, ProblemError, UnreachableError } from "../errors.js";
+import { parse, stringify } from "../json.js";
+import { fileOf, printable, variable, wholeNumber } from "../settings.js";
+import { Coordinators, isTemporary, Retries } from "./retries.js";
+import type { Problem } from "./types.js";
+
+export interface ClientOptions {
+  /** URLs of the coordinators, as a list or with commas. Default: `DISTRIC_URL`, else http://127.0.0.1:8080. */
+  url?: string | readonly string[] | undefined;
+  /** Access key. Default: `DISTRIC_KEY`. */
+  key?: string | undefined;
+  /** PEM file with the authorities that signed the certificates of the nodes. Default: `DISTRIC_AUTHORITIES`. */
+  authorities?: string | undefined;
+  /** More options for HTTPS, for example a client certificate. */
+  tls?: https.AgentOptions | undefined;
+  /** Milliseconds for one attempt, in addition to its wait for results. Default: 60 000. */
+  timeout?: number | undefined;
+  /** Milliseconds for which a call is repeated after its first failure. Default: 30 000. */
+  retryFor?: number | undefined;
+}
+
+export interface CallOptions {
+  /** Ends the call. The call then throws the reason of the signal, and may have had its effect. */
+  signal?: AbortSignal | undefined;
+}
+
+export type Query = Record<string, string | number | boolean | undefined>;
+
+export interface Request extends CallOptions {
+  method: "GET" | "POST" | "PUT" | "DELETE";
+  /** Below /api/v1. */
+  path: string;
+  query?: Query | undefined;
+  headers?: Record<string, string | undefined>;
+  /** JSON, unless the headers have another Content-Type. */
+  body?: string | undefined;
+  /** Whether a second request has no further effect. */
+  repeatable?: boolean;
+  /** Milliseconds for which the node may delay its answer. */
+  wait?: number;
+}
+
+const DAY_MILLIS = 86_400_000;
+/** Nodes close idle connections. The client does it earlier, so that no request meets a closing connection. */
+const AGENT = { keepAlive: true, timeout: 4000 };
+
+/** Builds a path, and encodes the ids in it. */
+export function path(parts: TemplateStringsArray, ...ids: string[]): string {
+  const encoded = ids.map((id) => {
+    // With these ids, the path would name another resource.
+    if (/^\.{0,2}$/.test(id)) throw new InvalidRequestError(`'${id}' is not an id`);
+    return encodeURIComponent(id);
+  });
+  return String.raw(parts, ...encoded);
+}
+
+/** Writes the body of a request. `name` is what an error calls the value. */
+export function json(value: unknown, name: string): string {
+  try {
+    return stringify(value, 0, name);
+  } catch (cause) {
+    throw new InvalidRequestError(messageOf(cause), undefined, { cause });
+  }
+}
+
+/** Sends requests, and repeats them if that is safe. */
+export class Transport {
+  readonly timeout: number;
+  readonly retryFor: number;
+  readonly #coordinators: Coordinators;
+  readonly #key: string | undefined;
+  readonly #plain = new http.Agent(AGENT);
+  readonly #secure: https.Agent;
+
+  constructor(options: ClientOptions) {
+    this.timeout = wholeNumber("timeout", options.timeout ?? 60_000, 1, DAY_MILLIS);
+    this.retryFor = wholeNumber("retryFor", options.retryFor ?? 30_000, 0, DAY_MILLIS);
+    this.#coordinators = new Coordinators(options.url ?? variable("DISTRIC_URL") ?? "http://127.0.0.1:8080");
+    const key = (options.key ?? variable("DISTRIC_KEY"))?.trim();
+    this.#key = printable("the key", key === "" ? undefined : key);
+    const ca = fileOf("authorities (DISTRIC_AUTHORITIES)", options.authorities ?? variable("DISTRIC_AUTHORITIES"));
+    this.#secure = new https.Agent({ ...AGENT, ca, ...options.tls });
+  }
+
+  /** Sends a request, and reads its answer as JSON. An empty answer with the status 204 is `undefined`. */
+  call<T>(request: Request): Promise<T> {
+    return this.send(request, async (response, url) => {
+      const status = response.statusCode ?? 0;
+      const text = await textOf(response);
+      const answer = parseOrNull(text);
+      if (status !== 204 && (answer === null || typeof answer !== "object")) throw notANode(url, status);
+      return (answer ?? undefined) as T;
+    });
+  }
+
+  /** Sends a request until `read` has accepted an answer. The time limit ends when `read` returns. */
+  async send<T>(request: Request, read: (response: http.IncomingMessage, url: string) => Promise<T>): Promise<T> {
+    const retries = new Retries(this.#coordinators, this.retryFor);
+    let outcomeUnknown = false;
+    for (;;) {
+      request.signal?.throwIfAborted();
+      const exchange = this.#begin(request, retries.url);
+      try {
+        const response = await exchange.response;
+        if ((response.statusCode ?? 0) < 300) return await read(response, retries.url);
+        throw refusal(retries.url, response.statusCode ?? 0, await textOf(response));
+      } catch (thrown) {
+        exchange.end();
+        request.signal?.throwIfAborted();
+        const failure = exchange.failure(thrown);
+        outcomeUnknown ||= request.method !== "GET" && exchange.connected && mayBeAccepted(failure);
+        failure.outcomeUnknown = outcomeUnknown;
+        const safe = request.repeatable === true || !outcomeUnknown;
+        const again = safe && isTemporary(failure);
+        if (!again || !(await retries.next(failure.status, exchange.retryAfter, request.signal))) throw failure;
+      } finally {
+        exchange.end();
+      }
+    }
+  }
+
+  /** Lets the next request begin at another coordinator. */
+  rotate(): void {
+    this.#coordinators.current = (this.#coordinators.current + 1) % this.#coordinators.urls.length;
+  }
+
+  #begin({ method, path, query = {}, headers, body, wait = 0, signal }: Request, url: string): Exchange {
+    const search = defined(query).map(([name, value]) => `${name}=${encodeURIComponent(value)}`);
+    const all = { "X-API-Key": this.#key, "Content-Type": body && "application/json", ...headers };
+    const secure = url.startsWith("https:");
+    const request = (secure ? https : http).request(`${url}/api/v1${path}${search.length ? "?" : ""}${search.join("&")}`, {
+      method,
+      headers: Object.fromEntries(defined(all)),
+      agent: secure ? this.#secure : this.#plain,
+      signal,
+    });
+    return new Exchange(url, request.end(body), this.timeout + wait);
+  }
+}
+
+/** One request and its answer. */
+class Exchange {
+  readonly response: Promise<http.IncomingMessage>;
+  /** Without a connection, the request cannot have had an effect. */
+  connected = false;
+  /** Milliseconds that the answer asks to wait. */
+  retryAfter = 0;
+  readonly #url: string;
+  readonly #timer: NodeJS.Timeout;
+  #timeout: Error | undefined;
+
+  constructor(url: string, request: http.ClientRequest, millis: number) {
+    this.#url = url;
+    this.#timer = setTimeout(() => {
+      this.#timeout = new Error(`the time limit of ${millis} ms has passed`);
+      request.destroy(this.#timeout);
+    }, millis);
+    request.on("socket", (socket) => {
+      this.connected = request.reusedSocket;
+      if (!this.connected) socket.once(url.startsWith("https:") ? "secureConnect" : "connect", () => (this.connected = true));
+    });
+    this.response = new Promise((resolve, reject) => {
+      request.on("error", reject).on("response", (response) => {
+        this.retryAfter = retryAfter(response.headers["retry-after"] ?? "0");
+        resolve(response);
+      });
+    });
+  }
+
+  end(): void {
+    clearTimeout(this.#timer);
+  }
+
+  failure(thrown: unknown): ProblemError | UnreachableError {
+    if (thrown instanceof ProblemError || thrown instanceof UnreachableError) return thrown;
+    const cause = this.#timeout ?? thrown;
+    // The failure of a name with several addresses has only a code.
+    const reason = messageOf(cause) || String((cause as NodeJS.ErrnoException).code);
+    const advice = "check that the node runs, and url or DISTRIC_URL";
+    return new UnreachableError(`no response from ${this.#url} (${reason}); ${advice}`, 0, { cause });
+  }
+}
+
+function defined<T>(values: Record<string, T | undefined>): [string, T][] {
+  return Object.entries(values).filter((entry): entry is [string, T] => entry[1] !== undefined);
+}
+
+async function textOf(response: http.IncomingMessage): Promise<string> {
+  let text = "";
+  for await (const part of response.setEncoding("utf8")) text += part as string;
+  return text;
+}
+
+function parseOrNull(text: string): unknown {
+  try {
+    return parse(text);
+  } catch {
+    return null;
+  }
+}
+
+function refusal(url: string, status: number, text: string): ProblemError | UnreachableError {
+  const problem = parseOrNull(text) as Partial<Problem> | null;
+  const fromNode = typeof problem?.code === "string" && typeof problem.detail === "string";
+  return fromNode ? new ProblemError({ ...(problem as Problem), status }) : notANode(url, status);
+}
+
+export function notANode(url: string, status: number): UnreachableError {
+  return new UnreachableError(`${url} answered ${status}, but not in the format of a DistriC node`, status);
+}
+
+/** Nodes send seconds, and proxies may send a date. */
+function retryAfter(header: string): number {
+  return /^\d{1,9}$/.test(header) ? Number(header) * 1000 : Math.max(0, Date.parse(header) - Date.now() || 0);
+}
+
+function mayBeAccepted(failure: ProblemError | UnreachableError): boolean {
+  if (failure instanceof ProblemError) return failure.problem.outcome === "unknown" || failure.kind === "internal";
+  // A proxy may have passed the request on before it lost the node.
+  return failure.status < 300 || failure.status >= 500;
+}

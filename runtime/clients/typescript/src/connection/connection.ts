@@ -1,0 +1,133 @@
+import grpc from "@grpc/grpc-js";
+import protobuf from "protobufjs";
+import { now, type WorkerSettings } from "../threads.js";
+import { descriptor } from "./descriptor.js";
+import type { CoordinatorMessage, Hello, Welcome, WorkerMessage } from "./protocol.js";
+
+const RETRY_MILLIS = 250;
+/** Coordinators send a message at least once a second. */
+const SILENCE_MILLIS_MAX = 3000;
+const CHANNEL = {
+  "grpc.max_receive_message_length": 64 << 20,
+  // With the shared pool, a new client would get the connection and the backoff of an earlier one.
+  "grpc.use_local_subchannel_pool": 1,
+  // A call that can be retried keeps a copy of all messages.
+  "grpc.enable_retries": 0,
+  "grpc.enable_channelz": 0,
+  "grpc.service_config_disable_resolution": 1,
+  "grpc-node.flow_control_window": 4 << 20,
+};
+
+const root = protobuf.Root.fromJSON(descriptor);
+const outgoing = root.lookupType("distric.v1.WorkerMessage");
+const incoming = root.lookupType("distric.v1.CoordinatorMessage");
+const encode = (message: WorkerMessage) => outgoing.encode(message).finish() as Buffer;
+const decode = (bytes: Buffer) => incoming.decode(bytes) as unknown as CoordinatorMessage;
+
+export interface Listener {
+  /** The first message of a stream. */
+  greeting(): Hello;
+  received(connection: Connection, message: CoordinatorMessage): void;
+  broken(connection: Connection): void;
+  log(level: "info" | "warn", text: string): void;
+}
+
+/** A stream to one coordinator. It is opened again when it breaks. */
+export class Connection {
+  readonly address: string;
+  /** The last Welcome on the present stream. */
+  welcome: Welcome | undefined;
+  /** Node id of the coordinator that has last answered at this address. */
+  coordinator = "";
+  /** Whether the machine has refused the last connection: the coordinator is stopped. */
+  stopped = false;
+  /** Set while the coordinator does not accept the key or the certificate of the worker. */
+  denial: { since: number; last: number; reason: string } | undefined;
+
+  readonly #credentials: grpc.ChannelCredentials;
+  readonly #metadata = new grpc.Metadata();
+  readonly #listener: Listener;
+  #client: grpc.Client | undefined;
+  #stream: grpc.ClientDuplexStream<WorkerMessage, CoordinatorMessage> | undefined;
+  #heardAt = 0;
+  #retry: NodeJS.Timeout | undefined;
+  /** The kind of the last failure that was logged. A lasting failure is logged once. */
+  #logged: string | undefined;
+
+  constructor(address: string, { key, tls }: WorkerSettings, listener: Listener) {
+    const pem = (text: string | undefined) => (text === undefined ? null : Buffer.from(text));
+    this.address = address;
+    this.#listener = listener;
+    this.#credentials = tls
+      ? grpc.credentials.createSsl(pem(tls.authorities), pem(tls.key), pem(tls.certificate))
+      : grpc.credentials.createInsecure();
+    if (key !== undefined) this.#metadata.set("authorization", `Bearer ${key}`);
+  }
+
+  open(): void {
+    // After failures, a client waits up to two minutes before it connects again. A new client connects at once.
+    this.#client = new grpc.Client(this.address, this.#credentials, CHANNEL);
+    const stream = this.#client.makeBidiStreamRequest("/distric.v1.Workers/Connect", encode, decode, this.#metadata);
+    this.#stream = stream;
+    this.#heardAt = now();
+    stream.on("data", (message: CoordinatorMessage) => {
+      if (stream === this.#stream) this.#received(message);
+    });
+    stream.on("error", () => undefined); // The event "status" follows.
+    stream.on("status", ({ code, details }: grpc.StatusObject) => {
+      if (stream === this.#stream) this.#broken(code, details || "the coordinator has closed the stream");
+    });
+    stream.write({ hello: this.#listener.greeting() });
+  }
+
+  leads(partition: number): boolean {
+    return this.welcome?.leads.includes(partition) ?? false;
+  }
+
+  /** Sends a message if the coordinator has answered on the stream. */
+  send(message: WorkerMessage): void {
+    if (this.welcome) this.#stream?.write(message);
+  }
+
+  /** Breaks the stream if the coordinator is silent. Call it several times a second. */
+  check(): void {
+    if (this.#stream && now() - this.#heardAt > SILENCE_MILLIS_MAX) {
+      this.#broken(grpc.status.DEADLINE_EXCEEDED, `no message has arrived for ${SILENCE_MILLIS_MAX / 1000} s`);
+    }
+  }
+
+  close(): void {
+    const stream = this.#stream;
+    this.#stream = this.welcome = undefined;
+    clearTimeout(this.#retry);
+    stream?.cancel();
+    this.#client?.close();
+    this.#listener.broken(this);
+  }
+
+  #received(message: CoordinatorMessage): void {
+    this.#heardAt = now();
+    if (message.welcome && !this.welcome) {
+      this.stopped = false;
+      this.denial = this.#logged = undefined;
+      this.coordinator = message.welcome.coordinator;
+      this.#listener.log("info", `Connected to the coordinator '${this.coordinator}' at ${this.address}`);
+    }
+    this.#listener.received(this, message);
+  }
+
+  #broken(code: grpc.status, reason: string): void {
+    // grpc-js has the cause of a failed connection only in this text.
+    this.stopped = reason.includes("ECONNREFUSED");
+    const denied = code === grpc.status.UNAUTHENTICATED || code === grpc.status.PERMISSION_DENIED;
+    this.denial = denied ? { since: this.denial?.since ?? now(), last: now(), reason } : undefined;
+    const kind = `${code} ${this.stopped}`;
+    if (this.#logged !== kind) {
+      this.#logged = kind;
+      const why = this.stopped ? "nothing listens there; check that it runs, and that this is its gRPC port" : reason;
+      this.#listener.log("warn", `No connection to the coordinator at ${this.address}: ${why}. Trying again`);
+    }
+    this.close();
+    this.#retry = setTimeout(this.open.bind(this), RETRY_MILLIS);
+  }
+}
