@@ -1518,7 +1518,7 @@ export interface components {
             /** @enum {string} */
             status: "accepted" | "replied" | "unmatched";
             /** @description the values of the reply actions of the rules; absent if no rule has replied */
-            reply?: Record<string, never>;
+            reply?: Record<string, unknown>;
             /** @description true if the message was accepted before; the receipt is the first one */
             duplicate: boolean;
             /** Format: int64 */
@@ -1553,7 +1553,7 @@ export interface components {
             /** @enum {string} */
             status: "accepted" | "replied" | "unmatched" | "refused";
             /** @description the values of the reply actions of the rules; absent if no rule has replied */
-            reply?: Record<string, never>;
+            reply?: Record<string, unknown>;
             message_id?: string;
             /** @description true if the message was accepted before; the receipt is the first one */
             duplicate?: boolean;
@@ -2479,7 +2479,7 @@ export interface components {
             /** @description matching shadow rules */
             shadows: string[];
             /** @description the values of the reply actions of the rules; absent if no rule has replied */
-            reply?: Record<string, never>;
+            reply?: Record<string, unknown>;
             /** @description the total of each score */
             scores?: {
                 [key: string]: number;

@@ -1,7 +1,14 @@
 export type { components, operations, paths } from "./api.js";
 export { type ApplyOptions, Client, type RequestOptions, type RunOptions } from "./client/client.js";
 export type { EventStream, Gap, StreamEvent, Subscription } from "./client/events.js";
-export type { CancelOptions, InstanceFilter, InstanceHandle, Instances, SignalOptions, WaitOptions } from "./client/instances.js";
+export type {
+  CancelOptions,
+  InstanceFilter,
+  InstanceHandle,
+  Instances,
+  SignalOptions,
+  WaitOptions,
+} from "./client/instances.js";
 export type { Listing, Page } from "./client/listing.js";
 export type { SendOptions } from "./client/messages.js";
 export type { RowKey, RowOptions, Tables } from "./client/tables.js";

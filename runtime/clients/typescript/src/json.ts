@@ -169,7 +169,11 @@ class Writer {
 
   private writeObject(value: object): string {
     if (Array.isArray(value)) {
-      return this.enclose("[", Array.from(value, (item, index) => this.writeAt(`[${index}]`, item)), "]");
+      return this.enclose(
+        "[",
+        Array.from(value, (item, index) => this.writeAt(`[${index}]`, item)),
+        "]",
+      );
     }
     const { toJSON } = value as { toJSON?: unknown };
     if (typeof toJSON === "function") return this.write(toJSON.call(value));

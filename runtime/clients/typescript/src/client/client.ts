@@ -50,7 +50,11 @@ export class Client {
   }
 
   /** Starts a workflow. `Output` is the type that you expect as its result; the client does not check it. */
-  async run<Output = Json>(workflow: string, input: object = {}, options: RunOptions = {}): Promise<InstanceHandle<Output>> {
+  async run<Output = Json>(
+    workflow: string,
+    input: object = {},
+    options: RunOptions = {},
+  ): Promise<InstanceHandle<Output>> {
     const { instances, position } = await this.#transport.call<Receipt>({
       method: "POST",
       path: path`/workflows/${workflow}/run`,
@@ -82,7 +86,17 @@ export class Client {
   }
 
   /** Calls any route with a JSON answer, for example `request<Schemas["WorkerList"]>("GET", "/workers")`. */
-  async request<T = Json>(method: Request["method"], path: string, { query, body, signal }: RequestOptions = {}): Promise<T> {
-    return this.#transport.call({ method, path, query, body: body === undefined ? undefined : json(body, "body"), signal });
+  async request<T = Json>(
+    method: Request["method"],
+    path: string,
+    { query, body, signal }: RequestOptions = {},
+  ): Promise<T> {
+    return this.#transport.call({
+      method,
+      path,
+      query,
+      body: body === undefined ? undefined : json(body, "body"),
+      signal,
+    });
   }
 }

@@ -122,7 +122,13 @@ export class Instances {
   }
 
   /** Sends a signal to the open instance of a workflow that has this business key. */
-  async signal(workflow: string, businessKey: string, name: string, payload?: unknown, options: SignalOptions = {}): Promise<Instance> {
+  async signal(
+    workflow: string,
+    businessKey: string,
+    name: string,
+    payload?: unknown,
+    options: SignalOptions = {},
+  ): Promise<Instance> {
     const request = signalRequest(path`/workflows/${workflow}/signals`, name, payload, options);
     return this.#transport.call({ ...request, query: { business_key: businessKey } });
   }
@@ -130,5 +136,12 @@ export class Instances {
 
 function signalRequest(path: string, name: string, payload: unknown, { id, signal }: SignalOptions): Request {
   const headers = { "Idempotency-Key": printable("the id of the signal", id) };
-  return { method: "POST", path, headers, body: json({ name, payload }, "signal"), repeatable: id !== undefined, signal };
+  return {
+    method: "POST",
+    path,
+    headers,
+    body: json({ name, payload }, "signal"),
+    repeatable: id !== undefined,
+    signal,
+  };
 }

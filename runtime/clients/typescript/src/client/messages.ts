@@ -27,7 +27,11 @@ export async function send(transport: Transport, payload: object, options: SendO
 }
 
 /** Sends a batch. Messages that the node refuses for a temporary reason are sent again, one by one. */
-export async function sendAll(transport: Transport, payloads: readonly object[], options: SendOptions): Promise<BatchItem[]> {
+export async function sendAll(
+  transport: Transport,
+  payloads: readonly object[],
+  options: SendOptions,
+): Promise<BatchItem[]> {
   if (payloads.length === 0) return [];
   const id = options.id ?? randomUUID();
   const texts = payloads.map((payload, index) => objectText(payload, `messages[${index}]`));

@@ -130,12 +130,15 @@ export class Transport {
     const search = defined(query).map(([name, value]) => `${name}=${encodeURIComponent(value)}`);
     const all = { "X-API-Key": this.#key, "Content-Type": body && "application/json", ...headers };
     const secure = url.startsWith("https:");
-    const request = (secure ? https : http).request(`${url}/api/v1${path}${search.length ? "?" : ""}${search.join("&")}`, {
-      method,
-      headers: Object.fromEntries(defined(all)),
-      agent: secure ? this.#secure : this.#plain,
-      signal,
-    });
+    const request = (secure ? https : http).request(
+      `${url}/api/v1${path}${search.length ? "?" : ""}${search.join("&")}`,
+      {
+        method,
+        headers: Object.fromEntries(defined(all)),
+        agent: secure ? this.#secure : this.#plain,
+        signal,
+      },
+    );
     return new Exchange(url, request.end(body), this.timeout + wait);
   }
 }
@@ -159,7 +162,8 @@ class Exchange {
     }, millis);
     request.on("socket", (socket) => {
       this.connected = request.reusedSocket;
-      if (!this.connected) socket.once(url.startsWith("https:") ? "secureConnect" : "connect", () => (this.connected = true));
+      if (!this.connected)
+        socket.once(url.startsWith("https:") ? "secureConnect" : "connect", () => (this.connected = true));
     });
     this.response = new Promise((resolve, reject) => {
       request.on("error", reject).on("response", (response) => {

@@ -69,7 +69,8 @@ export class Attempts {
     for (const assignment of start) {
       const task = assignment.task.toString("hex");
       const earlier = this.#open.get(task);
-      if ((earlier && earlier.assignment.attempt >= assignment.attempt) || this.#ended.has(task, assignment.attempt)) continue;
+      if ((earlier && earlier.assignment.attempt >= assignment.attempt) || this.#ended.has(task, assignment.attempt))
+        continue;
       this.#cancel(earlier);
       const deadline = time + toNumber(assignment.millisLeft);
       const attempt = { number: ++this.#lastNumber, task, partition, assignment, deadline, log: undefined };
@@ -120,7 +121,8 @@ export class Attempts {
   /** Returns the outcome of an assignment that cannot run here. */
   #takeSlot({ type: name, isolation }: Assignment): Outcome | undefined {
     const type = this.#types.get(name);
-    if (!type) return { failed: { code: "unknown_type", message: `the worker has no task '${name}'`, retryable: false } };
+    if (!type)
+      return { failed: { code: "unknown_type", message: `the worker has no task '${name}'`, retryable: false } };
     if (isolation && this.#isolationRequired) {
       const message = `'${name}' asks for isolation, which a worker in Node.js cannot provide; remove the option`;
       return { failed: { code: "isolation_unavailable", message, retryable: false } };

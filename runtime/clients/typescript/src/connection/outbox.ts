@@ -84,5 +84,7 @@ export class Outbox {
 /** An estimate. A character takes up to three bytes. */
 function sizeOf({ completed, failed, log }: Report): number {
   const failure = failed ? 3 * (failed.message.length + (failed.details?.length ?? 0)) : 0;
-  return 128 + (completed?.length ?? 0) + failure + (log?.lines.reduce((sum, { text }) => sum + 3 * text.length, 0) ?? 0);
+  return (
+    128 + (completed?.length ?? 0) + failure + (log?.lines.reduce((sum, { text }) => sum + 3 * text.length, 0) ?? 0)
+  );
 }

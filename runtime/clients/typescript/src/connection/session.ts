@@ -7,13 +7,22 @@ import { Attempts } from "./attempts.js";
 import { Cluster } from "./cluster.js";
 import type { Connection, Listener } from "./connection.js";
 import { Outbox } from "./outbox.js";
-import { type Assignments, type CoordinatorMessage, type Hello, type Long, toNumber, type Welcome } from "./protocol.js";
+import {
+  type Assignments,
+  type CoordinatorMessage,
+  type Hello,
+  type Long,
+  toNumber,
+  type Welcome,
+} from "./protocol.js";
 import { ResourceSampler } from "./resources.js";
 
 const TICK_MILLIS = 50;
 const HEARTBEAT_MILLIS_MAX = 500;
 /** How long a stopping worker waits for acknowledgements after the grace time. */
 const LAST_REPORTS_MILLIS = 3000;
+/** Assignments can be on their way when the worker stops. It waits this long for them, to return them. */
+const LAST_ASSIGNMENTS_MILLIS = 200;
 
 const { version } = createRequire(import.meta.url)("../../package.json") as { version: string };
 
@@ -38,7 +47,7 @@ export class Session implements Listener {
   readonly #timer = setInterval(this.#tick.bind(this), TICK_MILLIS);
   #leaseMillis = 10_000;
   #heartbeatAt = 0;
-  #graceEndsAt = Infinity;
+  #stoppedAt = Infinity;
 
   constructor(data: ThreadData, post: (message: ToTasks) => void) {
     this.#data = data;
@@ -63,7 +72,7 @@ export class Session implements Listener {
         this.#resources.heap = message;
         break;
       case "stop":
-        this.#graceEndsAt = now() + this.#data.settings.graceMillis;
+        this.#stoppedAt = now();
         this.#attempts.draining = true;
         this.#heartbeat();
     }
@@ -73,7 +82,10 @@ export class Session implements Listener {
     return this.#hello(true);
   }
 
-  received(connection: Connection, { welcome, assignments, acknowledgement, scale, checkSecrets }: CoordinatorMessage): void {
+  received(
+    connection: Connection,
+    { welcome, assignments, acknowledgement, scale, checkSecrets }: CoordinatorMessage,
+  ): void {
     if (assignments) this.#assigned(assignments);
     else if (acknowledgement) this.#outbox.acknowledged(toNumber(acknowledgement.id), acknowledgement.stored);
     else if (welcome) this.#welcomed(connection, welcome);
@@ -142,7 +154,9 @@ export class Session implements Listener {
   async #checkSecrets(connection: Connection, id: Long, names: string[]): Promise<void> {
     const problems = new Map<string, string>();
     for (const name of names) {
-      await readSecret(name, this.#data.settings.secrets).catch((error: unknown) => problems.set(name, messageOf(error)));
+      await readSecret(name, this.#data.settings.secrets).catch((error: unknown) =>
+        problems.set(name, messageOf(error)),
+      );
     }
     connection.send({ secretProblems: { id, problems: Object.fromEntries(problems) } });
   }
@@ -185,16 +199,18 @@ export class Session implements Listener {
     if (time - this.#heartbeatAt >= Math.min(HEARTBEAT_MILLIS_MAX, this.#leaseMillis / 5)) this.#heartbeat();
     this.#attempts.check(time, this.#leaseMillis);
     this.#checkLeases(time);
-    if (time >= this.#graceEndsAt) this.#attempts.release(() => true, "the worker stops");
+    const graceEndsAt = this.#stoppedAt + this.#data.settings.graceMillis;
+    if (time >= graceEndsAt) this.#attempts.release(() => true, "the worker stops");
     this.#outbox.send();
     const refusal = this.#cluster.refusal();
-    const drained = this.#attempts.draining && this.#attempts.isIdle && this.#outbox.isEmpty;
-    if (refusal !== undefined || drained || time >= this.#graceEndsAt + LAST_REPORTS_MILLIS) this.#close(refusal);
+    const drained = time >= this.#stoppedAt + LAST_ASSIGNMENTS_MILLIS && this.#attempts.isIdle && this.#outbox.isEmpty;
+    if (refusal !== undefined || drained || time >= graceEndsAt + LAST_REPORTS_MILLIS) this.#close(refusal);
   }
 
   #close(refusal: string | undefined): void {
     const unstored = this.#outbox.unstored().length;
-    if (unstored > 0) this.log("warn", `No coordinator has confirmed the reports of ${unstored} tasks. They can run again`);
+    if (unstored > 0)
+      this.log("warn", `No coordinator has confirmed the reports of ${unstored} tasks. They can run again`);
     clearInterval(this.#timer);
     for (const connection of this.#cluster.connections) connection.close();
     this.#post({ kind: "closed", refusal });

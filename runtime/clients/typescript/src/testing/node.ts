@@ -54,7 +54,11 @@ export async function startNode(options: NodeOptions = {}): Promise<TestNode> {
   try {
     const node = await connect(program);
     if (options.catalogText !== undefined) await node.client.apply(options.catalogText);
-    if (options.tasks?.length) void node.worker().add(...options.tasks).run();
+    if (options.tasks?.length)
+      void node
+        .worker()
+        .add(...options.tasks)
+        .run();
     return node;
   } catch (error) {
     await program.kill();
@@ -95,16 +99,23 @@ class NodeProcess {
   readonly #deadline = Date.now() + START_MILLIS_MAX;
   #problem: string | undefined;
 
-  constructor(folder: string, { command = variable("DISTRIC_COMMAND") ?? "distric", catalog, settings = {} }: NodeOptions) {
+  constructor(
+    folder: string,
+    { command = variable("DISTRIC_COMMAND") ?? "distric", catalog, settings = {} }: NodeOptions,
+  ) {
     const [program = "", ...flags] = command.endsWith(".jar") ? javaCommand(command) : [command];
     flags.push("dev", "--data", folder, ...PORTS, ...(catalog === undefined ? [] : ["--catalog", resolve(catalog)]));
     for (const [key, value] of Object.entries(settings)) flags.push("--set", `${key}=${value}`);
     // A node reads DISTRIC_ variables as its configuration, but those of this process are meant for other nodes.
-    const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^DISTRIC_(?!SECRET|JAVA)/.test(name)));
+    const env = Object.fromEntries(
+      Object.entries(process.env).filter(([name]) => !/^DISTRIC_(?!SECRET|JAVA)/.test(name)),
+    );
     this.folder = folder;
     this.#child = spawn(program, flags, { env, stdio: ["ignore", "pipe", "pipe"] });
     for (const stream of [this.#child.stdout, this.#child.stderr]) {
-      stream?.setEncoding("utf8").on("data", (text: string) => (this.output = (this.output + text).slice(-OUTPUT_CHARS_MAX)));
+      stream
+        ?.setEncoding("utf8")
+        .on("data", (text: string) => (this.output = (this.output + text).slice(-OUTPUT_CHARS_MAX)));
     }
     this.#child.on("error", (error) => {
       const advice = "install DistriC, or set DISTRIC_COMMAND to its program or to distric.jar, which needs Java 25";

@@ -111,7 +111,9 @@ export class Attempt {
     }
     const stack = describe(thrown);
     this.log("error", stack);
-    this.#surroundings.warn(`An attempt of task ${uuid(task)} failed, because ${type} threw ${this.#clean(stack, LINE_BYTES_MAX)}`);
+    this.#surroundings.warn(
+      `An attempt of task ${uuid(task)} failed, because ${type} threw ${this.#clean(stack, LINE_BYTES_MAX)}`,
+    );
     return this.#failure("plugin_error", `${type} threw ${stack.split(/\n +at /, 1).join("")}`, true);
   }
 
@@ -119,7 +121,8 @@ export class Attempt {
     try {
       const text = this.#json(details, "details");
       if (!text.startsWith("{")) throw new Error("they are not an object");
-      if (Buffer.byteLength(text) > DETAILS_BYTES_MAX) throw new Error(`they have more than ${DETAILS_BYTES_MAX} bytes`);
+      if (Buffer.byteLength(text) > DETAILS_BYTES_MAX)
+        throw new Error(`they have more than ${DETAILS_BYTES_MAX} bytes`);
       return text;
     } catch (error) {
       this.log("warn", `The details of the error are left out: ${messageOf(error)}`);
@@ -207,7 +210,10 @@ function cut(text: string, bytesMax: number): string {
 
 /** Replaces the value at a JSON Pointer. */
 function put(input: JsonObject, pointer: string, text: string): void {
-  const names = pointer.split("/").slice(1).map((name) => name.replaceAll("~1", "/").replaceAll("~0", "~"));
+  const names = pointer
+    .split("/")
+    .slice(1)
+    .map((name) => name.replaceAll("~1", "/").replaceAll("~0", "~"));
   let parent: unknown = input;
   for (const [depth, name] of names.entries()) {
     if (typeof parent !== "object" || parent === null || !Object.hasOwn(parent, name)) {

@@ -33,9 +33,11 @@ export interface TestContext extends TaskContext {
 }
 
 export function taskLog(write: (level: LogLevel, text: string) => void): TaskLog {
-  const method = (level: LogLevel) => (...values: unknown[]) => {
-    write(level, format(...values));
-  };
+  const method =
+    (level: LogLevel) =>
+    (...values: unknown[]) => {
+      write(level, format(...values));
+    };
   return { debug: method("debug"), info: method("info"), warn: method("warn"), error: method("error") };
 }
 

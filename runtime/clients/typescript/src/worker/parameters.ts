@@ -51,11 +51,27 @@ interface Reader {
 
 const READERS: Record<Kind, Reader> = {
   string: { shape: SHAPE.text, expected: "a text", read: (value) => (typeof value === "string" ? value : undefined) },
-  number: { shape: SHAPE.number, expected: "a number", read: (value) => (typeof value === "number" ? value : undefined) },
-  integer: { shape: SHAPE.number, expected: "a whole number", read: (value) => (Number.isSafeInteger(value) ? value : undefined) },
+  number: {
+    shape: SHAPE.number,
+    expected: "a number",
+    read: (value) => (typeof value === "number" ? value : undefined),
+  },
+  integer: {
+    shape: SHAPE.number,
+    expected: "a whole number",
+    read: (value) => (Number.isSafeInteger(value) ? value : undefined),
+  },
   bigint: { shape: SHAPE.number, expected: "a whole number", read: toBigInt },
-  decimal: { shape: SHAPE.number, expected: "a number", read: (value) => (isNumber(value) ? new Decimal(String(value)) : undefined) },
-  boolean: { shape: SHAPE.boolean, expected: "true or false", read: (value) => (typeof value === "boolean" ? value : undefined) },
+  decimal: {
+    shape: SHAPE.number,
+    expected: "a number",
+    read: (value) => (isNumber(value) ? new Decimal(String(value)) : undefined),
+  },
+  boolean: {
+    shape: SHAPE.boolean,
+    expected: "true or false",
+    read: (value) => (typeof value === "boolean" ? value : undefined),
+  },
   object: { shape: SHAPE.map, expected: "a map", read: (value) => (describe(value) === "a map" ? value : undefined) },
   any: { shape: SHAPE.any, expected: "any value", read: (value) => value },
 };
@@ -77,7 +93,9 @@ export class DeclaredParameters {
       const [, kind = "", list, optional] = /^(\w+)(\[\])?(\?)?$/.exec(text) ?? [];
       if (!Object.hasOwn(READERS, kind)) {
         const kinds = `${Object.keys(READERS).join(", ")}, with [] for a list and ? if it is optional`;
-        throw new InvalidRequestError(`the parameter '${name}' of '${type}' has the type '${text}'; use one of ${kinds}`);
+        throw new InvalidRequestError(
+          `the parameter '${name}' of '${type}' has the type '${text}'; use one of ${kinds}`,
+        );
       }
       this.#parameters.set(name, { reader: READERS[kind as Kind], list: list !== undefined, required: !optional });
     }
@@ -103,7 +121,8 @@ export class DeclaredParameters {
       if (!required && (value === undefined || value === null)) continue;
       if (value === undefined) this.#refuse(name, "is missing; give it in the workflow");
       if (!list) values[name] = this.#convert(name, value, reader);
-      else if (Array.isArray(value)) values[name] = value.map((item, at) => this.#convert(`${name}[${at}]`, item, reader));
+      else if (Array.isArray(value))
+        values[name] = value.map((item, at) => this.#convert(`${name}[${at}]`, item, reader));
       else this.#refuse(name, `must be a list, but is ${describe(value)}`);
     }
     return values;

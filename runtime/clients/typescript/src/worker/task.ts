@@ -41,7 +41,11 @@ export function task<const P extends TaskParameters, Out>(
   options?: TaskOptions,
 ): Task<Input<P>, Out>;
 /** Defines a task type that accepts any input. Workflows are not checked against it. */
-export function task<Out>(type: string, run: TaskFunction<JsonObject, Out>, options?: TaskOptions): Task<JsonObject, Out>;
+export function task<Out>(
+  type: string,
+  run: TaskFunction<JsonObject, Out>,
+  options?: TaskOptions,
+): Task<JsonObject, Out>;
 export function task(type: string, ...rest: TaskArguments): Task<never, unknown> {
   return define(type, rest);
 }
@@ -50,11 +54,19 @@ export function define(type: string, given: TaskArguments): Task<never, unknown>
   const all = typeof given[0] === "function" ? [undefined, ...given] : given;
   const [declaration, run, options] = all as [TaskParameters?, TaskFunction<JsonObject, unknown>?, TaskOptions?];
   if (typeof type !== "string" || !/^\S+$/.test(type) || typeof run !== "function") {
-    throw new InvalidRequestError(`a task needs a type without spaces and a function, as in task("shop.tax", {}, () => 0)`);
+    throw new InvalidRequestError(
+      `a task needs a type without spaces and a function, as in task("shop.tax", {}, () => 0)`,
+    );
   }
   const parameters = declaration && new DeclaredParameters(type, declaration);
-  const execute: TaskDefinition["execute"] = parameters ? (input, context) => run(parameters.read(input), context) : run;
-  const slots = options?.slots === undefined ? undefined : wholeNumber(`slots of '${type}'`, options.slots, 1, SLOTS_MAX);
+  const execute: TaskDefinition["execute"] = parameters
+    ? (input, context) => run(parameters.read(input), context)
+    : run;
+  const slots =
+    options?.slots === undefined ? undefined : wholeNumber(`slots of '${type}'`, options.slots, 1, SLOTS_MAX);
   const definition: TaskDefinition = { type, slots, signature: parameters?.signature(options?.summary ?? ""), execute };
-  return Object.assign((input: JsonObject, context: TaskContext = testContext()) => execute(input, context), definition);
+  return Object.assign(
+    (input: JsonObject, context: TaskContext = testContext()) => execute(input, context),
+    definition,
+  );
 }

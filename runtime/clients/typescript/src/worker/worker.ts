@@ -6,7 +6,14 @@ import type { ThreadData, ToConnection, ToTasks, WorkerSettings } from "../threa
 import { type Logger, settingsOf, type WorkerOptions } from "./options.js";
 import type { Input, TaskParameters } from "./parameters.js";
 import { Runner } from "./runner.js";
-import { define, type Task, type TaskArguments, type TaskDefinition, type TaskFunction, type TaskOptions } from "./task.js";
+import {
+  define,
+  type Task,
+  type TaskArguments,
+  type TaskDefinition,
+  type TaskFunction,
+  type TaskOptions,
+} from "./task.js";
 
 const SIGNALS = ["SIGTERM", "SIGINT"] as const;
 const HEAP_MILLIS = 1000;

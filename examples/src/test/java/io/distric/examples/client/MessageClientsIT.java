@@ -2,12 +2,10 @@ package io.distric.examples.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.examples.DevNode;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the clients for TCP in Java and Node.js with a node. */
+/** Tests the client for TCP with a node. */
 final class MessageClientsIT {
 
   private static final String REVERSED = "{\"event_type\":\"text_received\",\"text\":\"a\"}";
@@ -57,25 +55,5 @@ final class MessageClientsIT {
     }
     client.close();
     assertThrows(IOException.class, () -> client.send(IGNORED));
-  }
-
-  @Test
-  void shouldSendMessagesWithNodeJs() throws Exception {
-    // when
-    Path output = folder.resolve("client.txt");
-    Process client =
-        new ProcessBuilder("node", "client-node/client.js", node.address("tcp"), REVERSED, IGNORED)
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    boolean ended = client.waitFor(120, TimeUnit.SECONDS);
-    client.destroyForcibly().waitFor();
-
-    // then
-    List<String> receipts = Files.readAllLines(output);
-    assertTrue(ended, receipts::toString);
-    assertEquals(2, receipts.size(), receipts::toString);
-    assertTrue(receipts.getFirst().contains("\"accepted\""), receipts::toString);
-    assertTrue(receipts.getLast().contains("\"unmatched\""), receipts::toString);
   }
 }

@@ -1,0 +1,156 @@
+// Tests the client against a server that answers as a script says, for failures that a real node rarely has.
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
+import { text } from "node:stream/consumers";
+import { test, type TestContext } from "node:test";
+import { Client } from "distric";
+
+type Answer = (response: ServerResponse) => unknown;
+
+const RECEIPT = { status: "accepted", instances: ["i1"] };
+const hangUp: Answer = (response) => response.destroy();
+const never: Answer = () => undefined;
+
+function json(status: number, body: unknown, headers = {}): Answer {
+  return (response) => response.writeHead(status, headers).end(JSON.stringify(body));
+}
+
+function problem(status: number, headers = {}): Answer {
+  return json(status, { code: "DC-1234", detail: "not now" }, headers);
+}
+
+function events(...parts: string[]): Answer {
+  return async (response) => {
+    response.writeHead(200, { "Content-Type": "text/event-stream" });
+    for (const part of parts) await new Promise((written) => response.write(part, written));
+    response.end();
+  };
+}
+
+async function scripted(t: TestContext, ...answers: Answer[]) {
+  const requests: { request: IncomingMessage; body: string; at: number }[] = [];
+  const server = createServer((request, response) => {
+    void text(request).then((body) => {
+      requests.push({ request, body, at: performance.now() });
+      (answers.shift() ?? problem(500))(response);
+    });
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const close = () => server.close().closeAllConnections();
+  t.after(close);
+  const ids = () => requests.map(({ request }) => request.headers["idempotency-key"]);
+  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, requests, ids, close };
+}
+
+test("a message goes to the next coordinator with the same id, and later calls begin there", async (t) => {
+  const first = await scripted(t, hangUp);
+  const second = await scripted(t, json(202, RECEIPT), json(202, RECEIPT));
+  const client = new Client({ url: `${first.url}, ${second.url}/prefix/` });
+
+  await client.send({ a: 1 });
+  await client.send({ a: 2 });
+
+  assert.deepEqual(first.ids(), second.ids().slice(0, 1));
+  assert.equal(new Set(second.ids()).size, 2);
+  assert.equal(second.requests[0]?.request.url, "/prefix/api/v1/messages");
+});
+
+test("after 429 the client waits for Retry-After, and asks the same coordinator", async (t) => {
+  const busy = await scripted(t, problem(429, { "Retry-After": "1" }), json(202, RECEIPT));
+  const other = await scripted(t);
+
+  await new Client({ url: [busy.url, other.url] }).run("order");
+
+  assert.ok((busy.requests[1]?.at ?? 0) - (busy.requests[0]?.at ?? 0) >= 990);
+  assert.equal(other.requests.length, 0);
+});
+
+test("a change without an id is repeated only if it cannot have had its effect", async (t) => {
+  const stopped = await scripted(t);
+  const node = await scripted(t, problem(503), hangUp);
+  stopped.close();
+
+  const signal = new Client({ url: [stopped.url, node.url] }).instance("i1").signal("go");
+
+  await assert.rejects(signal, { name: "UnreachableError", code: "DC-7002", outcomeUnknown: true });
+  assert.equal(node.requests.length, 2);
+});
+
+test("the messages of a batch that are refused for a while are sent again with their ids", async (t) => {
+  const refused = (index: number, status: number) => ({ index, status: "refused", error: { status } });
+  const node = await scripted(
+    t,
+    json(202, [{ index: 0, ...RECEIPT }, refused(1, 429), refused(2, 400)]),
+    json(202, RECEIPT),
+  );
+
+  const items = await new Client({ url: node.url }).sendAll([{ n: 0 }, { n: 1 }, { n: 2 }], { id: "b" });
+
+  assert.deepEqual(
+    items.map(({ status }) => status),
+    ["accepted", "accepted", "refused"],
+  );
+  assert.deepEqual(node.ids(), ["b", "b#1"]);
+  assert.equal(node.requests[1]?.body, '{"n":1}');
+});
+
+test("empty, foreign and endless answers are errors", async (t) => {
+  const half: Answer = (response) => response.writeHead(200).write('{"status":');
+  const node = await scripted(
+    t,
+    (response) => response.end(),
+    (response) => response.writeHead(404).end("<html>"),
+    half,
+  );
+  const client = new Client({ url: node.url, retryFor: 0 });
+
+  await assert.rejects(client.send({}), { message: /answered 200, but not in the format/, outcomeUnknown: true });
+  await assert.rejects(client.send({}), { name: "UnreachableError", status: 404, outcomeUnknown: false });
+  await assert.rejects(new Client({ url: node.url, retryFor: 0, timeout: 300 }).send({}), /time limit of 300 ms/);
+});
+
+test("a signal ends a call", async (t) => {
+  const node = await scripted(t, never);
+
+  const result = new Client({ url: node.url }).instance("i1").result({ signal: AbortSignal.timeout(50) });
+
+  await assert.rejects(result, { name: "TimeoutError" });
+});
+
+test("a stream continues at its cursor at another coordinator", async (t) => {
+  const frame = (content: object) => `data: ${JSON.stringify(content)}\n\n`;
+  const event = frame({ op: "event", cursor: "c1", type: "a" });
+  const first = await scripted(
+    t,
+    events(frame({ op: "subscribed", cursor: "c0" }), ":\n\n", event.slice(0, 9), event.slice(9), "data: {"),
+  );
+  const second = await scripted(
+    t,
+    events(frame({ op: "subscribed", cursor: "c1" }), frame({ op: "gap", from: "c1", to: "c5" })),
+  );
+  const stream = await new Client({ url: [first.url, second.url] }).events({ types: ["a", "b"] });
+
+  const seen: string[] = [];
+  for await (const item of stream) {
+    seen.push(`${item.op} ${stream.cursor}`);
+    if (item.op === "gap") stream.close();
+  }
+
+  assert.deepEqual(seen, ["event c1", "gap c5"]);
+  assert.equal(second.requests[0]?.request.url, "/api/v1/stream?type=a%2Cb&from=c1");
+});
+
+test("unusable arguments are refused before anything is sent", async (t) => {
+  const node = await scripted(t);
+  const client = new Client({ url: node.url });
+  const invalid = { name: "InvalidRequestError" };
+
+  await assert.rejects(client.send({ amount: NaN }), { ...invalid, message: /message.amount is NaN/ });
+  await assert.rejects(client.send([]), invalid);
+  await assert.rejects(client.send({}, { id: "a\r\nb" }), invalid);
+  await assert.rejects(client.tables.delete("cards", ".."), invalid);
+  assert.throws(() => new Client({ url: "localhost:8080" }), invalid);
+  assert.equal(node.requests.length, 0);
+});

@@ -1,0 +1,82 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Decimal, type JsonObject, task, Worker, type WorkerOptions } from "distric";
+import { startNode, testContext } from "distric/testing";
+import { Mask } from "#internal/worker/mask";
+
+const order = task(
+  "shop.order",
+  { id: "bigint", price: "decimal", counts: "integer[]", rate: "number?" },
+  (input) => input,
+);
+
+test("the declaration gives a task its types and its signature", () => {
+  const input: JsonObject = { id: 7, price: 1.5, counts: [1], rate: null };
+  const typed: { id: bigint; price: Decimal; counts: number[]; rate?: number } = {
+    id: 7n,
+    price: new Decimal("1.5"),
+    counts: [1],
+  };
+
+  assert.deepEqual(order.execute(input, testContext()), typed);
+  assert.equal(order(typed).id + 1n, 8n);
+  // @ts-expect-error The compiler must notice the missing parameter too.
+  assert.throws(() => order({ id: 7n, counts: [] }), /'price' of shop.order is missing/);
+  assert.deepEqual(order.signature?.parameters.slice(2), [
+    { name: "counts", shape: 4, required: true },
+    { name: "rate", shape: 2, required: false },
+  ]);
+});
+
+test("input that does not fit fails with bad_input and names the parameter", () => {
+  const cases: [JsonObject, RegExp][] = [
+    [{ id: "7" }, /'id' of shop.order must be a whole number, but is a text/],
+    [{ counts: [1, 2.5] }, /'counts\[1\]' of shop.order must be a whole number, but is 2.5/],
+    [{ counts: {} }, /'counts' of shop.order must be a list, but is a map/],
+    [{ rate: 9007199254740993n }, /'rate' of shop.order has more digits .* "bigint"/],
+    [{ rat: 1 }, /'rat' of shop.order is unknown; the task has id, price, counts, rate/],
+  ];
+  for (const [change, message] of cases) {
+    const input = { id: 7, price: 1, counts: [], ...change };
+    assert.throws(() => order.execute(input, testContext()), { code: "bad_input", retryable: false, message });
+  }
+});
+
+test("a worker refuses unusable settings and tasks at once", async () => {
+  const cases: [WorkerOptions, RegExp][] = [
+    [{ coordinators: "http://127.0.0.1:8080" }, /has 'http:\/\/127.0.0.1:8080'; give the host and the gRPC port/],
+    [{ slots: 0 }, /slots .* is '0'/],
+    [{ key: "a\nb" }, /the key must consist of printable/],
+    [{ authorities: "missing.pem" }, /cannot read the file of DISTRIC_AUTHORITIES/],
+  ];
+  for (const [options, message] of cases) assert.throws(() => new Worker(options), message);
+  assert.throws(() => new Worker().add(order, order), /already has the task 'shop.order'/);
+  assert.throws(() => task("a.b", { x: "text" as "string" }, () => 0), /has the type 'text'; use one of string/);
+  await assert.rejects(new Worker().run(), /has no tasks/);
+});
+
+test("a secret is masked in the forms in which servers repeat it", () => {
+  const secret = 'pä ss/w"ord&123456';
+  const mask = new Mask();
+  mask.add(secret);
+  const bytes = Buffer.from(secret);
+  const escaped = [encodeURI(secret), "p&#228; ss&#x2F;w&quot;ord&amp;123456", String.raw`p\u00E4 ss\/w\"ord&123456`];
+
+  for (const form of [secret, ...escaped, bytes.toString("hex"), bytes.toString("base64")]) {
+    assert.equal(mask.inData(`%20<${form}>%41`), "%20<***>%41");
+  }
+  assert.match(mask.inData(Buffer.from(`user:${secret}!`).toString("base64")), /^dXNlcj.?\*\*\*.{0,4}$/);
+  assert.equal(mask.inMessage(`got ${secret.slice(0, 12)}...`), "got ***...");
+  assert.equal(mask.inData(secret.slice(0, 12)), secret.slice(0, 12));
+});
+
+test("a secret is masked in names and numbers", () => {
+  const mask = new Mask();
+  mask.add("4711");
+
+  assert.deepEqual(mask.inJson({ pin4711: [4711, 47110, true] }), { "pin***": ["***", 47110, true] });
+});
+
+test("startNode says what to install", async () => {
+  await assert.rejects(startNode({ command: "./no-such-program" }), /install DistriC, or set DISTRIC_COMMAND/);
+});
