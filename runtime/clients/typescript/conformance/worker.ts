@@ -37,7 +37,6 @@ worker.task("conformance.context", {}, (_, context) => ({
 }));
 
 worker.task("conformance.wait", TIMED, wait);
-worker.task("conformance.single", TIMED, wait, { slots: 1 });
 
 worker.task("conformance.compute", TIMED, ({ file, millis }, { attempt }) => {
   mark(file, "started", attempt);

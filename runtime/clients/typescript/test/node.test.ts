@@ -12,24 +12,24 @@ const CATALOG = `
 table blocked key card live
 rule stolen { when blocked[card] is present  reply { reason: blocked[card].reason } }
 rule echo { when type == "echo"  run echo { value: value } }
-workflow echo { task echo: test.echo { value: input.value }  output { value: echo.result.value } }
+workflow echo { task echo: check.echo { value: input.value }  output { value: echo.result.value } }
 workflow waiting { wait go: signal("go")  output { by: go.result.by } }
-workflow failing { task fail: test.fail {}  on failure { task note: test.note { error: fail.error } } }
-workflow throwing { task crash: test.throw {} with { retry: { attempts: 1 } } }
-workflow secret { task use: test.secret { header: "Token " + secret("api_key") }  output { value: use.result } }
-workflow stuck { task stuck: test.stuck {} }
+workflow failing { task fail: check.decline {}  on failure { task note: check.note { error: fail.error } } }
+workflow throwing { task crash: check.throw {} with { retry: { attempts: 1 } } }
+workflow secret { task use: check.secret { header: "Token \${secret("api_key")}" }  output { value: use.result } }
+workflow stuck { task stuck: check.stuck {} }
 workflow empty { output { done: true } }`;
 
 const notes: Json[] = [];
 const node = await startNode({
   catalogText: CATALOG,
   tasks: [
-    task("test.echo", (input) => input),
-    task("test.note", { error: "any" }, ({ error }) => ({ count: notes.push(error) })),
-    task("test.fail", {}, () => {
+    task("check.echo", (input) => input),
+    task("check.note", { error: "any" }, ({ error }) => ({ count: notes.push(error) })),
+    task("check.decline", {}, () => {
       throw new TaskError("declined", "half a character: \ud83d", { details: { status: 402 } });
     }),
-    task("test.throw", {}, () => Promise.reject(new RangeError("too far"))),
+    task("check.throw", {}, () => Promise.reject(new RangeError("too far"))),
   ],
 });
 after(() => node.stop());
@@ -133,7 +133,7 @@ test("another exception fails the attempt with its stack in the log", async () =
   const { error, tasks } = await (await client.run("throwing")).wait(WAIT);
 
   assert.equal(error?.code, "plugin_error");
-  assert.match(error.message, /test.throw threw RangeError: too far$/);
+  assert.match(error.message, /check.throw threw RangeError: too far$/);
   assert.match(tasks[0]?.log?.[0]?.text ?? "", /too far\n +at .*node.test.js/);
 });
 
@@ -141,7 +141,7 @@ test("a task gets a secret from the folder, and its result does not show it", as
   const secretsDir = temporaryFolder(t);
   write(join(secretsDir, "api_key"), "sesame-4711\n");
   const worker = node.worker({ secretsDir });
-  worker.task("test.secret", { header: "string" }, ({ header }) => ({ header, length: header.length }));
+  worker.task("check.secret", { header: "string" }, ({ header }) => ({ header, length: header.length }));
   const running = worker.run();
 
   assert.deepEqual(await (await client.run("secret")).result(WAIT), { value: { header: "Token ***", length: 17 } });
@@ -153,7 +153,7 @@ test("a task that ignores its cancellation does not keep the process from ending
   const folder = projectOfTheManual(t);
   const program = `import { Worker } from "distric";
     const worker = new Worker({ grace: 0 });
-    worker.task("test.stuck", () => new Promise(() => { console.log("started"); setInterval(() => {}, 1000); }));
+    worker.task("check.stuck", () => new Promise(() => { console.log("started"); setInterval(() => {}, 1000); }));
     await worker.run();`;
   write(join(folder, "stuck.mjs"), program);
   const worker = run("node stuck.mjs", folder, VARIABLES);

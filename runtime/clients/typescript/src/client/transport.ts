@@ -136,10 +136,9 @@ export class Transport {
         method,
         headers: Object.fromEntries(defined(all)),
         agent: secure ? this.#secure : this.#plain,
-        signal,
       },
     );
-    return new Exchange(url, request.end(body), this.timeout + wait);
+    return new Exchange(url, request.end(body), this.timeout + wait, signal);
   }
 }
 
@@ -154,19 +153,25 @@ class Exchange {
   readonly #timer: NodeJS.Timeout;
   #timeout: Error | undefined;
 
-  constructor(url: string, request: http.ClientRequest, millis: number) {
+  constructor(url: string, request: http.ClientRequest, millis: number, signal: AbortSignal | undefined) {
+    // A request that is destroyed with an error after its whole answer has arrived causes an uncaught exception.
+    let open: { destroy(): unknown } = request;
+    const abort = () => open.destroy();
     this.#url = url;
     this.#timer = setTimeout(() => {
       this.#timeout = new Error(`the time limit of ${millis} ms has passed`);
-      request.destroy(this.#timeout);
+      abort();
     }, millis);
+    signal?.addEventListener("abort", abort);
+    request.on("close", () => signal?.removeEventListener("abort", abort));
     request.on("socket", (socket) => {
-      this.connected = request.reusedSocket;
-      if (!this.connected)
-        socket.once(url.startsWith("https:") ? "secureConnect" : "connect", () => (this.connected = true));
+      const event = url.startsWith("https:") ? "secureConnect" : "connect";
+      this.connected = !socket.connecting;
+      if (socket.connecting) socket.once(event, () => (this.connected = true));
     });
     this.response = new Promise((resolve, reject) => {
       request.on("error", reject).on("response", (response) => {
+        open = response;
         this.retryAfter = retryAfter(response.headers["retry-after"] ?? "0");
         resolve(response);
       });
