@@ -23,6 +23,7 @@
     <module>runtime</module>
     <module>verticles</module>
     <module>runtime/clients/python</module>
+    <module>runtime/clients/typescript</module>
     <module>runtime/clients/conformance</module>
     <module>examples</module>
     <!-- Its tests start the jar of verticles. -->
