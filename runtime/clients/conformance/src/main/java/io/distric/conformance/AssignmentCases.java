@@ -14,9 +14,12 @@ final class AssignmentCases {
   static final List<Case> ALL =
       List.of(
           new Case("same-attempt", "a repeated attempt is ignored", AssignmentCases::sameAttempt),
-          new Case("next-attempt", "it starts while the last one runs", AssignmentCases::next),
+          new Case("next-attempt", "a new attempt replaces the running one", AssignmentCases::next),
           new Case("lower-term", "a former leader is ignored", AssignmentCases::lowerTerm),
-          new Case("lost-assignment", "it arrives on the next stream", AssignmentCases::lost),
+          new Case(
+              "lost-assignment",
+              "a lost assignment runs after a reconnection",
+              AssignmentCases::lost),
           new Case("cancel", "a cancelled task is interrupted", AssignmentCases::cancel),
           new Case("complete-list", "unlisted tasks are interrupted", AssignmentCases::complete),
           new Case("time-limit", "a task is interrupted at its limit", AssignmentCases::timeLimit),

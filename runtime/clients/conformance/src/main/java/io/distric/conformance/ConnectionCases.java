@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The streams of a worker, and what it says about itself. */
+/** The streams of a worker, and the content of its Hello. */
 final class ConnectionCases {
 
   static final List<Case> ALL =
@@ -22,7 +22,10 @@ final class ConnectionCases {
           new Case("silence", "a silent connection is replaced", ConnectionCases::silence),
           new Case("delay", "tasks run once over slow connections", ConnectionCases::delay),
           new Case("not-ready", "a temporary refusal is retried", ConnectionCases::notReady),
-          new Case("unknown-message", "it is ignored", ConnectionCases::unknownMessage));
+          new Case(
+              "unknown-message",
+              "a message of an unknown kind is ignored",
+              ConnectionCases::unknownMessage));
 
   private static final Duration DELAY = Duration.ofMillis(250);
   private static final int REFUSALS = 6;

@@ -12,8 +12,12 @@ final class LeaseCases {
   static final List<Case> ALL =
       List.of(
           new Case("isolated", "tasks end after a lease without contact", LeaseCases::isolated),
-          new Case("majority-stopped", "only exclusive tasks end then", LeaseCases::stopped),
-          new Case("no-leader", "tasks continue during an election", LeaseCases::noLeader),
+          new Case(
+              "majority-stopped",
+              "without a majority, only exclusive tasks end",
+              LeaseCases::stopped),
+          new Case(
+              "no-leader", "during an election, only exclusive tasks end", LeaseCases::noLeader),
           new Case(
               "computing", "heartbeats continue while a task computes", LeaseCases::computing));
 

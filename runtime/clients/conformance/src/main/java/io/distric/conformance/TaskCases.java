@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What a task gets, and what becomes of its results and errors. */
+/** The input, context, results and errors of tasks. */
 final class TaskCases {
 
   static final List<Case> ALL =
@@ -25,7 +25,10 @@ final class TaskCases {
           new Case("exception", "an exception fails the attempt", TaskCases::exception),
           new Case("bad-input", "input of a wrong type fails finally", TaskCases::badInput),
           new Case("bad-result", "a result that is not JSON fails its task", TaskCases::badResult),
-          new Case("bytes-and-dates", "these become texts, or fail", TaskCases::bytesAndDates),
+          new Case(
+              "bytes-and-dates",
+              "bytes and dates become texts, or fail the task",
+              TaskCases::bytesAndDates),
           new Case(
               "too-large", "a result above the limit fails only its task", TaskCases::tooLarge),
           new Case("large", "large inputs and results arrive", TaskCases::large),

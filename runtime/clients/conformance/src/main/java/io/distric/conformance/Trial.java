@@ -87,7 +87,7 @@ final class Trial {
     awaitConnected();
   }
 
-  /** Waits until the worker was told {@link #SHORT_LEASE} on all streams. */
+  /** Waits until the last Welcome on each stream has {@link #SHORT_LEASE}. */
   void shortenLease() {
     worker();
     proxy().announce(SHORT_LEASE);
@@ -110,7 +110,7 @@ final class Trial {
     return start(client(), workflow, input, lane.newFile());
   }
 
-  /** Starts a workflow whose task waits or computes, and marks what it does. */
+  /** Starts a workflow whose task waits or computes, and marks its start and its end. */
   Run start(Workflow workflow, long millis) {
     worker();
     Path file = lane.newFile();

@@ -66,6 +66,7 @@ final class FaultsUnderLoad implements AutoCloseable {
     for (int wave = 0; wave < waves; wave++) {
       lanes.forEach(this::awaitBusy);
       disturb(wave);
+      System.out.println("Fault round " + wave + " ends after " + accepted.size() + " messages");
     }
     lanes.forEach(this::awaitBusy);
     sending = false;
