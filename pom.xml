@@ -24,10 +24,10 @@
     <module>verticles</module>
     <module>runtime/clients/python</module>
     <module>runtime/clients/typescript</module>
+    <module>runtime/clients/java-worker</module>
     <module>runtime/clients/conformance</module>
     <module>examples</module>
     <!-- Its tests start the jar of verticles. -->
-    <module>runtime/clients/java-worker</module>
   </modules>
 
   <properties>

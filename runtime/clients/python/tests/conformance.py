@@ -42,6 +42,12 @@ async def wait(file: str, millis: float, context: distric.Context) -> object:
     return {"attempt": context.attempt}
 
 
+@worker.task("conformance.stubborn")
+def stubborn(file: str, millis: float, context: distric.Context) -> None:
+    mark(file, "started", context)
+    time.sleep(millis / 1000)
+
+
 @worker.task("conformance.compute")
 def compute(file: str, millis: float, context: distric.Context) -> object:
     mark(file, "started", context)

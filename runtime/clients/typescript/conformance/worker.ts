@@ -38,6 +38,12 @@ worker.task("conformance.context", {}, (_, context) => ({
 
 worker.task("conformance.wait", TIMED, wait);
 
+worker.task("conformance.stubborn", TIMED, async ({ file, millis }, { attempt }) => {
+  mark(file, "started", attempt);
+  await sleep(millis);
+  return {};
+});
+
 worker.task("conformance.compute", TIMED, ({ file, millis }, { attempt }) => {
   mark(file, "started", attempt);
   const end = performance.now() + millis;

@@ -8,8 +8,10 @@ import io.distric.grpc.v1.Assignments;
 import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.Report;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -50,14 +52,28 @@ record Order(Trial trial, int leader, int partition, long term, Assignment assig
             .setInput(ByteString.copyFromUtf8(input)));
   }
 
-  private Order with(Assignment.Builder changed) {
+  Order with(Assignment.Builder changed) {
     return new Order(trial, leader, partition, term, changed.build());
   }
 
   /** Waits until the worker has handled all earlier messages of this leader. */
   void awaitHandled() {
-    Assignment.Builder probe = forOtherTask(trial.lane().newFile(), 0).assignment().toBuilder();
-    with(probe).send().report();
+    forOtherTask(trial.lane().newFile(), 0).sendUntilReported();
+  }
+
+  /** Sends this assignment on each new stream of the leader, as the leader would do. */
+  void sendUntilReported() {
+    Set<Relay> used = new HashSet<>();
+    trial.await(
+        "the worker runs and reports the next task",
+        () -> {
+          for (Proxy.Stream stream : trial.proxy().streams()) {
+            if (stream.relay().coordinator() == leader && used.add(stream.relay())) {
+              send();
+            }
+          }
+          return !reports().isEmpty();
+        });
   }
 
   List<Seen<Report>> reports() {

@@ -3,10 +3,12 @@ package io.distric.conformance;
 import io.distric.client.Client;
 import io.distric.client.Definition;
 import io.distric.client.model.AccessKey;
+import io.distric.grpc.v1.Hello;
 import io.distric.grpc.v1.Report;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** How the process of a worker starts and ends. */
@@ -15,7 +17,10 @@ final class ProcessCases {
   static final List<Case> ALL =
       List.of(
           new Case("grace", "after SIGTERM, tasks finish or are released", ProcessCases::grace),
-          new Case("grace-ignored", "a busy task cannot delay the end", ProcessCases::stubborn),
+          new Case(
+              "stubborn",
+              "a task that ignores cancellation keeps its slot, but not the process",
+              ProcessCases::stubborn),
           new Case("tls", "the worker connects with its certificate", ProcessCases::tls),
           new Case("tls-untrusted", "an unknown authority is refused", ProcessCases::untrusted),
           new Case("wrong-key", "a wrong key ends the worker", ProcessCases::wrongKey),
@@ -45,7 +50,16 @@ final class ProcessCases {
 
   private static void stubborn(Trial trial) {
     ChildProcess worker = trial.worker();
-    Run run = trial.start(Workflow.COMPUTE, Trial.FOREVER_MILLIS).awaitStart();
+    Run run = trial.start(Workflow.STUBBORN, Trial.FOREVER_MILLIS).awaitStart();
+    Order cancelled = run.order().forOtherTask(trial.lane().newFile(), Trial.FOREVER_MILLIS).send();
+    Predicate<Hello> both =
+        hello -> ConnectionCases.type(hello, "conformance.stubborn").getRunning() == 2;
+    trial.hello("that counts two running tasks", both);
+    cancelled.send(cancelled.message().addCancel(cancelled.assignment().getTask()));
+    cancelled.awaitHandled();
+    trial.proxy().traffic().clearHellos();
+    trial.hello("that still counts the cancelled task", both);
+
     worker.signal("TERM");
     Expect.equal("the exit code", 0, worker.awaitExit());
     Expect.that(run.report().hasReleased(), "the report 'released'", run.report());

@@ -84,12 +84,12 @@ final class Relay {
   }
 
   private void answered(HttpClientResponse response) {
+    response.exceptionHandler(_ -> broken());
     if (!open) {
       return;
     }
     toWorker.setStatusCode(response.statusCode()).headers().setAll(response.headers());
     response.handler(messages(CoordinatorMessage.parser(), this::fromCoordinator));
-    response.exceptionHandler(_ -> broken());
     response.endHandler(
         _ -> {
           if (open) {

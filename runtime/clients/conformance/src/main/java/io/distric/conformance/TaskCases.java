@@ -172,11 +172,8 @@ final class TaskCases {
       Expect.equal("the length of the result", length, run.result().text("value").length());
     }
     // Assignments can exceed the 4 MiB that gRPC libraries accept by default.
-    Order order = trial.start(Workflow.WAIT, 0).order();
-    Assignment.Builder huge =
-        order.forOtherTask(trial.lane().newFile(), 0).assignment().toBuilder();
-    order.send(order.message().addStart(huge.setStep("x".repeat(5 * MIB))));
-    order.awaitHandled();
+    Order order = trial.start(Workflow.WAIT, 0).order().forOtherTask(trial.lane().newFile(), 0);
+    order.with(order.assignment().toBuilder().setStep("x".repeat(5 * MIB))).sendUntilReported();
   }
 
   private static void isolation(Trial trial) {

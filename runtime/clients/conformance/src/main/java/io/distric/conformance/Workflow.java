@@ -12,6 +12,7 @@ enum Workflow {
   WAIT_EXCLUSIVE(Tasks.WAIT, "exclusive: true"),
   WAIT_AT_MOST_ONCE(Tasks.WAIT, "at_most_once: true"),
   WAIT_LIMITED(Tasks.WAIT, "timeout: 3s"),
+  STUBBORN("stubborn { file: input.file, millis: input.millis }"),
   COMPUTE("compute { file: input.file, millis: input.millis }"),
   FAIL(
       "fail { code: input.code, message: input.message, retryable: input.retryable }", Tasks.RETRY),

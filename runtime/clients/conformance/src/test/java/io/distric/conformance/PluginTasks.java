@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -73,6 +74,17 @@ public final class PluginTasks {
         throw e;
       }
       return finish(task);
+    }
+  }
+
+  /** Waits, and ignores interrupts. */
+  public static final class Stubborn implements Named {
+    @Override
+    public TaskOutcome execute(TaskContext task) {
+      mark(task, "started");
+      return new CompletableFuture<TaskOutcome>()
+          .completeOnTimeout(TaskOutcome.completed(), number(task, "millis"), TimeUnit.MILLISECONDS)
+          .join();
     }
   }
 

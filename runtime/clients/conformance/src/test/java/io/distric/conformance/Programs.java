@@ -42,7 +42,8 @@ final class Programs {
   /** Returns the programs that the property {@code distric.workers} names; by default all. */
   static List<WorkerProgram> selected(Path dir) throws IOException {
     List<WorkerProgram> programs = new ArrayList<>();
-    for (String name : System.getProperty("distric.workers", "builtin").split(",", -1)) {
+    String all = "builtin,python,typescript,java";
+    for (String name : System.getProperty("distric.workers", all).split(",", -1)) {
       programs.add(name.equals("builtin") ? builtIn(dir) : library(name));
     }
     return programs;

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -57,6 +58,7 @@ public final class ConformanceWorker {
         .task("conformance.echo", Echo.class, (input, context) -> input)
         .task("conformance.context", Nothing.class, (input, context) -> describe(context))
         .task("conformance.wait", Timed.class, ConformanceWorker::pause)
+        .task("conformance.stubborn", Timed.class, ConformanceWorker::persist)
         .task("conformance.compute", Timed.class, ConformanceWorker::compute)
         .task("conformance.fail", Fail.class, (input, context) -> fail(input))
         .task(
@@ -100,6 +102,14 @@ public final class ConformanceWorker {
     }
     mark(input, "finished", context);
     return Map.of("attempt", context.attempt());
+  }
+
+  private static Object persist(Timed input, Context context) throws IOException {
+    mark(input, "started", context);
+    // The method join ignores interrupts.
+    return new CompletableFuture<>()
+        .completeOnTimeout(Map.of(), input.millis(), TimeUnit.MILLISECONDS)
+        .join();
   }
 
   private static Object compute(Timed input, Context context) throws IOException {
