@@ -189,13 +189,16 @@ final class WorkerIT {
   }
 
   @Test
-  void shouldExplainWhyATestNodeDoesNotStart() {
+  void shouldExplainWhyATestNodeDoesNotStart(@TempDir Path catalog) throws IOException {
+    // given
+    Files.writeString(catalog.resolve("a.distric"), "workflow x {");
+
     // when
     Exception failure =
-        assertThrows(IllegalStateException.class, () -> TestNode.start(secrets, "no.such=1"));
+        assertThrows(IllegalStateException.class, () -> TestNode.start(catalog));
 
     // then
-    assertTrue(failure.getMessage().contains("no.such"), failure.getMessage());
+    assertTrue(failure.getMessage().contains("a.distric:1:12"), failure.getMessage());
   }
 
   @Test

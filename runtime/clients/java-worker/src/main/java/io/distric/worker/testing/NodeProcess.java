@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** The process and the folder of a {@link TestNode}. It ends with this JVM. Thread-safe. */
@@ -78,21 +79,29 @@ final class NodeProcess {
     return List.of(java, "-XX:TieredStopAtLevel=1", "-Xss2m", "-Xmx512m", "-jar", program);
   }
 
-  /** Returns the content of {@code node.json}, which the node writes when it is ready. */
-  JsonMap awaitReady() throws IOException, InterruptedException {
+  /** Returns the content of {@code node.json}, which the node writes when its ports are open. */
+  JsonMap awaitPorts() throws IOException, InterruptedException {
     Path file = folder.resolve("data").resolve("node.json");
+    await(() -> Files.exists(file));
+    return Json.parseObject(Files.readString(file));
+  }
+
+  /** Waits for a condition, as long as the node can still complete its start. */
+  void await(BooleanSupplier condition) throws IOException, InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS);
-    while (!Files.exists(file)) {
+    while (!condition.getAsBoolean()) {
       if (process.waitFor(50, TimeUnit.MILLISECONDS)) {
         String advice =
             log().contains("UnsupportedClassVersionError") ? "; set JAVA_HOME to a JDK 25" : "";
         throw new IOException("it ended with the exit code " + process.exitValue() + advice);
       }
+      if (log().contains("waits for its rules")) {
+        throw new IOException("it cannot apply its catalog");
+      }
       if (System.nanoTime() - deadline > 0) {
         throw new IOException("it is not ready after " + START_SECONDS + " s");
       }
     }
-    return Json.parseObject(Files.readString(file));
   }
 
   String key() throws IOException {

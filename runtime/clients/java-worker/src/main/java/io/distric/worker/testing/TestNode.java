@@ -30,18 +30,19 @@ public final class TestNode implements AutoCloseable {
 
   private TestNode(NodeProcess process) throws IOException, InterruptedException {
     this.process = process;
-    JsonMap listen = process.awaitReady().object("listen");
+    JsonMap listen = process.awaitPorts().object("listen");
     this.url = "http://" + listen.text("http");
     this.coordinators = listen.text("grpc");
     this.key = process.key();
     this.client = Client.builder().url(url).key(key).build();
+    process.await(() -> client.cluster().readiness().isUp());
   }
 
   /**
    * Starts a node with the rules and workflows in a folder.
    *
    * @param settings more settings of the node, such as {@code coordinate.partitions=2}
-   * @throws IllegalStateException if the node does not start
+   * @throws IllegalStateException if the node does not start, or the catalog has errors
    */
   public static TestNode start(Path catalog, String... settings) {
     return launch(List.of("--catalog", catalog.toAbsolutePath().toString()), settings);
