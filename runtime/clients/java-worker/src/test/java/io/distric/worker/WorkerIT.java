@@ -194,8 +194,7 @@ final class WorkerIT {
     Files.writeString(catalog.resolve("a.distric"), "workflow x {");
 
     // when
-    Exception failure =
-        assertThrows(IllegalStateException.class, () -> TestNode.start(catalog));
+    Exception failure = assertThrows(IllegalStateException.class, () -> TestNode.start(catalog));
 
     // then
     assertTrue(failure.getMessage().contains("a.distric:1:12"), failure.getMessage());
