@@ -120,3 +120,18 @@ def test_should_keep_the_lease_and_stop_while_a_task_holds_the_interpreter(
         wait_until(lambda: endless.get()["tasks"][0]["status"] != "running")
         assert process.wait(SECONDS_MAX) == -signal.SIGKILL
         endless.cancel()
+
+
+def test_should_send_no_heartbeats_while_the_process_is_stopped(node, variables):
+    def is_connected():
+        workers = node.client.request("GET", "/workers")["workers"]
+        return any(worker["worker"] == "paused" for worker in workers)
+
+    with blocking_worker({**variables, "DISTRIC_WORKER_NAME": "paused"}) as process:
+        wait_until(is_connected)
+
+        process.send_signal(signal.SIGSTOP)
+
+        wait_until(lambda: not is_connected())
+        process.send_signal(signal.SIGCONT)
+        wait_until(is_connected)

@@ -1,6 +1,7 @@
 """Runs one attempt, and turns whatever the function does into an outcome."""
 
 import asyncio
+import contextvars
 import inspect
 import logging
 import traceback
@@ -47,7 +48,8 @@ class Attempt:
     def run(self, hand_over: Callable[["Attempt", Awaitable[object]], None]) -> None:
         """Calls a plain function. If it returns a coroutine, `hand_over` runs `run_async`."""
         try:
-            result = self._call(self._arguments())
+            # The next task on this thread must not see the context variables of this one.
+            result = contextvars.Context().run(self._call, self._arguments())
         except BaseException as error:
             self.fail(error)
             return

@@ -22,7 +22,7 @@ sys.path[:] = [entry for entry in sys.path if entry]
 import json, signal
 signal.signal(signal.SIGINT, signal.SIG_IGN)
 signal.signal(signal.SIGTERM, signal.SIG_IGN)
-sys.path += [entry for entry in json.loads(sys.argv[3]) if entry not in sys.path]
+sys.path[:] = json.loads(sys.argv[3])
 from distric._link.link import main
 main(int(sys.argv[1]), int(sys.argv[2]))
 """
