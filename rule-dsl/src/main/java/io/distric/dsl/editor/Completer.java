@@ -92,7 +92,7 @@ public final class Completer {
       case FIELDS -> types();
       case ANGLES -> proposals.words(Vocabulary.TYPES, Kind.TYPE, 0);
       case OPTIONS -> {
-        new TaskProposals(document, context, proposals).options();
+        new TaskProposals(workspace, document, context, proposals).options();
         if (!OptionProposals.add(context, proposals)) {
           expression();
         }
@@ -303,7 +303,7 @@ public final class Completer {
       expression();
       return;
     }
-    new TaskProposals(document, context, proposals).parameters();
+    new TaskProposals(workspace, document, context, proposals).parameters();
     if (context.subject().startsWith("given ")) {
       List<String> names = List.of(context.subject().substring(6).split("\\."));
       Optional<Symbol> at =
@@ -400,7 +400,7 @@ public final class Completer {
           "error", Kind.FIELD, "", "The error of the step, if it has failed.", "error", 1);
     } else if (path.size() == 2 && owner.flatMap(o -> o.part(Symbol.Kind.STEP, head)).isPresent()) {
       Symbol step = owner.flatMap(o -> o.part(Symbol.Kind.STEP, head)).orElseThrow();
-      new TaskProposals(document, context, proposals).fields(step, path.getLast());
+      new TaskProposals(workspace, document, context, proposals).fields(step, path.getLast());
     } else {
       Optional<String> schema = owner.flatMap(this::schema).map(Symbol::name);
       workspace

@@ -2,7 +2,6 @@ package io.distric.dsl.editor;
 
 import io.distric.dsl.read.Lexeme;
 import io.distric.dsl.task.TaskDescription;
-import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.value.Builtin;
 import java.util.List;
 import java.util.Optional;
@@ -45,10 +44,10 @@ public final class Hovers {
                 word.filter(w -> isCalled(document, w))
                     .flatMap(w -> ConnectionProposals.doc(document.contextAt(w.start()), w.text()))
                     .map(text -> new Hover(place, text)))
-        .or(() -> word.flatMap(w -> ofWord(document, w)));
+        .or(() -> word.flatMap(w -> ofWord(workspace, document, w)));
   }
 
-  private static Optional<Hover> ofWord(Document document, Lexeme word) {
+  private static Optional<Hover> ofWord(Workspace workspace, Document document, Lexeme word) {
     TextRange place = new TextRange(word.start(), word.end());
     Optional<Builtin> builtin =
         isCalled(document, word) ? Builtin.named(word.text()) : Optional.empty();
@@ -65,8 +64,7 @@ public final class Hovers {
             .findFirst();
     if (task.isPresent()) {
       String type = task.get().dotted();
-      String about =
-          TaskDescriptions.of(type).map(Hovers::about).orElse(", provided by a task plugin");
+      String about = workspace.task(type).map(Hovers::about).orElse(", provided by a task plugin");
       return Optional.of(new Hover(place, "task type `" + type + "`" + about));
     }
     boolean named =

@@ -3,7 +3,6 @@ package io.distric.dsl.editor;
 import io.distric.dsl.editor.Proposal.Kind;
 import io.distric.dsl.editor.Vocabulary.Word;
 import io.distric.dsl.task.TaskDescription;
-import io.distric.dsl.task.TaskDescriptions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,6 +65,7 @@ final class ProposalList {
 
   void taskTypes() {
     Set<String> types = new TreeSet<>(taskTypes);
+    workspace.tasks().forEach(task -> types.add(task.type()));
     for (Document each : workspace.documents().values()) {
       for (Reference reference : each.references()) {
         // The task type at the cursor is still being typed.
@@ -80,7 +80,7 @@ final class ProposalList {
     for (String type : types) {
       if (type.startsWith(before)) {
         String rest = type.substring(before.length());
-        String summary = TaskDescriptions.of(type).map(TaskDescription::summary).orElse("");
+        String summary = workspace.task(type).map(TaskDescription::summary).orElse("");
         add(rest, Kind.TASK, type, summary, rest, 0);
       }
     }

@@ -2,12 +2,12 @@ package io.distric.dsl.editor;
 
 import io.distric.dsl.editor.Proposal.Kind;
 import io.distric.dsl.task.TaskDescription;
-import io.distric.dsl.task.TaskDescriptions;
 import java.util.List;
 import java.util.Optional;
 
-/** Proposes the parameters, options and result fields of the tasks that come with DistriC. */
-record TaskProposals(Document document, CursorContext context, ProposalList proposals) {
+/** Proposes the parameters, options and result fields of the tasks that are described. */
+record TaskProposals(
+    Workspace workspace, Document document, CursorContext context, ProposalList proposals) {
 
   /** Begins the subject of the block with a task's parameters. The task type follows. */
   static final String PARAMS = "task ";
@@ -18,7 +18,8 @@ record TaskProposals(Document document, CursorContext context, ProposalList prop
   /** Proposes the missing keys if the cursor is among the parameters of a task. */
   void parameters() {
     if (context.subject().startsWith(PARAMS)) {
-      TaskDescriptions.of(context.subject().substring(PARAMS.length()))
+      workspace
+          .task(context.subject().substring(PARAMS.length()))
           .ifPresent(task -> keys(task.parameters()));
     }
   }
@@ -26,7 +27,8 @@ record TaskProposals(Document document, CursorContext context, ProposalList prop
   /** Proposes the options that only the type of this task has. */
   void options() {
     if (context.subject().startsWith(OPTIONS) && context.clause().isEmpty()) {
-      TaskDescriptions.of(context.subject().substring(OPTIONS.length()))
+      workspace
+          .task(context.subject().substring(OPTIONS.length()))
           .ifPresent(task -> keys(task.options()));
     }
   }
@@ -34,7 +36,8 @@ record TaskProposals(Document document, CursorContext context, ProposalList prop
   private void keys(List<TaskDescription.Parameter> parameters) {
     for (TaskDescription.Parameter each : parameters) {
       if (!context.keys().contains(each.name())) {
-        String insert = each.name() + ": ";
+        String insert =
+            (NameQuotes.isPlain(each.name()) ? each.name() : NameQuotes.id(each.name())) + ": ";
         int rank = each.isRequired() ? 0 : 1;
         proposals.add(each.name(), Kind.KEY, each.fallback(), each.meaning(), insert, rank);
       }
@@ -49,7 +52,9 @@ record TaskProposals(Document document, CursorContext context, ProposalList prop
     } else if (part.equals("error")) {
       field("code", "The error code.");
       field("message", "The description of the error.");
-      if (task.filter(it -> it.parameter("url").isPresent()).isPresent()) {
+      if (task.filter(
+              it -> it.origin() != TaskDescription.Origin.WORKER && it.parameter("url").isPresent())
+          .isPresent()) {
         field("status", "The HTTP status, if the server has answered.");
         field("body", "The body of the response.");
       }
@@ -73,6 +78,6 @@ record TaskProposals(Document document, CursorContext context, ProposalList prop
                     .substring(nameEnd, it.places().getFirst().start())
                     .strip()
                     .equals(":"))
-        .flatMap(it -> TaskDescriptions.of(it.dotted()));
+        .flatMap(it -> workspace.task(it.dotted()));
   }
 }

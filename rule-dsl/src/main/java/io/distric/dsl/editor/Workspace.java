@@ -1,6 +1,8 @@
 package io.distric.dsl.editor;
 
 import io.distric.dsl.editor.Symbol.Kind;
+import io.distric.dsl.task.TaskDescription;
+import io.distric.dsl.task.TaskDescriptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,8 +17,12 @@ import java.util.TreeMap;
  *
  * @param documents in the rule language, by their addresses
  * @param others YAML and JSON files, by their addresses
+ * @param tasks the task types of users, as far as they are known
  */
-public record Workspace(Map<String, Document> documents, Map<String, StructuredFile> others) {
+public record Workspace(
+    Map<String, Document> documents,
+    Map<String, StructuredFile> others,
+    List<TaskDescription> tasks) {
 
   /** Kinds that share one set of names, because expressions refer to them in the same way. */
   static final Set<Kind> VALUES =
@@ -29,6 +35,20 @@ public record Workspace(Map<String, Document> documents, Map<String, StructuredF
   public Workspace {
     documents = Collections.unmodifiableMap(new TreeMap<>(documents));
     others = Collections.unmodifiableMap(new TreeMap<>(others));
+    tasks = List.copyOf(tasks);
+  }
+
+  /** Creates a workspace that knows only the built-in task types. */
+  public Workspace(Map<String, Document> documents, Map<String, StructuredFile> others) {
+    this(documents, others, List.of());
+  }
+
+  /** Returns the description of a task type of users, or else of a built-in one. */
+  Optional<TaskDescription> task(String type) {
+    return tasks.stream()
+        .filter(task -> task.type().equals(type))
+        .findFirst()
+        .or(() -> TaskDescriptions.of(type));
   }
 
   /** All declarations of some kinds on the top level of documents. */

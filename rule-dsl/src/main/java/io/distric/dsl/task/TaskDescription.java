@@ -35,11 +35,13 @@ public record TaskDescription(
     /** Part of an optional package. A user's task type with the same name replaces it. */
     PACKAGE,
     /** An ordinary plugin in an optional package. */
-    PLUGIN;
+    PLUGIN,
+    /** A task type of users, which a worker has described. */
+    WORKER;
 
     /** Returns whether a user's task type with the same name replaces the task. */
     public boolean isHideable() {
-      return this != RESERVED && this != PLUGIN;
+      return this != RESERVED && this != PLUGIN && this != WORKER;
     }
   }
 

@@ -37,6 +37,7 @@ public final class CatalogService implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CatalogService.class);
 
   private final CatalogMachine machine;
+  private final TaskTypes types;
   private final CatalogReference reference;
   private final CatalogLanguage language;
   private final CatalogLoader loader;
@@ -95,6 +96,7 @@ public final class CatalogService implements AutoCloseable {
       MeterRegistry registry,
       CatalogLanguage language) {
     this.machine = machine;
+    this.types = types;
     this.language = language;
     this.registry = registry;
     String dir = config.catalog().dir();
@@ -319,5 +321,10 @@ public final class CatalogService implements AutoCloseable {
     writing.shutdownNow();
     loading.shutdownNow();
     merger.close();
+  }
+
+  /** Returns the task types against which workflows are checked. */
+  public TaskTypes taskTypes() {
+    return types;
   }
 }

@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the task types of a workflow and their constant parameters. */
@@ -45,7 +47,8 @@ public final class TaskChecker {
   }
 
   /**
-   * Checks a workflow without a node. The plugins of the workers are then unknown.
+   * Checks a workflow without a node. The task types of workers are only known by their
+   * descriptions.
    *
    * @return warnings only
    */
@@ -80,9 +83,11 @@ public final class TaskChecker {
   }
 
   private void task(String type, List<Expr.Entry> params, Span span) {
-    @Nullable TaskPlugin plugin = types.find(type);
-    TaskDescriptions.of(type)
-        .filter(known -> describes(known, plugin))
+    Optional<TaskDescription> own =
+        types.described().stream().filter(task -> task.type().equals(type)).findFirst();
+    @Nullable TaskPlugin found = types.find(type);
+    @Nullable TaskPlugin plugin = own.isPresent() && found instanceof HideableTask ? null : found;
+    own.or(() -> TaskDescriptions.of(type).filter(known -> describes(known, plugin)))
         .ifPresent(known -> checkNames(type, known, params, span));
     if (TaskDescriptions.runsOnCoordinators(type)
         && plugin == null
@@ -97,7 +102,7 @@ public final class TaskChecker {
     }
     if (plugin == null) {
       if (!TaskDescriptions.runsOnCoordinators(type)
-          && (onNode ? !types.isOffered(type) : BUILT_IN.stream().anyMatch(type::startsWith))) {
+          && (onNode ? !types.isOffered(type) : own.isEmpty() && isUnknownOffline(type))) {
         unknown(type, span);
       }
       return;
@@ -108,6 +113,12 @@ public final class TaskChecker {
     for (String fault : faults(plugin, ConstantParams.of(params))) {
       report(DiagnosticCode.BAD_PARAMETERS, severity, span, type + ": " + fault, "");
     }
+  }
+
+  /** Other names than built-in ones can only be judged if a node has named the types of workers. */
+  private boolean isUnknownOffline(String type) {
+    return BUILT_IN.stream().anyMatch(type::startsWith)
+        || (!types.described().isEmpty() && TaskDescriptions.of(type).isEmpty());
   }
 
   private static boolean isPackaged(String type) {
@@ -139,7 +150,7 @@ public final class TaskChecker {
             .formatted(type),
         Suggestion.nearest(
                 type,
-                TaskDescriptions.ALL.stream()
+                Stream.concat(TaskDescriptions.ALL.stream(), types.described().stream())
                     .map(TaskDescription::type)
                     .filter(name -> !name.equals(type))
                     .toList())
@@ -161,7 +172,10 @@ public final class TaskChecker {
     }
     for (TaskDescription.Parameter parameter : known.parameters()) {
       String name = parameter.name();
-      boolean replaced = name.equals("url") && TaskConnection.of(type, params).isPresent();
+      boolean replaced =
+          name.equals("url")
+              && known.origin() != TaskDescription.Origin.WORKER
+              && TaskConnection.of(type, params).isPresent();
       if (parameter.isRequired()
           && !replaced
           && params.stream().noneMatch(param -> param.key().equals(name))) {

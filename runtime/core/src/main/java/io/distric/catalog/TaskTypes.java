@@ -1,6 +1,8 @@
 package io.distric.catalog;
 
+import io.distric.dsl.task.TaskDescription;
 import io.distric.task.api.TaskPlugin;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The task types that are known to the catalog. Thread-safe. */
@@ -18,5 +20,15 @@ public interface TaskTypes {
   /** Returns whether connected workers offer a user's type, but none can isolate its tasks. */
   default boolean lacksIsolation(String type) {
     return false;
+  }
+
+  /** Returns the types that workers offer or have offered recently, sorted by name. */
+  default List<KnownType> known() {
+    return List.of();
+  }
+
+  /** Returns the descriptions of the known types of users. */
+  default List<TaskDescription> described() {
+    return List.of();
   }
 }

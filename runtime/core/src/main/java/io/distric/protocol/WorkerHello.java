@@ -2,6 +2,7 @@ package io.distric.protocol;
 
 import io.distric.api.NodeResources;
 import io.distric.api.WorkerFeature;
+import io.distric.task.api.TaskSignature;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,7 @@ public record WorkerHello(
    * @param features what the worker supports for tasks of this type
    * @param isolatedCapacity how many of the attempts can be isolated; 0: the worker cannot isolate
    *     them
+   * @param signature the parameters of the type; null if the worker has not declared them
    */
   public record Slots(
       String type,
@@ -77,10 +79,22 @@ public record WorkerHello(
       int running,
       boolean hideable,
       List<WorkerFeature> features,
-      int isolatedCapacity) {
+      int isolatedCapacity,
+      @Nullable TaskSignature signature) {
 
     public Slots {
       features = List.copyOf(features);
+    }
+
+    /** Creates the slots of a type whose parameters are unknown. */
+    public Slots(
+        String type,
+        int capacity,
+        int running,
+        boolean hideable,
+        List<WorkerFeature> features,
+        int isolatedCapacity) {
+      this(type, capacity, running, hideable, features, isolatedCapacity, null);
     }
 
     /** Creates the slots of a type without optional features. */

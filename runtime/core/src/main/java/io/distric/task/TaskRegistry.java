@@ -9,6 +9,7 @@ import io.distric.protocol.Assignment;
 import io.distric.secret.Secrets;
 import io.distric.task.api.SecretStore;
 import io.distric.task.api.TaskPlugin;
+import io.distric.task.api.TaskSignature;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -37,6 +38,7 @@ public final class TaskRegistry {
   /** The tasks that have connections to brokers. */
   private final List<SendingTask> senders = new ArrayList<>();
 
+  private final Map<String, TaskSignature> signatures = new HashMap<>();
   private final List<String> problems = new ArrayList<>();
 
   private final List<SecretStore> stores = new ArrayList<>();
@@ -179,6 +181,11 @@ public final class TaskRegistry {
         : List.of(WorkerFeature.SECRETS);
   }
 
+  /** Returns the parameters that the plugin of a type declares, or null. */
+  public @Nullable TaskSignature signature(String type) {
+    return signatures.get(type);
+  }
+
   /** Returns all task types, sorted. */
   public List<String> types() {
     return List.copyOf(plugins.sequencedKeySet());
@@ -227,6 +234,18 @@ public final class TaskRegistry {
               .formatted(type, origin, origins.get(type)));
     } else {
       origins.put(type, origin);
+      readSignature(type, plugin);
+    }
+  }
+
+  private void readSignature(String type, TaskPlugin plugin) {
+    signatures.remove(type);
+    try {
+      plugin.signature().ifPresent(signature -> signatures.put(type, signature));
+    } catch (RuntimeException | LinkageError e) {
+      problem(
+          "the parameters of task type '%s' are not checked, because its method signature threw %s"
+              .formatted(type, e));
     }
   }
 

@@ -1,10 +1,12 @@
 package io.distric.verticle.authoring;
 
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.Checker;
 import io.distric.dsl.check.DeclarationFiles;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.task.TaskDescription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,26 @@ import java.util.TreeMap;
 public final class CatalogCheck {
 
   private CatalogCheck() {}
+
+  /**
+   * Returns the diagnostics of each file, with warnings about the types and parameters of tasks.
+   *
+   * @param tasks the task types of users; empty if they are unknown
+   */
+  public static Map<String, List<Diagnostic>> of(
+      Map<String, ReadResult> files, List<TaskDescription> tasks) {
+    Map<String, List<Diagnostic>> found = of(files);
+    files.forEach(
+        (name, file) -> {
+          for (Workflow workflow :
+              file.hasErrors() ? List.<Workflow>of() : file.model().workflows()) {
+            found
+                .computeIfAbsent(name, _ -> new ArrayList<>())
+                .addAll(new OfflineTypes(tasks).check(workflow, name));
+          }
+        });
+    return found;
+  }
 
   /** Returns the diagnostics of each file. */
   public static Map<String, List<Diagnostic>> of(Map<String, ReadResult> files) {

@@ -1,7 +1,7 @@
 package io.distric.verticle.execute;
 
-import io.distric.command.LogLines;
 import io.distric.command.Command;
+import io.distric.command.LogLines;
 import io.distric.config.ExecuteConfig;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.TaskError;
@@ -186,7 +186,8 @@ public final class ExecuteVerticle extends VerticleBase {
                             attempts.size(type),
                             registry.isHideable(type),
                             registry.features(type),
-                            registry.isolatedMax(type)))
+                            registry.isolatedMax(type),
+                            registry.signature(type)))
                 .toList(),
             capacity(),
             instances,
@@ -378,7 +379,14 @@ public final class ExecuteVerticle extends VerticleBase {
           LogLines log = attempt.log().lines();
           if (!attempt.isReported() && !log.isEmpty()) {
             Assignment assignment = attempt.assignment();
-            reports.add(assignment.partition(), runner.failure(assignment, TaskError.TIMEOUT.code(), "the attempt was interrupted, but has not ended").withLog(log));
+            reports.add(
+                assignment.partition(),
+                runner
+                    .failure(
+                        assignment,
+                        TaskError.TIMEOUT.code(),
+                        "the attempt was interrupted, but has not ended")
+                    .withLog(log));
           }
         });
   }

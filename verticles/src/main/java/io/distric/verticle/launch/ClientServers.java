@@ -44,6 +44,7 @@ import io.distric.verticle.admin.SignalRoutes;
 import io.distric.verticle.admin.StoredMessageRoute;
 import io.distric.verticle.admin.TableRoutes;
 import io.distric.verticle.admin.TaskLimitRoutes;
+import io.distric.verticle.admin.TaskTypeRoute;
 import io.distric.verticle.admin.WebhookRoutes;
 import io.distric.verticle.admin.WindowRoutes;
 import io.distric.verticle.admin.WorkerRoutes;
@@ -308,6 +309,7 @@ record ClientServers(
         new DeadLetterRoutes(queries, new DeadLetters(gateway, queries), reads),
         new ReleaseRoute(new ClusterHold(gateway, status), reads),
         new WorkerRoutes(workers),
+        new TaskTypeRoute(catalog.taskTypes(), reads),
         new CatalogRoutes(catalog, new FactsReads(facts), config, registry),
         new TableRoutes(tables, reads),
         new WindowRoutes(new FactsReads(facts), catalog.reference(), reads),

@@ -1,6 +1,8 @@
 package io.distric.verticle.launch;
 
+import io.distric.catalog.KnownType;
 import io.distric.catalog.TaskTypes;
+import io.distric.dsl.task.TaskDescription;
 import io.distric.protocol.WorkerHello;
 import io.distric.task.TaskRegistry;
 import io.distric.task.api.TaskPlugin;
@@ -17,6 +19,7 @@ final class OfferedTypes implements TaskTypes {
 
   private final TaskRegistry plugins;
   private final long leaseNanos;
+  private final KnownTypes known;
   private final Map<String, Heartbeat> workers = new ConcurrentHashMap<>();
 
   /**
@@ -26,11 +29,13 @@ final class OfferedTypes implements TaskTypes {
    */
   OfferedTypes(TaskRegistry plugins, Duration lease) {
     this.plugins = plugins;
+    this.known = new KnownTypes(plugins, lease, System::nanoTime);
     this.leaseNanos = lease.toNanos();
   }
 
   /** Stores a heartbeat. A new worker removes the silent ones, which limits the table. */
   void onHeartbeat(WorkerHello hello) {
+    known.onHeartbeat(hello);
     if (workers.put(hello.worker(), new Heartbeat(hello, System.nanoTime())) == null) {
       removeSilent();
     }
@@ -64,5 +69,15 @@ final class OfferedTypes implements TaskTypes {
             .filter(slots -> slots.type().equals(type) && !slots.hideable())
             .toList();
     return !offers.isEmpty() && offers.stream().allMatch(slots -> slots.isolatedCapacity() == 0);
+  }
+
+  @Override
+  public List<KnownType> known() {
+    return known.known();
+  }
+
+  @Override
+  public List<TaskDescription> described() {
+    return known.described();
   }
 }

@@ -106,12 +106,12 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
 
   @Override
   public WorkerMessage greeting() {
-    return WorkerMessage.newBuilder().setHello(WorkerMessages.encode(hello)).build();
+    return WorkerMessage.newBuilder().setHello(StreamSignatures.firstHello(hello)).build();
   }
 
   void heartbeat(WorkerHello latest) {
     hello = latest;
-    stream.send(greeting());
+    stream.send(WorkerMessage.newBuilder().setHello(WorkerMessages.encode(hello)).build());
   }
 
   /** Sends reports to the coordinator. It replies when they are stored. */

@@ -71,8 +71,10 @@ final class WorkerMessages {
    * Decodes a heartbeat.
    *
    * @param address event-bus address that takes the orders for the worker
+   * @param signatures of the stream on which the heartbeat has arrived
    */
-  static WorkerHello decode(Hello hello, String address) {
+  static WorkerHello decode(Hello hello, String address, StreamSignatures signatures) {
+    signatures.update(hello);
     List<WorkerHello.Slots> slots = new ArrayList<>(hello.getTaskTypesCount());
     for (TaskType type : hello.getTaskTypesList()) {
       slots.add(
@@ -82,7 +84,8 @@ final class WorkerMessages {
               type.getRunning(),
               type.getHideable(),
               ReferenceMessages.features(type),
-              IsolationMessages.capacity(type)));
+              IsolationMessages.capacity(type),
+              signatures.of(type.getName())));
     }
     return new WorkerHello(
         hello.getWorker(),
@@ -180,7 +183,10 @@ final class WorkerMessages {
     Reports.Builder encoded = Reports.newBuilder().setId(id).setPartition(batch.partition());
     for (Command command : batch.reports()) {
       Report report = encode(command, batch.releaseReason());
-      encoded.addReports(command instanceof Command.EndAttempt ended && !ended.log().isEmpty() ? report.toBuilder().setLog(LogMessages.encode(ended.log())).build() : report);
+      encoded.addReports(
+          command instanceof Command.EndAttempt ended && !ended.log().isEmpty()
+              ? report.toBuilder().setLog(LogMessages.encode(ended.log())).build()
+              : report);
     }
     return encoded.build();
   }
@@ -228,7 +234,10 @@ final class WorkerMessages {
     List<Command> reports = new ArrayList<>(batch.getReportsCount());
     for (Report report : batch.getReportsList()) {
       Command command = decode(report);
-      reports.add(report.hasLog() && command instanceof Command.EndAttempt ended ? ended.withLog(LogMessages.decode(report.getLog())) : command);
+      reports.add(
+          report.hasLog() && command instanceof Command.EndAttempt ended
+              ? ended.withLog(LogMessages.decode(report.getLog()))
+              : command);
     }
     String releaseReason =
         batch.getReportsList().stream()

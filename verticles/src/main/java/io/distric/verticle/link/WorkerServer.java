@@ -48,6 +48,7 @@ final class WorkerServer {
   private final ServerStream<WorkerMessage, CoordinatorMessage> stream;
   private final String connection = UUID.randomUUID().toString();
   private final SecretChecks secretChecks = new SecretChecks();
+  private final StreamSignatures signatures = new StreamSignatures();
   private String session = "";
   private long heardAt;
   private long keyCheckedAt = System.nanoTime();
@@ -142,7 +143,8 @@ final class WorkerServer {
     // An address of its own for each connection tells the leader that earlier orders may be lost.
     vertx
         .eventBus()
-        .publish(Addresses.WORKERS, WorkerMessages.decode(hello, address()), Delivery.LOCAL);
+        .publish(
+            Addresses.WORKERS, WorkerMessages.decode(hello, address(), signatures), Delivery.LOCAL);
   }
 
   private String address() {

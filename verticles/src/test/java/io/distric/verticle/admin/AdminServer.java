@@ -307,6 +307,7 @@ final class AdminServer implements AutoCloseable {
         new TaskLimitRoutes(new Limits(gateway, queries), reads),
         new ReleaseRoute(new ClusterHold(gateway, status), reads),
         new WorkerRoutes(workers),
+        new TaskTypeRoute(type -> null, reads),
         new EventStreams(
             new StreamParts(
                 config,

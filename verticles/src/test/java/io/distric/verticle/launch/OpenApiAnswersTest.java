@@ -90,6 +90,7 @@ final class OpenApiAnswersTest {
       200 GET /api/v1/cluster/nodes
       200 GET /api/v1/workers
       200 GET /api/v1/secrets
+      200 GET /api/v1/task-types
       200 POST /api/v1/workers/WORKER/scale?instances=2
       200 PUT /api/v1/task-limits/core.other?rate=10/1s
       200 GET /api/v1/task-limits

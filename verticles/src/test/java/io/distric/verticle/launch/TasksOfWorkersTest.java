@@ -9,6 +9,7 @@ import io.distric.client.InstanceHandle;
 import io.distric.client.model.Instance;
 import io.distric.client.model.LogLine;
 import io.distric.client.model.Task;
+import io.distric.client.model.TaskType;
 import io.distric.verticle.cli.Console;
 import io.distric.verticle.cli.session.ExitCode;
 import java.nio.file.Files;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the log lines and the parameters of a plugin whose worker is connected over gRPC. */
 @Tag("system")
@@ -67,6 +70,14 @@ final class TasksOfWorkersTest {
       }
       """;
 
+  private static final String MISTAKES =
+      """
+      workflow mistakes {
+        task a: shop.tax { amont: 1, country: 49 }
+        task b: shop.tex
+      }
+      """;
+
   @TempDir static Path dir;
   private static LocalNode node;
   private static LocalWorker worker;
@@ -86,7 +97,7 @@ final class TasksOfWorkersTest {
             "w", address, "execute.pluginsDir", plugins, "secrets.dir", secrets.toString());
     client = Client.builder().url(node.node().url()).build();
     LocalCluster.await(
-        "the worker connects", () -> node.json("/api/v1/workers").encode().contains("shop.tax"));
+        "the worker connects", () -> node.json("/api/v1/task-types").encode().contains("shop.tax"));
   }
 
   @AfterAll
@@ -127,6 +138,60 @@ final class TasksOfWorkersTest {
     Task task = client.instances().task(id);
     assertEquals("timeout", task.error().orElseThrow().code());
     assertEquals(List.of("info country null"), texts(task.log()));
+  }
+
+  @Test
+  void shouldListTheParameters() {
+    // when
+    List<TaskType> types = client.workers().taskTypes();
+
+    // then
+    TaskType tax = types.stream().filter(type -> !type.isBuiltIn()).findFirst().orElseThrow();
+    assertEquals(
+        """
+        {"task_type":"shop.tax","built_in":false,"workers":1,"consistent":true,"signature":\
+        {"summary":"Computes the tax.","parameters":[{"name":"amount","shape":"number","required":true},\
+        {"name":"country","shape":"text","required":false}],"accepts_others":false}}\
+        """,
+        tax.json().toString());
+    assertTrue(types.stream().anyMatch(type -> type.name().equals("http.get") && type.isBuiltIn()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"apply --dry-run", "check"})
+  void shouldWarnAboutParametersThatDoNotFit(String command) throws Exception {
+    // given
+    Path file = Files.writeString(dir.resolve("mistakes.distric"), MISTAKES);
+
+    // when
+    int exit = console.run(command + " -f " + file + " --url " + node.node().url());
+
+    // then
+    String text = console.out() + console.err();
+    assertEquals(ExitCode.OK, exit, text);
+    for (String expected :
+        List.of(
+            "mistakes.distric:2:",
+            "shop.tax has no parameter 'amont'",
+            "did you mean amount?",
+            "shop.tax needs the parameter 'amount'",
+            "the parameter 'country' of shop.tax must be a text, but is a number",
+            "did you mean shop.tax?")) {
+      assertTrue(text.contains(expected), expected + " is missing in " + text);
+    }
+  }
+
+  @Test
+  void shouldCheckWithoutANodeAndIfItDoesNotAnswer() throws Exception {
+    // given
+    Path file = Files.writeString(dir.resolve("mistakes.distric"), MISTAKES);
+
+    // then
+    assertEquals(ExitCode.OK, console.run("check --strict -f " + file));
+    assertEquals("", console.err());
+    assertEquals(
+        ExitCode.OK, console.run("check --strict -f " + file + " --data " + dir.resolve("none")));
+    assertTrue(console.err().contains("are not checked"), console.err());
   }
 
   private static String endedTask(String workflow) throws Exception {

@@ -42,7 +42,9 @@ final class ReportedResourcesTest {
   @Test
   void shouldHaveNoValueIfANodeLeavesThemOut() {
     // when, then
-    assertNull(WorkerMessages.decode(Hello.getDefaultInstance(), "address").resources());
+    assertNull(
+        WorkerMessages.decode(Hello.getDefaultInstance(), "address", new StreamSignatures())
+            .resources());
     assertNull(PeerStatus.decode(Status.getDefaultInstance()).resources());
   }
 

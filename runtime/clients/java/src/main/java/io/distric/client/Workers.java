@@ -2,6 +2,7 @@ package io.distric.client;
 
 import io.distric.client.model.SecretReport;
 import io.distric.client.model.TaskLimit;
+import io.distric.client.model.TaskType;
 import io.distric.client.model.Worker;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,11 @@ public final class Workers {
   /** Asks the coordinator and its workers whether they have the secrets of the catalog. */
   public SecretReport secrets() {
     return transport.call(Request.get("/secrets"), SecretReport::new);
+  }
+
+  /** Lists the task types of the workers, with their parameters. */
+  public List<TaskType> taskTypes() {
+    return transport.list(Request.get("/task-types"), "task_types", TaskType::new);
   }
 
   /** Lists the limits of task types. */

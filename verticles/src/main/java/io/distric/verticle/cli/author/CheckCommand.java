@@ -1,20 +1,29 @@
 package io.distric.verticle.cli.author;
 
+import io.distric.dsl.task.TaskDescription;
+import io.distric.verticle.cli.client.NodeOption;
+import io.distric.verticle.cli.client.NodeTaskTypes;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import java.io.IOException;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code distric check -f FILE|DIR}. */
 @Command(
-    description = "Checks rules and workflows without a node. Exits with 1 if there is an error.")
+    description = {
+      "Checks rules and workflows without a node. Exits with 1 if there is an error.",
+      "With --url, --data or DISTRIC_URL, also checks tasks against the parameters that the workers"
+          + " of this node have reported."
+    })
 public final class CheckCommand implements CliCommand {
 
   @Mixin private final RulesOption rules = new RulesOption();
+  @Mixin private final NodeOption node = new NodeOption();
 
   @Option(names = "--strict", description = "Also exit with 1 if there are warnings.")
   private boolean strict;
@@ -22,7 +31,8 @@ public final class CheckCommand implements CliCommand {
   @Override
   public int run(Session session) throws IOException {
     Terminal terminal = session.terminal();
-    OfflineModel all = OfflineModel.checked(rules.path(), terminal, rules.dialects());
+    List<TaskDescription> tasks = new NodeTaskTypes(node, terminal).read().orElse(List.of());
+    OfflineModel all = OfflineModel.checked(rules.path(), terminal, rules.dialects(), tasks);
     if (all.errors() == 0) {
       all.checkLimits();
     }

@@ -1,7 +1,6 @@
 package io.distric.verticle.cli.author;
 
 import io.distric.catalog.ItemLimits;
-import io.distric.catalog.TaskChecker;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
@@ -19,7 +18,8 @@ import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.SourceText;
-import io.distric.task.TaskRegistry;
+import io.distric.dsl.task.TaskDescription;
+import io.distric.verticle.authoring.OfflineTypes;
 import io.distric.verticle.cli.session.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,19 +65,23 @@ public final class OfflineModel {
    */
   public static Optional<OfflineModel> read(Path path, Terminal terminal, Dialects dialects)
       throws IOException {
-    OfflineModel all = checked(path, terminal, dialects);
+    OfflineModel all = checked(path, terminal, dialects, List.of());
     return all.errors > 0 ? Optional.empty() : Optional.of(all);
   }
 
   /**
    * Like {@link #read}, but also returns models with errors. Skips the checks if a file has syntax
    * errors.
+   *
+   * @param tasks the task types of users; empty if they are unknown
    */
-  static OfflineModel checked(Path path, Terminal terminal, Dialects dialects) throws IOException {
+  static OfflineModel checked(
+      Path path, Terminal terminal, Dialects dialects, List<TaskDescription> tasks)
+      throws IOException {
     OfflineModel all = new OfflineModel(terminal, dialects);
     all.read(path);
     if (all.errors == 0) {
-      all.check();
+      all.check(tasks);
     }
     all.reportOmitted();
     return all;
@@ -138,15 +142,13 @@ public final class OfflineModel {
         diagnostic, sources.getOrDefault(name, new SourceText(name, "")));
   }
 
-  private void check() {
+  private void check(List<TaskDescription> tasks) {
     model = model.withSchemasByName();
     Checker.check(model, files, dialects).forEach(this::report);
-    if (!model.workflows().isEmpty()) {
-      TaskRegistry tasks = TaskRegistry.load(NodeConfig.defaults().execute());
-      for (Workflow workflow : model.workflows()) {
-        String file = files.file(Part.WORKFLOW, workflow.id()).orElse("");
-        TaskChecker.checkOffline(workflow, tasks::find, file).forEach(this::report);
-      }
+
+    for (Workflow workflow : model.workflows()) {
+      String file = files.file(Part.WORKFLOW, workflow.id()).orElse("");
+      new OfflineTypes(tasks).check(workflow, file).forEach(this::report);
     }
   }
 

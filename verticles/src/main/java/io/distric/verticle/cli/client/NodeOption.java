@@ -39,7 +39,7 @@ public final class NodeOption {
       names = "--data",
       paramLabel = "DIR",
       description = "Data folder of the node; default: data.")
-  private Path data = Path.of("data");
+  private @Nullable Path data;
 
   @Option(
       names = "--authorities",
@@ -52,7 +52,12 @@ public final class NodeOption {
 
   /** The folder in {@code --data}. */
   public Path data() {
-    return data;
+    return data == null ? Path.of("data") : data;
+  }
+
+  /** Whether an option or {@code DISTRIC_URL} names a node. */
+  public boolean isNamed() {
+    return data != null || (url != null && !url.isBlank());
   }
 
   /** Returns a client that asks each coordinator at most once, so that commands fail fast. */
@@ -94,7 +99,7 @@ public final class NodeOption {
   }
 
   private String localUrl(String protocol) throws CliException {
-    Path file = data.resolve("node.json");
+    Path file = data().resolve("node.json");
     JsonObject listen;
     try {
       listen = new JsonObject(Files.readString(file)).getJsonObject("listen", new JsonObject());
@@ -113,14 +118,14 @@ public final class NodeOption {
       throw CliException.of(
           ProblemCode.UNREACHABLE,
           "the node with the data folder %s has no port for %s; give the --url of another node"
-              .formatted(data, protocol));
+              .formatted(data(), protocol));
     }
     return "http://" + address;
   }
 
   private @Nullable String storedKey() {
     try {
-      return Files.readString(data.resolve("key")).strip();
+      return Files.readString(data().resolve("key")).strip();
     } catch (IOException e) {
       // A node with --insecure has no key.
       return null;

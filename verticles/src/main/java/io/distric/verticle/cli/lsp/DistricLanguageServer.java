@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.lsp;
 
+import io.distric.dsl.task.TaskDescription;
 import io.distric.verticle.cli.session.VersionCommand;
 import java.net.URI;
 import java.nio.file.Path;
@@ -47,6 +48,11 @@ final class DistricLanguageServer implements LanguageServer {
 
   void connect(LanguageClient editor) {
     client = editor;
+  }
+
+  /** Sets the task types of users, for checks, completion and hovers. Any thread. */
+  void useTasks(List<TaskDescription> described) {
+    open.execute(() -> open.useTasks(described));
   }
 
   void onExit(Runnable action) {

@@ -11,6 +11,7 @@ import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.SourceText;
+import io.distric.dsl.task.TaskDescription;
 import io.distric.verticle.authoring.CatalogCheck;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,6 +61,7 @@ final class OpenDocuments {
   private final Map<String, List<Diagnostic>> found = new HashMap<>();
 
   private List<Path> folders = List.of();
+  private List<TaskDescription> tasks = List.of();
   private @Nullable ScheduledFuture<?> check;
   private @Nullable Workspace workspace;
 
@@ -84,6 +86,15 @@ final class OpenDocuments {
       FolderFiles.under(folder).forEach((uri, text) -> put(uri, new Text(text, false)));
     }
     checkSoon();
+  }
+
+  /** Replaces the descriptions of the task types of users. */
+  void useTasks(List<TaskDescription> described) {
+    if (!described.equals(tasks)) {
+      tasks = List.copyOf(described);
+      workspace = null;
+      checkSoon();
+    }
   }
 
   void open(String uri, String text) {
@@ -169,7 +180,7 @@ final class OpenDocuments {
               others.put(uri, StructuredFile.of(source, read(uri).model()));
             }
           });
-      known = new Workspace(language, others);
+      known = new Workspace(language, others, tasks);
       workspace = known;
     }
     return known;
@@ -276,7 +287,7 @@ final class OpenDocuments {
     Set<String> before = new HashSet<>(found.keySet());
     found.clear();
     for (String catalog : catalogs) {
-      Map<String, List<Diagnostic>> diagnostics = CatalogCheck.of(readCatalog(catalog));
+      Map<String, List<Diagnostic>> diagnostics = CatalogCheck.of(readCatalog(catalog), tasks);
       found.putAll(diagnostics);
       diagnostics.forEach(this::publish);
     }

@@ -3,6 +3,9 @@ package io.distric.verticle.cli.lsp;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.catalog.KnownType;
+import io.distric.dsl.task.TaskDescription;
+import io.distric.task.api.TaskSignature;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PipedInputStream;
@@ -10,6 +13,7 @@ import java.io.PipedOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +38,7 @@ final class LanguageServerTest {
   @TempDir Path folder;
 
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+  private volatile List<TaskDescription> tasks = List.of();
   private LspClient editor;
   private String uri;
 
@@ -61,7 +66,7 @@ final class LanguageServerTest {
         .start(
             () -> {
               try {
-                ended.complete(LspCommand.serve(toServer, fromServer));
+                ended.complete(LspCommand.serve(toServer, fromServer, () -> Optional.of(tasks)));
               } catch (Exception broken) {
                 ended.completeExceptionally(broken);
               }
@@ -366,5 +371,26 @@ final class LanguageServerTest {
     return editor.list("textDocument/completion", LspClient.at(uri, line, character)).stream()
         .map(item -> ((JsonObject) item).getString("label"))
         .toList();
+  }
+
+  @Test
+  void shouldLearnTheTaskTypesOfWorkersWhileItRuns() throws Exception {
+    // given
+    editor.open(uri, "workflow w {\n  task a: shop.tax { amont: 1,  }\n}\n");
+    editor.diagnostics(uri, 0);
+
+    // when
+    TaskSignature signature =
+        TaskSignature.of("Adds <b>tax.").required("amount", TaskSignature.Shape.NUMBER);
+    tasks = KnownType.of("shop.tax", true, 1, List.of(signature)).description().stream().toList();
+
+    // then
+    String found = editor.diagnostics(uri, 2).encode();
+    assertTrue(found.contains("did you mean amount?"), found);
+    JsonArray keys = editor.list("textDocument/completion", LspClient.at(uri, 1, 31));
+    assertTrue(keys.encode().contains("\"label\":\"amount\""), keys.encode());
+    JsonObject hover = (JsonObject) editor.request("textDocument/hover", LspClient.at(uri, 1, 12));
+    String text = hover.getJsonObject("contents").getString("value");
+    assertTrue(text.contains("Adds \\<b\\>tax.\n\n- `amount` (required): a number"), text);
   }
 }
