@@ -31,7 +31,11 @@ public final class InstanceJson {
     write(out, instance, waitingFor, AttemptLogs.of(instance));
   }
 
-  private static void write(JsonText out, InstanceRecord instance, Function<TaskRecord, Optional<String>> waitingFor, AttemptLogs logs) {
+  private static void write(
+      JsonText out,
+      InstanceRecord instance,
+      Function<TaskRecord, Optional<String>> waitingFor,
+      AttemptLogs logs) {
     out.object();
     out.name("workflow_instance_id").id(instance.id());
     out.name("workflow_id").text(instance.workflow());
@@ -70,8 +74,8 @@ public final class InstanceJson {
     out.name("tasks").list();
     for (TaskRecord task : instance.tasks()) {
       fields(out.object(), instance.id(), task, waitingFor.apply(task));
-AttemptJson.log(out, logs.find(task.step(), task.attempt()));
-out.endObject();
+      AttemptJson.log(out, logs.find(task.step(), task.attempt()));
+      out.endObject();
     }
     out.endList();
     AttemptJson.past(out, instance, logs);
@@ -79,9 +83,9 @@ out.endObject();
   }
 
   /** Writes a task without its log, for a list. */
-public static void write(JsonText out, UUID instance, TaskRecord task) {
-fields(out.object(), instance, task, Optional.empty());
-out.endObject();
+  public static void write(JsonText out, UUID instance, TaskRecord task) {
+    fields(out.object(), instance, task, Optional.empty());
+    out.endObject();
   }
 
   /**
@@ -89,7 +93,8 @@ out.endObject();
    *
    * @param waitingFor describes the event for which the task waits; empty if unknown
    */
-  public static void write(JsonText out, InstanceRecord instance, TaskRecord task, Optional<String> waitingFor) {
+  public static void write(
+      JsonText out, InstanceRecord instance, TaskRecord task, Optional<String> waitingFor) {
     AttemptLogs logs = AttemptLogs.of(instance);
     fields(out.object(), instance.id(), task, waitingFor);
     AttemptJson.log(out, logs.find(task.step(), task.attempt()));
@@ -97,7 +102,8 @@ out.endObject();
     out.endObject();
   }
 
-  private static void fields(JsonText out, UUID instance, TaskRecord task, Optional<String> waitingFor) {
+  private static void fields(
+      JsonText out, UUID instance, TaskRecord task, Optional<String> waitingFor) {
     out.name("task_instance_id").id(task.id());
     out.name("workflow_instance_id").id(instance);
     out.name("task_definition_id").text(task.step());
@@ -110,7 +116,19 @@ out.endObject();
     out.name("attempt").number(task.attempt());
     waitingFor.ifPresent(event -> out.name("waiting_for").text(event));
     out.name("result").raw(task.result());
-    failure(out, task.error());
+    Event.Failure error = task.error();
+    if (error == null) {
+      out.name("error").nothing();
+      return;
+    }
+    out.name("error")
+        .object()
+        .name("code")
+        .text(error.code())
+        .name("message")
+        .text(error.message());
+    ErrorFields.write(out, error);
+    out.endObject();
   }
 
   /** Writes the field {@code error}. */

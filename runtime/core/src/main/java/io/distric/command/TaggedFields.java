@@ -56,6 +56,8 @@ public final class TaggedFields {
     LOG(90),
     /** The logs of the attempts of an instance, see {@code AttemptLogs}. */
     ATTEMPT_LOGS(91),
+    /** The details of the errors of tasks in a stored instance, see {@code StoredDetails}. */
+    TASK_ERRORS(92),
     /** Number of tasks {@code message.send} that have led to a message. */
     CHAIN_DEPTH(62),
     /** The message of a compensated or cancelled instance as JSON, for its retry. */

@@ -39,6 +39,8 @@ final class RecordDecoder {
     Event.Failure error = failure(in);
     long completedAt = in.readTimeOrNone();
     List<InstanceRecord.TaskRecord> tasks = list(in.readCount(), () -> task(in, id));
+    TaggedFields fields =
+        in.hasFields() ? TaggedFields.of(present(in.readBytes())) : TaggedFields.NONE;
     return new InstanceRecord(
         id,
         workflow,
@@ -51,8 +53,8 @@ final class RecordDecoder {
         error,
         createdAt,
         completedAt,
-        tasks,
-        in.hasFields() ? TaggedFields.of(present(in.readBytes())) : TaggedFields.NONE);
+        StoredDetails.addTo(tasks, fields),
+        fields.without(TaggedFields.Field.TASK_ERRORS));
   }
 
   private static InstanceRecord.TaskRecord task(RecordReader in, UUID instance) {

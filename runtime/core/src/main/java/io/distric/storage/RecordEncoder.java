@@ -4,6 +4,7 @@ import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.codec.WireWriter;
+import io.distric.command.TaggedFields;
 import io.distric.protocol.EventBatch;
 import java.util.List;
 import java.util.UUID;
@@ -70,7 +71,8 @@ final class RecordEncoder {
     out.i32(0); // replaced by the checksum
     out.i64(batch.index());
     texts.clear();
-    boolean hasFields = finished.stream().anyMatch(instance -> instance.fields().size() > 0);
+    List<TaggedFields> fields = finished.stream().map(StoredDetails::fields).toList();
+    boolean hasFields = fields.stream().anyMatch(each -> each.size() > 0);
     out.u8(hasFields ? VERSION_WITH_FIELDS : VERSION);
     time = 0;
     for (Event event : batch.events()) {
@@ -83,7 +85,7 @@ final class RecordEncoder {
       offsets[i] = out.size() - HEADER_BYTES;
       instance(finished.get(i));
       if (hasFields) {
-        out.bytesOrNull(finished.get(i).fields().toByteArray());
+        out.bytesOrNull(fields.get(i).toByteArray());
       }
     }
     ending(batch.events().size(), finished);

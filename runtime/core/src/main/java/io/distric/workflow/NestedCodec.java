@@ -18,10 +18,11 @@ import org.jspecify.annotations.Nullable;
 final class NestedCodec {
 
   /**
-   * Is added to the number of past attempts, which is always lower, if logs follow them. Instances
-   * have logs only at an engine level whose releases read this form.
+   * Is added to the number of past attempts, which is always lower, if their errors have details
+   * and logs follow them. Instances have these only at an engine level whose releases read this
+   * form.
    */
-  private static final int LOGS_FOLLOW = 64;
+  private static final int EXTENDED = 64;
 
   private NestedCodec() {}
 
@@ -88,8 +89,10 @@ final class NestedCodec {
   }
 
   static void writeAttempts(WireWriter out, AttemptHistory attempts) {
-    boolean hasLogs = !attempts.logs().isEmpty();
-    out.varint(attempts.past().size() + (hasLogs ? LOGS_FOLLOW : 0));
+    boolean extended =
+        !attempts.logs().isEmpty()
+            || attempts.past().stream().anyMatch(past -> !past.error().details().isEmpty());
+    out.varint(attempts.past().size() + (extended ? EXTENDED : 0));
     for (PastAttempt past : attempts.past()) {
       out.text(past.step());
       out.varint(past.attempt());
@@ -98,19 +101,29 @@ final class NestedCodec {
       out.signed(past.endedAt());
       out.text(past.error().code());
       out.text(past.error().message());
+      if (extended) {
+        out.text(past.error().details());
+      }
     }
-if (hasLogs) {
-attempts.logs().writeTo(out);
-}
+    if (extended) {
+      attempts.logs().writeTo(out);
+    }
   }
 
   static AttemptHistory readAttempts(WireReader in) {
-    int count = in.varintIn(0, LOGS_FOLLOW + PastAttempt.KEPT_MAX);
+    int count = in.varintIn(0, EXTENDED + PastAttempt.KEPT_MAX);
     List<PastAttempt> past = new ArrayList<>();
-    for (int left = count % LOGS_FOLLOW; left > 0; left--) {
-      past.add(new PastAttempt(in.text(), in.varintIn(0, Integer.MAX_VALUE), in.text(), in.signed(), in.signed(), new Event.Failure(in.text(), in.text())));
+    for (int left = count % EXTENDED; left > 0; left--) {
+      past.add(
+          new PastAttempt(
+              in.text(),
+              in.varintIn(0, Integer.MAX_VALUE),
+              in.text(),
+              in.signed(),
+              in.signed(),
+              new Event.Failure(in.text(), in.text(), count < EXTENDED ? "" : in.text())));
     }
-    AttemptLogs logs = count < LOGS_FOLLOW ? AttemptLogs.NONE : AttemptLogs.readFrom(in);
+    AttemptLogs logs = count < EXTENDED ? AttemptLogs.NONE : AttemptLogs.readFrom(in);
     return count == 0 ? AttemptHistory.NONE : new AttemptHistory(List.copyOf(past), logs);
   }
 

@@ -1,5 +1,6 @@
 package io.distric.workflow;
 
+import io.distric.api.ErrorFields;
 import io.distric.api.Event;
 import io.distric.codec.JsonText;
 import java.util.ArrayList;
@@ -22,6 +23,10 @@ record PastAttempt(
   static final int KEPT_MAX = 50;
 
   private static final int MESSAGE_MAX = 300;
+
+  /** Maximum size of the body of an error as JSON. A larger one is not kept. */
+  private static final int BODY_BYTES_MAX = 2 << 10;
+
   private static final long OVERHEAD = 100;
 
   /** Adds the last attempt of a task to a list. Returns the same list if the task never started. */
@@ -43,12 +48,13 @@ record PastAttempt(
             worker.worker(),
             task.startedAt(),
             now,
-            new Event.Failure(error.code(), shown)));
+            new Event.Failure(
+                error.code(), shown, ErrorFields.reduced(error.details(), BODY_BYTES_MAX))));
     return List.copyOf(more);
   }
 
   long bytes() {
-    return OVERHEAD + error.message().length();
+    return OVERHEAD + error.message().length() + error.details().length();
   }
 
   /** Returns the attempts as a JSON list, or null if there are none. */
@@ -65,7 +71,9 @@ record PastAttempt(
       out.name("started_at").time(past.startedAt);
       out.name("completed_at").time(past.endedAt);
       out.name("error").object().name("code").text(past.error.code());
-      out.name("message").text(past.error.message()).endObject().endObject();
+      out.name("message").text(past.error.message());
+      ErrorFields.write(out, past.error);
+      out.endObject().endObject();
     }
     return out.endList().toString();
   }

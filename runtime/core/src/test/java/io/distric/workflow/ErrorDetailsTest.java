@@ -3,7 +3,10 @@ package io.distric.workflow;
 import static io.distric.workflow.EngineRig.only;
 import static io.distric.workflow.EngineRig.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.InstanceJson;
+import io.distric.codec.JsonText;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
@@ -11,8 +14,12 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
 import io.distric.protocol.Assignment;
+import io.distric.storage.InstanceCodec;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the fields that a worker reports with an error. */
 final class ErrorDetailsTest {
@@ -46,6 +53,45 @@ final class ErrorDetailsTest {
     assertEquals(ONLY_CODE, inputAfter(DETAILS, level - 1));
     assertEquals(ONLY_CODE, inputAfter("{\"status\":", level));
     assertEquals(ONLY_CODE, inputAfter(DETAILS + " ".repeat(Command.FailTask.DETAILS_MAX), level));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"status":402,"body":{"why":"card"},"code":"x"} | ,"status":402,"body":{"why":"card"} | ,"status":402,"body":{"why":"card"}
+          {"status":503,"body":"LONG"}                    | ,"status":503,"body":"LONG"         | ,"status":503
+          {"status":                                      | ''                                  | ''
+          """)
+  void shouldShowStatusAndBodyOfTheLastAndOfPastAttempts(String details, String last, String past) {
+    // given
+    String body = "x".repeat(3000);
+    String source =
+        "workflow f { task a: call with { retry: { attempts: 2, backoff: fixed(0s) } } }";
+    EngineRig rig = new EngineRig();
+    rig.workflows.put(
+        "f",
+        new SourceReader()
+            .read(new SourceText("a.distric", source))
+            .model()
+            .workflows()
+            .getFirst());
+    UUID task = only(rig.start("f", "{}")).task();
+
+    // when
+    String sent = details.replace("LONG", body);
+    rig.apply(new Command.FailTask(task, 1, "c", "first", true).withDetails(sent));
+    rig.engine = rig.restored();
+    Applied ended = rig.apply(new Command.FailTask(task, 2, "c", "last", true).withDetails(sent));
+
+    // then
+    JsonText json = new JsonText(256);
+    InstanceJson.write(
+        json, InstanceCodec.decode(new InstanceCodec().encode(EngineRig.finished(ended))));
+    String text = json.toString().replace(body, "LONG");
+    assertTrue(text.contains("{\"code\":\"c\",\"message\":\"last\"" + last + "}"), text);
+    assertTrue(text.contains("{\"code\":\"c\",\"message\":\"first\"" + past + "}"), text);
   }
 
   /** Returns the input of the last task, with a snapshot after the failure of the first one. */

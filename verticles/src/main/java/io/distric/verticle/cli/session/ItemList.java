@@ -37,6 +37,13 @@ public final class ItemList {
   }
 
   private static String text(JsonObject item, String field) {
-    return Objects.toString(item.getValue(field), "-");
+    Object value = item.getValue(field);
+    if (field.equals("error") && value instanceof JsonObject error) {
+      // The message already quotes the beginning of the body, which is too long for a table.
+      JsonObject shown = error.copy();
+      shown.remove("body");
+      return shown.toString();
+    }
+    return Objects.toString(value, "-");
   }
 }
