@@ -1138,6 +1138,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/task-types": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the task types of the workers, with their parameters */
+        get: operations["listTaskTypes"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/secrets": {
         parameters: {
             query?: never;
@@ -1589,6 +1606,10 @@ export interface components {
         Failure: {
             code: string;
             message: string;
+            /** @description only in the error of a task, if its worker has reported it: for HTTP tasks, the status of the response */
+            status?: unknown;
+            /** @description only in the error of a task, if its worker has reported it: for HTTP tasks, the body of the response */
+            body?: unknown;
         };
         Explanations: {
             rules?: components["schemas"]["RuleExplanation"][];
@@ -2640,6 +2661,34 @@ export interface components {
             /** @description running tasks, without those that only wait */
             running: number;
             task_types: string[];
+        };
+        TaskTypeList: {
+            task_types: components["schemas"]["TaskType"][];
+        };
+        TaskType: {
+            task_type: string;
+            built_in: boolean;
+            /**
+             * Format: int32
+             * @description number of connected workers that offer the type
+             */
+            workers: number;
+            /** @description false: workers have reported different parameters, which are combined */
+            consistent: boolean;
+            signature: components["schemas"]["TaskSignature"] | null;
+        };
+        /** @description The parameters of a task type. */
+        TaskSignature: {
+            summary: string;
+            parameters: components["schemas"]["TaskParameter"][];
+            /** @description whether the task also accepts parameters with other names */
+            accepts_others: boolean;
+        };
+        TaskParameter: {
+            name: string;
+            /** @enum {string} */
+            shape: "any" | "text" | "number" | "boolean" | "list" | "map";
+            required: boolean;
         };
         SecretReport: {
             secrets: components["schemas"]["SecretState"][];
@@ -5523,6 +5572,27 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["WorkerList"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listTaskTypes: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The task types */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TaskTypeList"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -72,6 +72,8 @@ class Explanations(TypedDict):
 class Failure(TypedDict):
     code: str
     message: str
+    status: NotRequired[Any]
+    body: NotRequired[Any]
 
 
 class Instance(TypedDict):
