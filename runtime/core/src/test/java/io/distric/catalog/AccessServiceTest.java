@@ -11,6 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.access.AccessState;
 import io.distric.access.AuditRecord;
 import io.distric.access.Client;
+import io.distric.access.Logins.Logout;
+import io.distric.access.People;
 import io.distric.access.Role;
 import io.distric.access.Sha256;
 import io.distric.access.Token;
@@ -77,6 +79,40 @@ final class AccessServiceTest {
       assertNull(service.access().client("old"));
       assertEquals("orders", service.access().client("new").name());
     }
+  }
+
+  @Test
+  void shouldKeepLogoutsAndNamesInSnapshotsButNotInTheAuditLog() throws Exception {
+    // given
+    Logout logout = new Logout("anna", "login-1", 1, Long.MAX_VALUE);
+    Client person = Client.person(People.id("issuer", "m"), "Maria", List.of("viewer"));
+    harness.now.set(60_000);
+
+    // when
+    access.logOut(logout);
+    access.noteName(person);
+
+    // then
+    AccessState restored = CatalogHarness.restored(harness.machine).access();
+    assertEquals(access.state(), restored);
+    assertTrue(restored.logins().has(logout));
+    assertEquals(person.who(), restored.logins().who(person.name()));
+    assertEquals(List.of(), restored.audit());
+  }
+
+  @Test
+  void shouldStoreNothingAboutLoginsBeforeTheUpgradeIsFinished() throws Exception {
+    // given
+    harness.level = 5;
+    harness.now.set(60_000);
+    int entries = harness.group.entries.size();
+
+    // when
+    access.logOut(new Logout("anna", "login-1", 1, Long.MAX_VALUE));
+    access.noteName(Client.person(People.id("issuer", "m"), "Maria", List.of("viewer")));
+
+    // then
+    assertEquals(entries, harness.group.entries.size());
   }
 
   @Test
