@@ -3,7 +3,7 @@ package io.distric.access;
 /** A change to the access keys or the logins. */
 public sealed interface TokenChange {
 
-  /** Returns whether the audit log gets a record. A client without rights must not fill the log. */
+  /** Returns whether the audit log gets a record. Viewers must not be able to fill the log. */
   default boolean isAudited() {
     return switch (this) {
       case None _, Create _, Revoke _ -> true;

@@ -17,6 +17,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -68,13 +69,9 @@ final class DemoShopTest {
     List<String> failed =
         letters.list(DeadLetters.Filter.ALL).stream().map(DeadLetter::instanceId).toList();
     letters.retry(failed);
-    LocalCluster.await(
-        "the retries succeed",
-        () ->
-            failed.stream()
-                    .filter(id -> client.instance(id).get().status() == Status.COMPLETED)
-                    .count()
-                >= 3);
+    for (String id : failed) {
+      assertEquals(Status.COMPLETED, client.instance(id).await(Duration.ofMinutes(1)).status());
+    }
   }
 
   private static String text(ByteArrayOutputStream shown) {

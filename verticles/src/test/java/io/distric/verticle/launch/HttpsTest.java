@@ -134,6 +134,17 @@ final class HttpsTest {
   }
 
   @Test
+  void shouldAcceptItsOwnPagesUnderEachNameOfTheNode() throws Exception {
+    // given
+    authority.sign("console", "dns:console.apps.example.com");
+    Map<String, String> page =
+        Map.of("host", "n1.example:8443", "origin", "https://n1.example:8443");
+
+    // when, then
+    assertEquals(202, send("console", "", HttpVersion.HTTP_1_1, page).status());
+  }
+
+  @Test
   void shouldRefusePagesOfOtherSitesWithTheCertificateOfTheirUser() throws Exception {
     // given
     authority.sign("browser", "dns:browser.apps.example.com");

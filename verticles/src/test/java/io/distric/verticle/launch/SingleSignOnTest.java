@@ -191,18 +191,21 @@ final class SingleSignOnTest {
   void shouldEndTheStreamOfAnExpiredAccessToken() throws Exception {
     // given
     LocalNode node = nodes.get(1);
-    Tab lasting = holder(provider.sign(claims()));
-    LocalCluster.await("the node has the keys", () -> lasting.identityStatus(node) == 200);
-    Tab brief = holder(provider.sign(claims().put("exp", Instant.now().getEpochSecond() + 3)));
-    HttpRequest.Builder stream =
-        HttpRequest.newBuilder(URI.create(node.node().url() + "/api/v1/stream"))
-            .headers("Accept", "text/event-stream", "Authorization", "Bearer " + brief.token);
+    Tab brief = new Tab();
+    URI url = URI.create(node.node().url() + "/api/v1/stream");
 
-    // when
-    HttpResponse<String> ended = brief.send(stream);
+    // when: on a slow machine, a token can expire before its stream is open
+    LocalCluster.await(
+        "a stream was open, and has ended",
+        () -> {
+          brief.token = provider.sign(claims().put("exp", Instant.now().getEpochSecond() + 2));
+          HttpRequest.Builder stream =
+              HttpRequest.newBuilder(url)
+                  .headers("Accept", "text/event-stream", "Authorization", "Bearer " + brief.token);
+          return brief.send(stream).statusCode() == 200;
+        });
 
     // then
-    assertEquals(200, ended.statusCode());
     assertEquals(401, brief.identityStatus(node));
   }
 
@@ -230,7 +233,7 @@ final class SingleSignOnTest {
     Tab maria = logIn("maria");
     LocalNode node = nodes.get(0);
     JsonObject receipt = LocalNode.object(maria.post(node, "/api/v1/workflows/pay/run", "{}"));
-    String id = receipt.getJsonArray("workflow_instance_ids").getString(0);
+    String id = receipt.getJsonArray("instances").getString(0);
     String signals = "/api/v1/instances/" + id + "/signals";
     provider.setPerson("clerk", "Maria López", "staff");
 
@@ -252,8 +255,8 @@ final class SingleSignOnTest {
     provider.setPerson("first", "dev", "platform");
     provider.setPerson("second", "dev", "platform");
     Tab author = logIn("first");
-    author.post(node, "/api/v1/catalog/approval", "{\"required\": true}");
-    author.post(node, "/api/v1/catalog/approval", "{\"required\": false}");
+    author.post(node, "/api/v1/catalog/approval?required=true", "");
+    author.post(node, "/api/v1/catalog/approval?required=false", "");
     provider.setPerson("first", "Somebody (" + People.id(issuer, "second") + ")", "platform");
 
     // when

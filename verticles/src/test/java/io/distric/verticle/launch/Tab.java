@@ -100,7 +100,8 @@ final class Tab {
   HttpResponse<String> send(HttpRequest.Builder builder) throws Exception {
     HttpRequest request = builder.header("Cookie", cookieHeader()).build();
     assertEquals("127.0.0.1", request.uri().getHost());
-    HttpResponse<String> response = CLIENT.send(request, BodyHandlers.ofString());
+    HttpResponse<String> response =
+        CLIENT.sendAsync(request, BodyHandlers.ofString()).get(1, TimeUnit.MINUTES);
     for (String header : response.headers().allValues("Set-Cookie")) {
       String[] pair = header.split(";", 2)[0].split("=", 2);
       cookies.compute(pair[0], (_, _) -> pair[1].isEmpty() ? null : pair[1]);

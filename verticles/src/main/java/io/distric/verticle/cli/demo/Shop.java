@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
@@ -48,7 +49,7 @@ final class Shop {
   private static final double PAUSE_MILLIS = 250;
   private static final double WAVE_MESSAGES = 80;
 
-  private final ShopMessages messages = new ShopMessages();
+  private final ShopMessages messages = new ShopMessages(new SplittableRandom(1));
   private final Client customers;
   private final Client operator;
   private final Client clerk;

@@ -3,10 +3,10 @@ package io.distric.verticle.cli.demo;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** Invents the messages of a shop, the same ones in each run. Confined to one thread. */
+/** Invents the messages of a shop. Confined to one thread. */
 final class ShopMessages {
 
   private static final String ORDER_PREFIX = "order-";
@@ -26,9 +26,13 @@ final class ShopMessages {
       List.of("lamp", "chair", "desk", "shelf", "rug", "mirror", "vase", "clock");
   private static final List<String> PLACES = List.of("front door", "neighbour", "parcel shop");
 
-  private final Random random = new Random(1);
+  private final RandomGenerator random;
   private long sent;
   private int orders;
+
+  ShopMessages(RandomGenerator random) {
+    this.random = random;
+  }
 
   /** Returns the number in the id of an order; 0 if the id is not from this class. */
   static int orderNumber(String id) {

@@ -10,7 +10,8 @@ import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
 
 /**
  * Simulates the HTTP services that the workflows of the shop call. Some requests fail a fixed
@@ -35,15 +36,17 @@ final class ShopServices implements AutoCloseable {
   private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
   private final HttpServer server = vertx.createHttpServer().requestHandler(this::take);
   private final LinkedHashMap<String, Integer> failures = new LinkedHashMap<>();
-  private final Random random = new Random();
+  private final RandomGenerator random;
 
   /** The first requests fail for orders whose number leaves a rest when divided by a period. */
   private record Outage(String path, int period, int rest, int requests, int status, String why) {}
 
-  private ShopServices() {}
+  private ShopServices(RandomGenerator random) {
+    this.random = random;
+  }
 
   static ShopServices open() {
-    ShopServices services = new ShopServices();
+    ShopServices services = new ShopServices(new SplittableRandom());
     services.server.listen(0, "127.0.0.1").await();
     return services;
   }
