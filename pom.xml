@@ -26,6 +26,7 @@
     <module>runtime/clients/typescript</module>
     <module>runtime/clients/java-worker</module>
     <module>runtime/clients/conformance</module>
+    <module>console</module>
     <module>examples</module>
     <!-- Its tests start the jar of verticles. -->
   </modules>

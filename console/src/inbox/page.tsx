@@ -17,6 +17,8 @@ import { Table, type Column } from '../ui/table.tsx';
 
 interface Approval {
   readonly key: string;
+  /** The same for all signals of one wait. */
+  readonly step: string;
   readonly instance: Instance;
   readonly wait: Schema<'AwaitedSignal'>;
 }
@@ -38,11 +40,8 @@ async function loadApprovals(): Promise<{ approvals: Approval[]; complete: boole
     });
     for (const instance of page.instances) {
       for (const wait of instance.awaited_signals?.filter(mayAnswer) ?? []) {
-        approvals.push({
-          key: [instance.workflow_instance_id, wait.task_definition_id, wait.name].join(),
-          instance,
-          wait,
-        });
+        const step = [instance.workflow_instance_id, wait.task_definition_id, wait.since].join();
+        approvals.push({ key: `${step},${wait.name}`, step, instance, wait });
       }
     }
     cursor = page.next ?? undefined;
@@ -82,9 +81,24 @@ export function InboxPage() {
   );
 }
 
+const columns = (choose: (approval: Approval) => void): Column<Approval>[] => [
+  {
+    title: 'Workflow',
+    cell: (it) => (
+      <button class="link" onClick={() => choose(it)}>
+        {it.instance.workflow_id}
+      </button>
+    ),
+  },
+  { title: 'Business key', cell: (it) => it.instance.business_key },
+  { title: 'Signal', cell: (it) => it.wait.name },
+  { title: 'Since', width: 156, cell: (it) => <Time at={it.wait.since} /> },
+  { title: 'Until', width: 156, cell: (it) => <Time at={it.wait.until} /> },
+];
+
 function Approvals({ approvals, onAnswer }: { approvals: readonly Approval[]; onAnswer: () => void }) {
-  const [answered, setAnswered] = useState<Approval>();
-  const open = approvals.filter((it) => it !== answered);
+  const [answered, setAnswered] = useState<readonly string[]>([]);
+  const open = approvals.filter((it) => !answered.includes(it.step));
   // The form stays with its approval while the list changes, so that an answer never goes to another one.
   const [chosen, choose] = useState<Approval>();
   const shown = chosen ?? open[0];
@@ -98,30 +112,16 @@ function Approvals({ approvals, onAnswer }: { approvals: readonly Approval[]; on
       </Card>
     );
   }
-  const columns: Column<Approval>[] = [
-    {
-      title: 'Workflow',
-      cell: (it) => (
-        <button class="link" onClick={() => choose(it)}>
-          {it.instance.workflow_id}
-        </button>
-      ),
-    },
-    { title: 'Business key', cell: (it) => it.instance.business_key },
-    { title: 'Signal', cell: (it) => it.wait.name },
-    { title: 'Since', width: 156, cell: (it) => <Time at={it.wait.since} /> },
-    { title: 'Until', width: 156, cell: (it) => <Time at={it.wait.until} /> },
-  ];
-  function next(): void {
-    setAnswered(open.find((it) => it.key === shown?.key));
+  const next = () => {
+    setAnswered([...answered.filter((step) => approvals.some((it) => it.step === step)), shown.step]);
     choose(undefined);
     onAnswer();
-  }
+  };
   return (
     <div class="split">
       <Table
         label="Approvals"
-        columns={columns}
+        columns={columns(choose)}
         rows={open}
         rowKey={(it) => it.key}
         selected={(it) => it.key === shown.key}

@@ -88,16 +88,19 @@ function titleOf(instance: Instance): string {
 }
 
 function Summary({ instance }: { instance: Instance }) {
-  const { parent_instance_id: parent, rule_id: rule, message_id: message } = instance;
+  const { parent_instance_id: parent, rule_id: rule, message_id: message, planned_at: planned } = instance;
   return (
     <Facts
       across
       of={{
         Id: <span class="mono">{instance.workflow_instance_id}</span>,
+        Workflow: <a href={href(['rules', 'workflow', instance.workflow_id])}>{instance.workflow_id}</a>,
         Version: instance.workflow_version,
         Parent: parent && <a href={href(['instances', parent])}>Open the parent</a>,
-        Rule: rule && <a href={href(['rules', 'rule', rule])}>{rule}</a>,
-        Message: message && <a href={href(['messages', message])}>{message}</a>,
+        [planned ? 'Schedule' : 'Rule']: rule && (
+          <a href={href(['rules', planned ? 'schedule' : 'rule', rule])}>{rule}</a>
+        ),
+        Message: rule && !planned && <a href={href(['messages', message])}>{message}</a>,
         Created: <Time at={instance.created_at} />,
         Duration: formatDuration(millisOf(instance.created_at, instance.completed_at) ?? 0),
       }}

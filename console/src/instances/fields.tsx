@@ -2,11 +2,17 @@
 import { readJson } from '../shell/json.ts';
 import { Field } from '../ui/controls.tsx';
 
-/** Types by name. The name of an optional field ends with `?`. A type is a word, or an object such as `{enum: […]}`. */
+/** Types by name. The name of an optional field ends with `?`. A type is a text, or an object for nested fields. */
 export type Declared = Record<string, unknown>;
 
 const NUMBER_PATTERNS: Record<string, string> = { int: '-?(0|[1-9]\\d*)', decimal: '-?(0|[1-9]\\d*)(\\.\\d+)?' };
 const TEXT_EXAMPLES: Record<string, string> = { string: '', timestamp: '2026-01-31T08:00:00Z', duration: '10m' };
+
+/** Returns the values of a type such as `enum("yes", "no")`. */
+function choicesOf(type: unknown): string[] | undefined {
+  if (typeof type !== 'string' || !type.startsWith('enum(')) return undefined;
+  return JSON.parse(`[${type.slice('enum('.length, -1).replaceAll('\\$', '$')}]`) as string[];
+}
 
 function fieldsOf(declared: Declared) {
   return Object.entries(declared).map(([key, type]) => ({
@@ -14,7 +20,7 @@ function fieldsOf(declared: Declared) {
     name: key.replace(/\?$/, ''),
     required: !key.endsWith('?'),
     word: typeof type === 'string' ? type : '',
-    choices: (type as { enum?: string[] } | null)?.enum,
+    choices: choicesOf(type),
     type,
   }));
 }

@@ -1,8 +1,8 @@
 // Places the steps of a workflow in rows, so that each step is below those that it waits for.
 
-export const NODE_WIDTH = 176;
+export const NODE_WIDTH = 164;
 export const NODE_HEIGHT = 42;
-const ROW_HEIGHT = 70;
+const ROW_HEIGHT = 76;
 const GAP = 20;
 const MARGIN = 20;
 /** More steps side by side continue in the next row. */
@@ -52,23 +52,46 @@ function reduce(steps: readonly Ordered[]): Ordered[] {
   return sorted;
 }
 
+function mean(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0) / (values.length || 1);
+}
+
+/** Moves the slots of a row apart. Slots that would overlap form a group around the mean of their positions. */
+function spread(row: readonly Slot[]): void {
+  const groups: { slots: Slot[]; centre: number; width: number }[] = [];
+  for (const slot of row) {
+    let group = { slots: [slot], centre: slot.x, width: slot.width + GAP };
+    for (
+      let left = groups.at(-1);
+      left && group.centre - left.centre < (left.width + group.width) / 2;
+      left = groups.at(-1)
+    ) {
+      groups.pop();
+      const slots = [...left.slots, ...group.slots];
+      group = { slots, centre: mean(slots.map((it) => it.x)), width: left.width + group.width };
+    }
+    groups.push(group);
+  }
+  for (const { slots, centre, width } of groups) {
+    let free = centre - width / 2;
+    for (const slot of slots) {
+      slot.x = free + (slot.width + GAP) / 2;
+      free += slot.width + GAP;
+    }
+  }
+}
+
 /** Moves each slot of a level below its predecessors, as far as its neighbours allow. Returns the next free `y`. */
 function place(level: readonly Slot[], top: number): number {
-  const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0) / (values.length || 1);
-  const wanted = (slot: Slot) => mean(slot.above.map((it) => it.x));
-  const sorted = level.map((slot) => ({ slot, x: wanted(slot) })).sort((a, b) => a.x - b.x);
-  const perRow = level.filter((slot) => slot.width > 0).length > ROW_STEPS_MAX ? ROW_STEPS_MAX : level.length;
+  const wraps = level.filter((slot) => slot.width > 0).length > ROW_STEPS_MAX;
+  const perRow = wraps ? ROW_STEPS_MAX : level.length;
+  level.forEach((slot) => (slot.x = mean(slot.above.map((it) => it.x))));
+  const sorted = level.toSorted((a, b) => a.x - b.x);
   let y = top;
   for (let first = 0; first < sorted.length; first += perRow, y += ROW_HEIGHT) {
     const row = sorted.slice(first, first + perRow);
-    let free = -Infinity;
-    for (const { slot, x } of row) {
-      slot.x = Math.max(x, free + slot.width / 2);
-      slot.y = y;
-      free = slot.x + slot.width / 2 + GAP;
-    }
-    const shift = mean(row.map(({ slot, x }) => slot.x - x));
-    row.forEach(({ slot }) => (slot.x -= shift));
+    row.forEach((slot) => Object.assign(slot, { y, x: wraps ? 0 : slot.x }));
+    spread(row);
   }
   return y;
 }

@@ -37,9 +37,11 @@ export function MessagePage() {
                 {note}
               </p>
             ))}
-            {message.explain.rules?.map((rule) => (
-              <Rule key={rule.rule_id} rule={rule} />
-            ))}
+            {message.explain.rules
+              ?.toSorted((a, b) => Number(b.matched) - Number(a.matched))
+              .map((rule) => (
+                <Rule key={rule.rule_id} rule={rule} />
+              ))}
             {Object.entries({ Reply: message.reply, Windows: message.windows }).map(
               ([title, value]) =>
                 value && (

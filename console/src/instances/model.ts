@@ -121,5 +121,5 @@ export function stepsOf(instance: Instance, graph: readonly GraphStep[], nested:
 /** Returns the step that most likely answers "what happened?" or "why is this stuck?". */
 export function mostTelling(steps: readonly Step[]): Step | undefined {
   const withStatus = (status: string) => steps.find((step) => step.status === status);
-  return withStatus('failed') ?? withStatus('waiting') ?? withStatus('running') ?? steps.find((step) => step.task);
+  return withStatus('waiting') ?? withStatus('failed') ?? withStatus('running') ?? steps.find((step) => step.task);
 }

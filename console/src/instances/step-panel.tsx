@@ -17,12 +17,12 @@ const PARTS = { main: '', undo: ' (undo)', on_failure: ' (on failure)' };
 const LEVEL_TONES: Record<string, string> = { error: 'bad', warn: 'warn', warning: 'warn' };
 const STEPS_WITHOUT_WORKER = ['wait', 'fail', 'switch'];
 
-export function Failure({ of, children }: { of: Schema<'Failure'> | null | undefined; children?: ComponentChildren }) {
+export function Failure({ of }: { of: Schema<'Failure'> | null | undefined }) {
   if (!of) return null;
   return (
-    <div class="callout bad">
-      <strong>{of.code}</strong> {of.message} {children}
-    </div>
+    <p class="callout bad">
+      <strong>{of.code}:</strong> {of.message}
+    </p>
   );
 }
 

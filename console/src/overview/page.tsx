@@ -1,3 +1,4 @@
+import { FirstSteps } from '../first-steps/first-steps.tsx';
 import { api, type Schema } from '../shell/api.ts';
 import { useLoad } from '../shell/load.ts';
 import { href } from '../shell/router.ts';
@@ -62,6 +63,7 @@ export function OverviewPage() {
   );
   return (
     <Page title="Overview" actions={<Backlog />}>
+      <FirstSteps />
       <Problem error={cluster.error ? undefined : missing.error} />
       {missing.data?.map((node) => (
         <p key={node} class="callout warn">

@@ -67,7 +67,7 @@ function Preferences() {
 
 function User() {
   const leave = useAction(logOut);
-  const roles = identity.value?.roles.join(', ');
+  const roles = identity.value?.roles.includes('admin') ? 'admin' : identity.value?.roles.join(', ');
   return (
     <>
       <div class="user row spread">
