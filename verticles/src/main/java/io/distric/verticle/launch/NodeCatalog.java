@@ -3,6 +3,7 @@ package io.distric.verticle.launch;
 import io.distric.catalog.CatalogFolder;
 import io.distric.catalog.CatalogMachine;
 import io.distric.catalog.CatalogService;
+import io.distric.catalog.TaskTypeWatch;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.WorkerHello;
@@ -58,6 +59,9 @@ record NodeCatalog(
             registry);
     resources.add("catalog", catalog);
     catalog.register(health);
+    TaskTypeWatch watch = new TaskTypeWatch(types, () -> catalog.reference().get().model());
+    resources.add("check of task types", watch);
+    watch.start();
     return catalog;
   }
 
