@@ -3,6 +3,10 @@
 import type { Failure, LogLine, SecretText, Signature } from "./connection/protocol.js";
 import type { SecretSources } from "./secrets.js";
 
+export const SIGNALS = ["SIGTERM", "SIGINT"] as const;
+/** Time for the application's own cleanup, before tasks that ignore their cancellation are ended with the process. */
+export const EXIT_MILLIS = 1000;
+
 export interface TaskOffer {
   name: string;
   slots: number;
@@ -21,6 +25,7 @@ export interface WorkerSettings {
   zone: string;
   graceMillis: number;
   isolationRequired: boolean;
+  handleSignals: boolean;
   secrets: SecretSources;
 }
 

@@ -58,6 +58,10 @@ export class Session implements Listener {
     this.#cluster.check();
   }
 
+  get hasRunningTasks(): boolean {
+    return this.#data.offers.some(({ name }) => this.#attempts.running(name) > 0);
+  }
+
   /** Handles a message from the thread of the tasks. */
   handle(message: ToConnection): void {
     switch (message.kind) {
@@ -72,7 +76,7 @@ export class Session implements Listener {
         this.#resources.heap = message;
         break;
       case "stop":
-        this.#stoppedAt = now();
+        this.#stoppedAt = Math.min(this.#stoppedAt, now());
         this.#attempts.draining = true;
         this.#heartbeat();
     }

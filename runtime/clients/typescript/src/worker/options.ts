@@ -61,6 +61,7 @@ export function settingsOf(options: WorkerOptions): WorkerSettings {
     zone: options.zone ?? variable("DISTRIC_WORKER_ZONE") ?? "",
     graceMillis: wholeNumber("grace", options.grace ?? grace() * 1000, 0, GRACE_SECONDS_MAX * 1000),
     isolationRequired: options.isolationRequired ?? flag("DISTRIC_WORKER_ISOLATION_REQUIRED"),
+    handleSignals: options.handleSignals ?? true,
     secrets: { folder: options.secretsDir ?? variable("DISTRIC_SECRETS_DIR"), variables: { ...process.env } },
   };
 }

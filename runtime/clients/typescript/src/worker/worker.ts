@@ -2,7 +2,14 @@ import { getHeapStatistics } from "node:v8";
 import { Worker as Thread } from "node:worker_threads";
 import { InvalidRequestError, WorkerRefusedError } from "../errors.js";
 import type { JsonObject } from "../json.js";
-import type { ThreadData, ToConnection, ToTasks, WorkerSettings } from "../threads.js";
+import {
+  EXIT_MILLIS,
+  SIGNALS,
+  type ThreadData,
+  type ToConnection,
+  type ToTasks,
+  type WorkerSettings,
+} from "../threads.js";
 import { type Logger, settingsOf, type WorkerOptions } from "./options.js";
 import type { Input, TaskParameters } from "./parameters.js";
 import { Runner } from "./runner.js";
@@ -15,10 +22,7 @@ import {
   type TaskOptions,
 } from "./task.js";
 
-const SIGNALS = ["SIGTERM", "SIGINT"] as const;
 const HEAP_MILLIS = 1000;
-/** Time for the application's own cleanup, before tasks that ignore their cancellation are ended with the process. */
-const EXIT_MILLIS = 1000;
 
 const STANDARD_ERROR: Logger = {
   info: (text) => process.stderr.write(`${new Date().toISOString()} INFO ${text}\n`),
@@ -29,7 +33,6 @@ const STANDARD_ERROR: Logger = {
 export class Worker {
   readonly #settings: WorkerSettings;
   readonly #logger: Logger;
-  readonly #handleSignals: boolean;
   readonly #tasks = new Map<string, TaskDefinition>();
   #thread: Thread | undefined;
   #run: Promise<void> | undefined;
@@ -41,7 +44,6 @@ export class Worker {
     const given = typeof options === "string" ? { coordinators: options } : options;
     this.#settings = settingsOf(given);
     this.#logger = given.logger ?? STANDARD_ERROR;
-    this.#handleSignals = given.handleSignals ?? true;
   }
 
   get name(): string {
@@ -100,13 +102,14 @@ export class Worker {
     const data: ThreadData = { settings, offers, unreadLines: new Int32Array(new SharedArrayBuffer(4)) };
     const types = [...this.#tasks.keys()].join(", ");
     this.#logger.info(`Worker '${settings.name}' connects to ${settings.coordinators.join(", ")} and offers ${types}`);
-    // Flags of the application, such as a loader for TypeScript, are of no use in the thread, and some would break it.
-    const thread = new Thread(new URL("../connection/thread.js", import.meta.url), { workerData: data, execArgv: [] });
+    // The flag applies only to this thread; signals.ts needs it. Some flags of the application would break the thread.
+    const execArgv = settings.handleSignals ? ["--expose-internals"] : [];
+    const thread = new Thread(new URL("../connection/thread.js", import.meta.url), { workerData: data, execArgv });
     this.#thread = thread;
     const runner = new Runner(this.#tasks, data, this.#post, this.#logger.warn.bind(this.#logger));
     const heap = setInterval(this.#sendHeap, HEAP_MILLIS);
     this.#sendHeap();
-    if (this.#handleSignals) for (const signal of SIGNALS) process.on(signal, this.#onSignal);
+    if (settings.handleSignals) for (const signal of SIGNALS) process.on(signal, this.#onSignal);
     try {
       await this.#serve(thread, runner);
     } finally {
