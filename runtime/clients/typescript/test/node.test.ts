@@ -149,11 +149,12 @@ test("a task gets a secret from the folder, and its result does not show it", as
   await running;
 });
 
-test("a task that ignores its cancellation does not keep the process from ending", async (t) => {
+test("a task that blocks the event loop does not keep the process from ending", async (t) => {
   const folder = projectOfTheManual(t);
-  const program = `import { Worker } from "distric";
+  const program = `import { writeSync } from "node:fs";
+    import { Worker } from "distric";
     const worker = new Worker({ grace: 0 });
-    worker.task("check.stuck", () => new Promise(() => { console.log("started"); setInterval(() => {}, 1000); }));
+    worker.task("check.stuck", () => { writeSync(1, "started"); for (;;); });
     await worker.run();`;
   write(join(folder, "stuck.mjs"), program);
   const worker = run("node stuck.mjs", folder, VARIABLES);
@@ -162,7 +163,7 @@ test("a task that ignores its cancellation does not keep the process from ending
 
   worker.child.kill("SIGTERM");
 
-  assert.match((await worker).stderr, /1 tasks have ignored their cancellation/);
+  assert.match((await worker).stderr, /The process ends, although a task blocks its event loop/);
 });
 
 test("the examples reverse texts", async () => {
