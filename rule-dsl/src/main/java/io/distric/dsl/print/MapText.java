@@ -1,9 +1,12 @@
 package io.distric.dsl.print;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Isolation;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.print.LanguageLines.Part;
 import io.distric.dsl.value.Times;
+import io.distric.dsl.value.Value;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,9 +48,11 @@ final class MapText {
   }
 
   static List<String> pairs(List<Expr.Entry> entries) {
-    return entries.stream()
-        .map(e -> PrintedNames.key(e.key()) + ": " + ExpressionPrinter.print(e.value()))
-        .toList();
+    return entries.stream().map(MapText::pair).toList();
+  }
+
+  private static String pair(Expr.Entry entry) {
+    return PrintedNames.key(entry.key()) + ": " + ExpressionPrinter.print(entry.value());
   }
 
   static List<String> options(Options options) {
@@ -60,8 +65,31 @@ final class MapText {
     options
         .idempotencyKey()
         .ifPresent(k -> pairs.add("idempotency_key: " + ExpressionPrinter.print(k)));
-    pairs.addAll(pairs(options.more()));
+    for (Expr.Entry option : options.more()) {
+      pairs.add(
+          option.key().equals(Isolation.LIMITS) && option.value() instanceof Expr.MapOf limits
+              ? map("limits: ", limits.entries().stream().map(MapText::limit).toList()).inline()
+              : pair(option));
+    }
     return pairs;
+  }
+
+  /** Prints the memory with a unit. The model has only the number of bytes. */
+  private static String limit(Expr.Entry limit) {
+    if (limit.key().equals(Isolation.MEMORY)
+        && limit.value() instanceof Expr.Literal(Value.Num(BigDecimal bytes), _)
+        && bytes.signum() > 0
+        && bytes.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) < 0
+        && bytes.scale() <= 0) {
+      long size = bytes.longValue();
+      if (size % (1 << 30) == 0) {
+        return "memory: " + (size >> 30) + "Gi";
+      }
+      if (size % (1 << 20) == 0) {
+        return "memory: " + (size >> 20) + "Mi";
+      }
+    }
+    return pair(limit);
   }
 
   private static String retry(Options.Retry retry) {

@@ -1,25 +1,31 @@
 package io.distric.verticle.cli.author;
 
 import io.distric.api.ProblemCode;
+import io.distric.config.SecretsConfig;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code distric init [DIR]}. */
+/** {@code distric init [--lang LANGUAGE] [DIR]}. */
 @Command(
     description =
-        "Creates a folder with example rules, a schema, a workflow, tests and messages. Exits with"
-            + " 5 if one of the files exists.")
+        "Creates a folder with example rules, a schema, a workflow, tests and messages, or with"
+            + " --lang a project with a task. Exits with 5 if one of the files exists.")
 public final class InitCommand implements CliCommand {
 
   private static final List<String> FILES =
@@ -37,30 +43,67 @@ public final class InitCommand implements CliCommand {
       description = "Folder for the new files; default: the current folder.")
   private Path folder = Path.of(".");
 
+  @Option(
+      names = "--lang",
+      paramLabel = "LANGUAGE",
+      converter = ProjectLanguage.Converter.class,
+      description =
+          "Create a project with a rule, a workflow, a task and its tests, in one of these"
+              + " languages: ${COMPLETION-CANDIDATES}.")
+  private @Nullable ProjectLanguage language;
+
   @Override
   public int run(Session session) throws IOException, CliException {
     Terminal terminal = session.terminal();
-    for (String name : FILES) {
-      if (Files.exists(folder.resolve(name))) {
-        throw CliException.of(
-            ProblemCode.FILE_EXISTS,
-            folder.resolve(name) + " already exists; no file was written. Choose another folder",
-            ExitCode.CONFLICT);
-      }
+    if (language == null) {
+      write(ruleFiles(), terminal);
+      terminal.print("next: distric check -f " + folder + ", distric test -f " + folder);
+      return ExitCode.OK;
     }
-    for (String name : FILES) {
-      write(name);
-      terminal.print(folder.resolve(name).toString());
-    }
-    terminal.print("next: distric check -f " + folder + ", distric test -f " + folder);
+    ProjectTemplate template = new ProjectTemplate(language, Installation.running(), folder);
+    Map<String, String> files = template.files();
+    write(files, terminal);
+    terminal.print("\nnext (README.md says more):");
+    template
+        .commands(
+            Objects.requireNonNull(files.get("README.md")),
+            SecretsConfig.variables().getOrDefault("PATH", ""))
+        .forEach(command -> terminal.print("  " + command));
     return ExitCode.OK;
   }
 
-  private void write(String name) throws IOException {
-    Path file = folder.resolve(name);
-    Files.createDirectories(Objects.requireNonNull(file.getParent()));
-    try (InputStream in = InitCommand.class.getResourceAsStream("init/" + name)) {
-      Files.copy(Objects.requireNonNull(in, () -> "missing in the jar: " + name), file);
+  private static Map<String, String> ruleFiles() throws IOException {
+    Map<String, String> files = new LinkedHashMap<>();
+    for (String name : FILES) {
+      files.put(name, ProjectTemplate.resource("init/" + name));
+    }
+    return files;
+  }
+
+  /** Writes no file if one of them exists. */
+  private void write(Map<String, String> files, Terminal terminal)
+      throws IOException, CliException {
+    for (String name : files.keySet()) {
+      requireFree(folder.resolve(name));
+    }
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      Path path = folder.resolve(file.getKey());
+      Files.createDirectories(Objects.requireNonNull(path.toAbsolutePath().getParent()));
+      Files.writeString(path, file.getValue(), StandardOpenOption.CREATE_NEW);
+      terminal.print(path.toString());
+    }
+  }
+
+  /** Fails if a file exists, or if another file has the name of one of its folders. */
+  private static void requireFree(Path file) throws CliException {
+    for (Path path = file; path != null; path = path.getParent()) {
+      if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)
+          && (path.equals(file) || !Files.isDirectory(path))) {
+        throw CliException.of(
+            ProblemCode.FILE_EXISTS,
+            path + " already exists; no file was written. Choose another folder",
+            ExitCode.CONFLICT);
+      }
     }
   }
 }

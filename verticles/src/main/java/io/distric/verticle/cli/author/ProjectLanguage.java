@@ -1,0 +1,50 @@
+package io.distric.verticle.cli.author;
+
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Locale;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** A language in which {@code distric init} creates a project. */
+enum ProjectLanguage {
+  PYTHON,
+  TYPESCRIPT,
+  JAVA,
+  C;
+
+  /** Reads the value of {@code --lang}. */
+  static final class Converter implements ITypeConverter<ProjectLanguage> {
+    @Override
+    public ProjectLanguage convert(String text) {
+      return Arrays.stream(values())
+          .filter(language -> language.word().equalsIgnoreCase(text))
+          .findFirst()
+          .orElseThrow(
+              () ->
+                  new TypeConversionException(
+                      "'%s' is not one of %s".formatted(text, Arrays.toString(values()))));
+    }
+  }
+
+  /** Returns the value of {@code --lang}, which is also the name of the template's folder. */
+  String word() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Writes a path for its place in the template: a word of a shell, a JSON text or a URL in XML.
+   */
+  String escape(Path library) {
+    return switch (this) {
+      case PYTHON, C -> library.toString().replace("'", "'\\''");
+      case TYPESCRIPT -> library.toString().replace("\\", "\\\\").replace("\"", "\\\"");
+      case JAVA -> library.toUri().getRawPath().replace("&", "&amp;");
+    };
+  }
+
+  @Override
+  public String toString() {
+    return word();
+  }
+}

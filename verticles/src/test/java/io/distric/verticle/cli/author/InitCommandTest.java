@@ -1,0 +1,146 @@
+package io.distric.verticle.cli.author;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.verticle.cli.Console;
+import io.distric.verticle.cli.session.CliException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class InitCommandTest {
+
+  private final Console console = new Console();
+
+  @TempDir private Path dir;
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldCreateAProjectWithAValidCatalog(ProjectLanguage language) throws IOException {
+    // given
+    Path project = dir.resolve("My_Shop");
+
+    // when
+    int exit = console.run("init --lang " + language + " " + project);
+
+    // then
+    assertEquals(0, exit, console::err);
+    assertTrue(console.out().contains("\n  cd " + project + "\n  "), console::out);
+    assertTrue(Files.readString(project.resolve("README.md")).startsWith("# my-shop\n"));
+    try (Stream<Path> files = Files.walk(project)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        assertFalse(Files.readString(file).contains("{{"), file::toString);
+        assertFalse(file.toString().endsWith(".template"), file::toString);
+      }
+    }
+    assertEquals(0, console.run("check -f " + project.resolve("catalog")), console::err);
+    assertEquals("", console.err());
+  }
+
+  @Test
+  void shouldFormatTheMemoryOfATaskWithItsUnit() {
+    // given
+    assertEquals(0, console.run("init --lang c " + dir), console::err);
+
+    // then
+    assertEquals(0, console.run("fmt --check " + dir.resolve("catalog")), console::out);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tax.c", "catalog"})
+  void shouldWriteNothingIfAFileExists(String name) throws IOException {
+    // given
+    Path own = Files.writeString(dir.resolve(name), "mine");
+
+    // when
+    int exit = console.run("init --lang c " + dir);
+
+    // then
+    assertEquals(5, exit);
+    assertTrue(console.err().contains(own + " already exists"), console::err);
+    assertEquals("mine", Files.readString(own));
+    try (Stream<Path> files = Files.list(dir)) {
+      assertEquals(List.of(own), files.toList());
+    }
+  }
+
+  @Test
+  void shouldNameTheLanguagesIfOneIsUnknown() {
+    // when
+    int exit = console.run("init --lang go " + dir);
+
+    // then
+    assertEquals(2, exit);
+    assertTrue(console.err().contains("'go' is not one of [python, typescript, java, c]"));
+  }
+
+  @Test
+  void shouldUseTheLibrariesOfAPackage() throws Exception {
+    // given
+    Path home = dir.resolve("opt/R&D tools");
+    create(home.resolve("bin/distric"));
+    create(home.resolve("libraries/java/io/a.jar"));
+    Path wheel = create(home.resolve("libraries/python/distric-2-py3-none-any.whl"));
+    Installation installed = new Installation(home.resolve("lib/distric.jar"));
+    ProjectTemplate java = new ProjectTemplate(ProjectLanguage.JAVA, installed, Path.of("."));
+
+    // when
+    Map<String, String> files = java.files();
+
+    // then
+    assertEquals(wheel, installed.library(ProjectLanguage.PYTHON));
+    assertTrue(files.get("pom.xml").contains("/opt/R&amp;D%20tools/libraries/java"));
+    assertEquals(
+        List.of("export PATH='" + home.resolve("bin") + "':\"$PATH\"", "mvn test"),
+        java.commands("```sh\nmvn test\n```\nmore", dir.toString()));
+  }
+
+  @Test
+  void shouldBuildTheJavaLibraryOfACheckoutFirst() throws Exception {
+    // given
+    create(dir.resolve("verticles/pom.xml"));
+    Installation checkout = new Installation(dir.resolve("verticles/target/distric.jar"));
+
+    // when
+    List<String> commands =
+        new ProjectTemplate(ProjectLanguage.JAVA, checkout, Path.of("shop")).commands("", "/none");
+
+    // then
+    assertEquals(
+        List.of(
+            dir + "/scripts/libraries " + dir + "/target/libraries java",
+            "export PATH=" + dir + ":\"$PATH\"",
+            "cd shop"),
+        commands);
+    assertEquals(dir.resolve("runtime/clients/python"), checkout.library(ProjectLanguage.PYTHON));
+  }
+
+  @Test
+  void shouldSayWhereAPlainJarNeedsItsLibraries() {
+    // given
+    Installation jar = new Installation(dir.resolve("downloads/distric.jar"));
+
+    // when
+    CliException refusal =
+        assertThrows(CliException.class, () -> jar.library(ProjectLanguage.TYPESCRIPT));
+
+    // then
+    assertTrue(refusal.getMessage().contains(dir + "/downloads/libraries/typescript"));
+  }
+
+  private static Path create(Path file) throws IOException {
+    Files.createDirectories(file.getParent());
+    return Files.createFile(file);
+  }
+}
