@@ -92,6 +92,7 @@ final class Lane implements AutoCloseable {
 
   void kill() {
     if (process != null) {
+      proxy.retire();
       process.close();
       process = null;
       proxy.wires().forEach(Wire::cut);

@@ -5,6 +5,7 @@ import io.distric.grpc.v1.Hello;
 import io.distric.grpc.v1.Welcome;
 import io.distric.grpc.v1.WorkerMessage;
 import io.vertx.core.Context;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
@@ -133,6 +134,11 @@ final class Proxy implements AutoCloseable {
     return refusals.get();
   }
 
+  /** Makes the coordinators give no more tasks to a worker that is about to be killed. */
+  void retire() {
+    greetings.forEach(Relay::retire);
+  }
+
   /** Ends all faults. */
   void repair() {
     alteration = (_, _) -> {};
@@ -153,12 +159,17 @@ final class Proxy implements AutoCloseable {
       return;
     }
     request.pause();
+    // The worker can leave before the stream to the coordinator is open.
+    Promise<Void> left = Promise.promise();
+    request.exceptionHandler(_ -> left.tryComplete());
+    request.response().closeHandler(_ -> left.tryComplete());
     Context context = vertx.getOrCreateContext();
     client
         .request(request.method(), port, "127.0.0.1", request.uri())
         .onSuccess(
             opened ->
-                new Relay(this, coordinator, context, request.response(), opened).start(request))
+                new Relay(this, coordinator, context, request.response(), opened)
+                    .start(request, left.future()))
         .onFailure(_ -> request.response().reset());
   }
 

@@ -4,8 +4,10 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.distric.grpc.v1.CoordinatorMessage;
+import io.distric.grpc.v1.Hello;
 import io.distric.grpc.v1.WorkerMessage;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientRequest;
@@ -17,7 +19,7 @@ import java.util.function.Consumer;
 
 /**
  * One gRPC stream from the worker to a coordinator, whose messages pass the {@link Proxy}. Confined
- * to its context, except for {@link #send} and {@link #isOpen}.
+ * to its context, except for the methods that the proxy calls.
  */
 final class Relay {
 
@@ -51,14 +53,14 @@ final class Relay {
     this.toCoordinator = toCoordinator;
   }
 
-  void start(HttpServerRequest request) {
+  /** Passes messages on until the worker has left or the coordinator ends the stream. */
+  void start(HttpServerRequest request, Future<Void> left) {
     toCoordinator.setChunked(true).headers().setAll(request.headers());
     toCoordinator.exceptionHandler(_ -> broken());
     toCoordinator.response().onSuccess(this::answered).onFailure(_ -> broken());
     request.handler(messages(WorkerMessage.parser(), this::fromWorker));
     request.endHandler(_ -> toCoordinator.end());
-    request.exceptionHandler(_ -> left());
-    toWorker.closeHandler(_ -> left());
+    left.onSuccess(_ -> left());
     request.resume();
   }
 
@@ -75,7 +77,22 @@ final class Relay {
     context.runOnContext(_ -> write(message));
   }
 
+  /** Sends a last Hello without slots in the name of the worker, and leaves the stream. */
+  void retire(Hello greeting) {
+    Hello.Builder last = greeting.toBuilder().setSlots(0).clearTaskTypes();
+    context.runOnContext(
+        _ -> {
+          if (open) {
+            toCoordinator.write(frame(WorkerMessage.newBuilder().setHello(last).build()));
+            left();
+          }
+        });
+  }
+
   private void fromWorker(WorkerMessage message) {
+    if (!open) {
+      return;
+    }
     boolean first = !greeted;
     greeted = true;
     if (proxy.fromWorker(this, message, first)) {
