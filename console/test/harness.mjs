@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import axe from 'axe-core';
 import { chromium } from 'playwright-core';
@@ -13,7 +13,7 @@ const ROOT = join(import.meta.dirname, '../..');
 const JAR = process.env.DISTRIC_JAR ?? join(ROOT, 'verticles/target/distric.jar');
 const DEADLINE_MILLIS = 60_000;
 const JVM_FLAGS = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xss2m', '-Xmx768m'];
-const FREE_PORTS = ['--http-port', '0', '--grpc-port', '0', '--tcp-port', '0'];
+const FREE_PORTS = ['--grpc-port', '0', '--tcp-port', '0'];
 const BROWSER_FLAGS = [
   '--disable-gpu',
   '--disable-quic',
@@ -35,12 +35,16 @@ export async function until(what, check) {
 }
 
 /** Starts `distric dev` with further flags, or with `demo: true` the living demo. */
-export async function startNode({ flags = [], demo = false } = {}) {
+export async function startNode({ flags = [], demo = false, port = 0 } = {}) {
   const folder = await mkdtemp(join(tmpdir(), 'distric-console-'));
-  const command = demo ? ['demo', '--stay', '--http-port', '0'] : ['dev', '--data', folder, ...FREE_PORTS];
+  const command = demo ? ['demo', '--stay'] : ['dev', '--data', folder, ...FREE_PORTS];
   // A node reads the variables DISTRIC_… as its configuration.
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('DISTRIC_')));
-  const child = spawn(tool('find-jdk'), [...JVM_FLAGS, '-jar', JAR, ...command, ...flags], { env });
+  const child = spawn(
+    tool('find-jdk'),
+    [...JVM_FLAGS, '-jar', JAR, ...command, '--http-port', String(port), ...flags],
+    { env },
+  );
   const exited = once(child, 'exit');
   process.on('exit', () => child.kill('SIGKILL'));
   let output = '';
@@ -77,6 +81,26 @@ export async function startNode({ flags = [], demo = false } = {}) {
     },
   };
   return node;
+}
+
+/** Compiles the task plugin in test/NAME.java, and returns the flags with which a node loads it. */
+export async function buildPlugin(name) {
+  const jdk = dirname(await realpath(tool('find-jdk')));
+  const plugins = join(import.meta.dirname, '../target/plugins');
+  const classes = join(import.meta.dirname, '../target/plugin-classes');
+  await mkdir(plugins, { recursive: true });
+  await mkdir(join(classes, 'META-INF/services'), { recursive: true });
+  await writeFile(join(classes, 'META-INF/services/io.distric.task.api.TaskPlugin'), name);
+  execFileSync(join(jdk, 'javac'), [
+    '-proc:none',
+    '-cp',
+    JAR,
+    '-d',
+    classes,
+    join(import.meta.dirname, `${name}.java`),
+  ]);
+  execFileSync(join(jdk, 'jar'), ['--create', '--file', join(plugins, `${name}.jar`), '-C', classes, '.']);
+  return ['--set', `execute.pluginsDir=${plugins}`];
 }
 
 export function startBrowser() {

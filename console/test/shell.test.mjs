@@ -141,19 +141,14 @@ test('reports the real numbers if selected instances end before they are cancell
   assert.equal((await node.call('GET', 'instances?workflow=held&status=cancelled&limit=1000')).instances.length, 203);
 });
 
-/** Returns the longest time in which the page could not react while `work` ran, in milliseconds. */
-async function longestFreeze(page, work) {
-  await page.evaluate(() => {
-    window.freezes = [0];
-    const record = (list) => window.freezes.push(...list.getEntries().map((it) => it.duration));
-    new PerformanceObserver(record).observe({ type: 'longtask' });
-  });
+/** Returns the processor time of the page while `work` runs, in seconds. Unlike a clock, it ignores other processes. */
+async function busySeconds(page, work) {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   await work();
-  return page.evaluate(() => Math.max(...window.freezes));
+  const { metrics } = await session.send('Performance.getMetrics');
+  return metrics.find((metric) => metric.name === 'TaskDuration').value;
 }
-
-/** Generous, because the node and other tests share the processors with the browser. */
-const FREEZE_MILLIS_MAX = 3000;
 
 test('draws a graph of 1 000 tasks', async (t) => {
   const tasks = Array.from({ length: 1000 }, (_, i) => ({
@@ -164,15 +159,15 @@ test('draws a graph of 1 000 tasks', async (t) => {
   await node.call('POST', 'catalog', { workflows: [{ id: 'wide', tasks }] });
   const page = await open(t, 'schedules');
 
-  const freeze = await longestFreeze(page, async () => {
+  const busy = await busySeconds(page, async () => {
     await visit(page, `instances/${(await node.call('POST', 'workflows/wide/run', {})).instances[0]}`);
     await page.waitForFunction(() => document.querySelectorAll('.graph-node.completed').length === 1000);
     await page.locator('[title="t999 completed"]').click();
     await page.locator('aside[aria-label="Step t999"]').waitFor();
   });
 
-  t.diagnostic(`longest freeze: ${freeze} ms`);
-  assert.ok(freeze < FREEZE_MILLIS_MAX, `${freeze} ms`);
+  t.diagnostic(`the page was busy for ${busy} s`);
+  assert.ok(busy < 5, `${busy} s`);
   await picture(page, 'large');
 });
 
@@ -184,12 +179,12 @@ test('stays usable at more than 1 000 events a second, and scrolls through 10 00
 
   // Each instance causes two events for this page: 2 000 instances a second are 4 000 events.
   const began = Date.now();
-  const freeze = await longestFreeze(page, async () => {
+  const busy = await busySeconds(page, async () => {
     for (let batch = 0; batch < 20; batch++) await Promise.all([messages(500, 'flood'), pause(250)]);
     await see(page, '200 instances, more when you scroll');
   });
-  t.diagnostic(`20 000 events in ${Date.now() - began} ms, longest freeze: ${freeze} ms`);
-  assert.ok(freeze < FREEZE_MILLIS_MAX, `${freeze} ms`);
+  t.diagnostic(`20 000 events in ${Date.now() - began} ms, the page was busy for ${busy} s`);
+  assert.ok(busy < 5, `at 1 000 events a second, the page would be busy for ${busy} of 20 s`);
 
   await page.reload();
   await until('all rows are loaded', async () => {

@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
 import {
   assertAccessible,
+  buildPlugin,
   button,
   link,
   openConsole,
@@ -19,7 +20,7 @@ let node;
 let browser;
 
 before(async () => {
-  node = await startNode();
+  node = await startNode({ flags: await buildPlugin('Chatty') });
   browser = await startBrowser();
   await node.apply(await readFile(new URL('work.distric', import.meta.url), 'utf8'));
 });
@@ -111,6 +112,14 @@ test('draws instances that wait for their start, undo their tasks or were cancel
   await picture(page, 'instances');
 });
 
+test('shows the log lines of each attempt', async (t) => {
+  const page = await open(t, `instances/${await run('chatty')}`);
+
+  await see(page.locator('.panel-section > .log'), 'info the bank has accepted the payment');
+  await see(page.locator('.attempt .log'), 'warn the bank answers <b>busy</b>');
+  await picture(page, 'log');
+});
+
 test('folds a loop, and is usable by keyboard', async (t) => {
   const page = await open(t, `instances/${await run('long_loop', { numbers: numbers(800) })}`);
   await see(step(page, 'each'), '37 of 800');
@@ -178,7 +187,7 @@ test('offers each role exactly its actions and pages', async (t) => {
     for (const [path, loaded] of [
       ['instances', 'Updated live'],
       [`instances/${running}`, "Step 'go' waits"],
-      [`instances/${failed}`, 'core.fail ·|^core.fail$'],
+      [`instances/${failed}`, '^core.fail$'],
       ['dead-letters?error_code=busy', failed],
       ['limits', 'No limits'],
       ['webhooks', 'No webhooks'],

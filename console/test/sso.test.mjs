@@ -1,0 +1,69 @@
+// Tests single sign-on in the browser, with a real OpenID provider.
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cp } from 'node:fs/promises';
+import { createServer } from 'node:net';
+import { basename, join } from 'node:path';
+import { test } from 'node:test';
+import {
+  assertAccessible,
+  button,
+  link,
+  openConsole,
+  picture,
+  see,
+  startBrowser,
+  startNode,
+  until,
+} from './harness.mjs';
+
+async function freePort() {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address();
+  await once(server.close(), 'close');
+  return port;
+}
+
+/** Starts the provider of the node's tests, and returns its issuer. */
+async function startProvider(t, consoleUrl) {
+  const cwd = join(import.meta.dirname, '../target/provider');
+  const source = join(import.meta.dirname, '../../verticles/src/test/node/provider');
+  await cp(source, cwd, { recursive: true, filter: (path) => basename(path) !== 'node_modules' });
+  execFileSync('npm', ['ci', '--omit=dev', '--ignore-scripts', '--no-audit', '--loglevel', 'error'], { cwd });
+  const provider = spawn(process.execPath, ['provider.js', '--callback', `${consoleUrl}sso-callback`], { cwd });
+  t.after(() => provider.kill());
+  let output = '';
+  provider.stdout.on('data', (text) => (output += text));
+  return until('the provider is ready', () => /ready (\S+)\n/.exec(output)?.[1]);
+}
+
+test('shows why a sign-on has failed, and returns to the page after a successful one', async (t) => {
+  const port = await freePort();
+  const url = `http://127.0.0.1:${port}/`;
+  const settings = [
+    `console.url=${url}`,
+    `oidc.issuer=${await startProvider(t, url)}`,
+    'oidc.clientId=console',
+    'oidc.clientSecret=secret-of-the-console',
+    'oidc.roles=viewer=staff,client=accounting,finance=accounting',
+  ];
+  const node = await startNode({ port, flags: settings.flatMap((it) => ['--set', it]) });
+  t.after(() => node.stop());
+  const browser = await startBrowser();
+  t.after(() => browser.close());
+  const page = await openConsole(t, browser, `${url}#/inbox`);
+  const signOn = page.getByRole('link', { name: /^Log in with/ });
+
+  await signOn.click();
+  await button(page, 'cancel').click();
+  await page.getByRole('alert').waitFor();
+  await assertAccessible(page);
+  await picture(page, 'sso');
+  await signOn.click();
+  await button(page, 'maria').click();
+
+  await see(page, 'Nothing waits for you');
+  await see(page.getByRole('banner'), 'Maria López');
+  await link(page, 'Keys').waitFor({ state: 'detached' });
+});
