@@ -73,6 +73,7 @@ export function Workers({ nodes }: { nodes: readonly Node[] }) {
                 name="worker"
                 class={STATES[stateOf(worker)]}
                 title={`${worker.node_id}: ${stateOf(worker)}`}
+                aria-label={`${worker.node_id}: ${stateOf(worker)}`}
                 checked={worker === chosen}
                 onChange={() => choose(worker.node_id)}
               />
