@@ -180,7 +180,9 @@ function CheckResult({ check }: { check: Check | undefined }) {
         </p>
       ))}
       {changes && (
-        <p class="muted">{changes.length > 0 ? `Save will ${changes.join(', ')}.` : 'The catalog already has this content.'}</p>
+        <p class="muted">
+          {changes.length > 0 ? `Save will ${changes.join(', ')}.` : 'The catalog already has this content.'}
+        </p>
       )}
     </div>
   );

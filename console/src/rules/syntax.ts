@@ -27,7 +27,10 @@ const tokens = StreamLanguage.define({
 /** A new line has the indentation of the line above it, and two more blanks after a `{`. */
 const indentation = indentService.of((context, offset) => {
   const line = context.state.doc.lineAt(offset);
-  const opens = line.text.slice(0, offset - line.from).trimEnd().endsWith('{');
+  const opens = line.text
+    .slice(0, offset - line.from)
+    .trimEnd()
+    .endsWith('{');
   return line.text.search(/\S|$/) + (opens ? 2 : 0);
 });
 

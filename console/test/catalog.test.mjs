@@ -1,0 +1,197 @@
+// Tests the pages for rules, tables, versions and proposals.
+import assert from 'node:assert/strict';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import {
+  assertAccessible,
+  button,
+  link,
+  openConsole,
+  picture,
+  see,
+  startBrowser,
+  startNode,
+  until,
+  visit,
+} from './harness.mjs';
+
+const CATALOG = `
+  window per_card { key card  over 1h }
+  table blocked key card live
+  decision fee {
+    when { country: string }
+    then { rate: decimal }
+    hit first
+    row "DE" => 1.50
+    row any => 12345678901234567890.5
+  }
+  rule velocity "Many payments with one card" { priority 10  when per_card.count > 100  add risk 60 }
+  rule trial "<b>bold</b>" { shadow true  when amount == 7  emit "seven" }
+  rule answer { priority 1  reply { risk: risk } }
+  rule "a/b%c: d|😀" { when odd is present  emit "odd" }`;
+
+let folder;
+let node;
+let browser;
+
+before(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'distric-rules-'));
+  await writeFile(join(folder, 'fixed.distric'), 'rule fixed { when fixed is present  emit "fixed" }');
+  [node, browser] = await Promise.all([startNode({ flags: ['--catalog', folder] }), startBrowser()]);
+  await node.apply(CATALOG);
+  for (let first = 1; first <= 5000; first += 500) {
+    const payment = (_, n) => ({ card: `card-${(first + n) % 100}`, amount: first + n });
+    await node.call('POST', 'messages', Array.from({ length: 500 }, payment));
+  }
+});
+
+after(() => Promise.all([browser?.close(), node?.stop(), rm(folder, { recursive: true })]));
+
+const open = (t, path, key = node.key) => openConsole(t, browser, `${node.url}#/${path}`, key);
+const editor = (page) => page.getByRole('textbox', { name: 'Text in the rule language' });
+const dialog = (page) => page.getByRole('dialog');
+const source = async (kind, id) => (await node.call('GET', `catalog/items/${kind}/${id}`)).source;
+
+test('leads from a new rule to the decisions that it would have changed, and saves it', async (t) => {
+  const page = await open(t, 'rules');
+  await see(page, '<b>bold</b>');
+  await see(page.getByRole('row', { name: /^answer/ }), /5\s000/);
+  await assertAccessible(page);
+  await picture(page, 'rules');
+  await link(page, 'New rule').click();
+
+  await editor(page).fill('rule large {\n  when amount >\n}');
+  await see(page.locator('.check'), /line \d/);
+  await page.locator('.cm-lintRange-error, .cm-lintPoint-error').first().waitFor({ state: 'attached' });
+  assert.ok(await button(page, 'Save').isDisabled());
+  await editor(page).fill('rule large { when ');
+  await editor(page).pressSequentially('per_');
+  await page.getByRole('option', { name: /per_card/ }).waitFor();
+  await editor(page).fill('rule large "A large payment" {\n  priority 10\n  when amount > 4988\n  add risk 30\n}');
+  await see(page, 'Save will create rule large.');
+  await page.getByRole('tab', { name: 'Replay' }).click();
+  await button(page, 'Replay').click();
+
+  await see(page, /This would have changed 12 of 5\s000 decisions/);
+  await assertAccessible(page);
+  await picture(page, 'replay', { docs: 'light' });
+  await button(page, 'Save').click();
+  await page.getByRole('heading', { name: 'large', exact: true }).waitFor();
+  assert.match(await source('rule', 'large'), /amount > 4988/);
+});
+
+test('explains a message with window values and shares of scores, without counting it', async (t) => {
+  const page = await open(t, 'rules/velocity');
+  await editor(page).fill('rule velocity { priority 10  when per_card.count > 50 and id > 1  add risk 60 }');
+  await page.getByLabel('Message', { exact: true }).fill('{"card": "card-1", "id": 9007199254740993}');
+
+  await button(page, 'Try').click();
+
+  await see(page, 'per_card.count = 51');
+  await see(page, 'id = 9007199254740993');
+  await see(page, 'risk +60 = 60');
+  await assertAccessible(page);
+  await picture(page, 'playground');
+  assert.equal((await node.call('GET', 'windows/per_card?key=card-1')).values.count, 50);
+});
+
+test('keeps the draft after a conflict, and after a cancelled question about it', async (t) => {
+  await node.apply('rule shared { when n == 1  emit "first" }');
+  const page = await open(t, 'rules/shared');
+  await editor(page).fill('rule shared { when n == 2  emit "mine" }');
+  await node.apply('rule shared { when n == 3  emit "theirs" }');
+
+  await button(page, 'Save').click();
+  await see(page.getByRole('alert'), 'emit "theirs"');
+  await picture(page, 'conflict');
+  await link(page.getByRole('navigation'), 'Versions').click();
+  await button(dialog(page), 'Cancel').click();
+
+  assert.match(await editor(page).innerText(), /mine/);
+  assert.match(await source('rule', 'shared'), /theirs/);
+  await button(page, 'Replace their version').click();
+  await see(page, 'Saved as catalog version');
+  assert.match(await source('rule', 'shared'), /mine/);
+});
+
+test('changes a cell of a decision table, shows the difference and rolls it back', async (t) => {
+  const original = await source('decision', 'fee');
+  const page = await open(t, 'rules/decision/fee');
+
+  await page.getByLabel('country in row 1').fill('DE, AT');
+  await assertAccessible(page);
+  await picture(page, 'grid');
+  await button(page, 'Save').click();
+  await see(page, 'Saved as catalog version');
+
+  assert.match(await source('decision', 'fee'), /\["DE", "AT"\] +=> 1\.5.*12345678901234567890\.5/s);
+  await visit(page, 'versions');
+  await page
+    .getByRole('row', { name: /active/ })
+    .getByRole('link')
+    .click();
+  await see(page.locator('ins'), '"AT"');
+  await assertAccessible(page);
+  await picture(page, 'version');
+  await page.getByRole('button', { name: /^Restore as in version/ }).click();
+  await see(dialog(page), 'decision fee is updated');
+  await button(dialog(page), 'Roll back').click();
+  await until('the decision is restored', async () => (await source('decision', 'fee')) === original);
+});
+
+test('adds, finds and deletes a row of a live table', async (t) => {
+  const page = await open(t, 'tables/blocked', await node.newKey('rows', 'data'));
+
+  await button(page, 'Add row').click();
+  await page.getByLabel('Key: card').fill('41/11');
+  await page.getByLabel('Other cells').fill('{"case": 9007199254740993}');
+  await button(dialog(page), 'Save').click();
+  await page.getByRole('searchbox').fill('41/11');
+
+  await see(page, '9007199254740993');
+  await assertAccessible(page);
+  await picture(page, 'rows');
+  await button(page, 'Delete row 41/11').click();
+  await button(dialog(page), 'Delete').click();
+  await see(page, 'No row has this key');
+});
+
+test('lets nobody edit the items of a watched folder, and a viewer nothing', async (t) => {
+  const admin = await open(t, 'rules/fixed');
+  const viewer = await open(t, 'rules?text=odd', await node.newKey('reader', 'viewer'));
+
+  await see(admin, 'Read-only: change it in the watched folder');
+  await link(viewer, 'a/b%c: d|😀').click();
+  await viewer.reload();
+  await see(viewer, 'odd is present');
+
+  assert.equal((await button(admin, 'Save').count()) + (await button(viewer, 'Save').count()), 0);
+  assert.equal(await viewer.getByRole('tab', { name: 'Replay' }).count(), 0);
+  await visit(viewer, 'rules/trial?tab=matches');
+  await see(viewer, '"amount":7');
+  await button(viewer, 'Try').click();
+  await see(viewer.getByRole('tabpanel'), 'Nothing is stored');
+});
+
+// This test is the last one, because the catalog needs approvals afterwards.
+test('lets a second person approve a change', async (t) => {
+  await node.call('POST', 'catalog/approval?required=true');
+  const author = await open(t, 'rules/shared', await node.newKey('anna', 'author'));
+  await button(author, 'Delete').click();
+  await button(dialog(author), 'Delete').click();
+  await button(author, 'Withdraw').waitFor();
+  assert.equal(await button(author, 'Approve').count(), 0);
+
+  const approver = await open(t, 'proposals', await node.newKey('bob', 'approver'));
+  await approver.getByRole('link', { name: /^Proposal \d/ }).click();
+  await see(approver.locator('del'), 'rule shared');
+  await assertAccessible(approver);
+  await picture(approver, 'proposal');
+  await button(approver, 'Approve').click();
+  await button(dialog(approver), 'Approve').click();
+
+  await see(approver, 'is approved');
+  assert.deepEqual((await node.call('GET', 'rules?id=shared')).rules, []);
+});

@@ -1,0 +1,53 @@
+// Tests the overview, with the living system of `distric demo --stay`.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { assertAccessible, openConsole, picture, see, startBrowser, startNode, until } from './harness.mjs';
+
+let node;
+let browser;
+
+before(async () => {
+  [node, browser] = await Promise.all([startNode({ demo: true }), startBrowser()]);
+});
+
+after(() => Promise.all([browser?.close(), node?.stop()]));
+
+test('shows rates, findings and leaderships', async (t) => {
+  const page = await openConsole(t, browser, node.url, node.key);
+  const messages = page.locator('.chart').first();
+  // The picture needs a longer line than the test.
+  const wanted = process.env.DISTRIC_PICTURES ? 30 : 1;
+
+  for (let count = 1; count <= wanted; count++) {
+    const points = async () => (await messages.locator('polyline').last().getAttribute('points')).split(',').length - 1;
+    await until(`the chart has ${count} points`, async () => (await points()) >= count);
+  }
+
+  await until('messages arrive', async () => parseFloat(await messages.locator('dd').first().innerText()) > 0);
+  await see(page.getByRole('group', { name: 'Coordinators' }), 'tasks-0');
+  await see(page, /No problems found|can be retried/);
+  await assertAccessible(page);
+  await picture(page, 'overview', { docs: 'dark' });
+});
+
+test('shows 1 000 workers without scrolling, and moves between them with the arrow keys', async (t) => {
+  const page = await openConsole(t, browser, `${node.url}#/versions`, node.key);
+  const [real] = (await node.call('GET', 'cluster/nodes')).nodes;
+  const workers = Array.from({ length: 1000 }, (_, n) => ({
+    ...real,
+    node_id: `w${n}`,
+    node_type: 'worker',
+    status: n === 1 ? 'failed' : 'active',
+    current_load: n % 3,
+  }));
+  await page.route('**/cluster/nodes', (route) => route.fulfill({ json: { nodes: workers } }));
+
+  await page.getByRole('link', { name: 'Overview' }).click();
+  await page.getByTitle('w0: idle').press('ArrowRight');
+
+  await see(page, '1 failed');
+  await page.locator('.facts', { hasText: /w1\s*Status\s*failed/ }).waitFor();
+  assert.equal(await page.locator('.workers input').count(), 1000);
+  assert.ok((await page.locator('.workers').boundingBox()).height < 400);
+  await picture(page, 'workers');
+});
