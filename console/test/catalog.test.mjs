@@ -8,6 +8,7 @@ import {
   assertAccessible,
   button,
   link,
+  logIn,
   openConsole,
   picture,
   see,
@@ -97,9 +98,9 @@ test('explains a message with window values and shares of scores, without counti
   assert.equal((await node.call('GET', 'windows/per_card?key=card-1')).values.count, 50);
 });
 
-test('keeps the draft after a conflict, and after a cancelled question about it', async (t) => {
+test('keeps the draft after a conflict, a cancelled question and the end of the login', async (t) => {
   await node.apply('rule shared { when n == 1  emit "first" }');
-  const page = await open(t, 'rules/shared');
+  const page = await open(t, 'rules/shared', await node.newKey('carla', 'author'));
   await editor(page).fill('rule shared { when n == 2  emit "mine" }');
   await node.apply('rule shared { when n == 3  emit "theirs" }');
 
@@ -108,9 +109,14 @@ test('keeps the draft after a conflict, and after a cancelled question about it'
   await picture(page, 'conflict');
   await link(page.getByRole('navigation'), 'Versions').click();
   await button(dialog(page), 'Cancel').click();
+  const { tokens } = await node.call('GET', 'tokens');
+  await node.text('DELETE', `tokens/${tokens.find((it) => it.client === 'carla').id}`);
+  await button(page, 'Save').click();
+  await logIn(page, node.key);
 
   assert.match(await editor(page).innerText(), /mine/);
   assert.match(await source('rule', 'shared'), /theirs/);
+  await button(page, 'Save').click();
   await button(page, 'Replace their version').click();
   await see(page, 'Saved as catalog version');
   assert.match(await source('rule', 'shared'), /mine/);

@@ -16,7 +16,7 @@ test('shows rates, findings and leaderships', async (t) => {
   const page = await openConsole(t, browser, node.url, node.key);
   const messages = page.locator('.chart').first();
   // The picture needs a longer line than the test.
-  const wanted = process.env.DISTRIC_PICTURES ? 30 : 1;
+  const wanted = process.env.CONSOLE_PICTURES ? 30 : 1;
 
   for (let count = 1; count <= wanted; count++) {
     const points = async () => (await messages.locator('polyline').last().getAttribute('points')).split(',').length - 1;

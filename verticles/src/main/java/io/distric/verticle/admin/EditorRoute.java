@@ -25,7 +25,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The route with the completion and the hover text of the language server. Thread-safe. */
 public final class EditorRoute implements Routes {
@@ -33,9 +34,11 @@ public final class EditorRoute implements Routes {
   private static final int BODY_BYTES_MAX = 2 << 20;
   private static final Set<String> KEYS = Set.of("text", "offset");
   private static final String DRAFT = "draft.distric";
+  private static final Set<String> BUILT_IN =
+      TaskDescriptions.ALL.stream().map(TaskDescription::type).collect(Collectors.toSet());
 
   private final CatalogReference catalogs;
-  private final ConnectedWorkers workers;
+  private final Supplier<List<TaskDescription>> tasks;
   private final BlockingReads reads;
 
   /** The names in the active catalog. Collecting them takes time in proportion to its size. */
@@ -43,9 +46,15 @@ public final class EditorRoute implements Routes {
 
   private record Declared(long version, StructuredFile names) {}
 
-  public EditorRoute(CatalogReference catalogs, ConnectedWorkers workers, BlockingReads reads) {
+  /**
+   * Creates the route.
+   *
+   * @param tasks returns the task types that workers offer
+   */
+  public EditorRoute(
+      CatalogReference catalogs, Supplier<List<TaskDescription>> tasks, BlockingReads reads) {
     this.catalogs = catalogs;
-    this.workers = workers;
+    this.tasks = tasks;
     this.reads = reads;
   }
 
@@ -62,8 +71,9 @@ public final class EditorRoute implements Routes {
     }
     int offset = offset(new String(body.json("offset"), StandardCharsets.UTF_8), text.length());
     Workspace workspace =
-        new Workspace(Map.of(DRAFT, new Document(text)), Map.of("the catalog", names()));
-    Completer.Completion completion = Completer.complete(workspace, DRAFT, offset, taskTypes());
+        new Workspace(
+            Map.of(DRAFT, new Document(text)), Map.of("the catalog", names()), tasks.get());
+    Completer.Completion completion = Completer.complete(workspace, DRAFT, offset, BUILT_IN);
     JsonText out = new JsonText(4096).object();
     range(out.name("completion").object(), completion.replaced()).name("proposals").list();
     completion.proposals().forEach(proposal -> write(out, proposal));
@@ -94,13 +104,6 @@ public final class EditorRoute implements Routes {
       declared = known;
     }
     return known.names();
-  }
-
-  private Set<String> taskTypes() {
-    Set<String> types = new TreeSet<>();
-    TaskDescriptions.ALL.stream().map(TaskDescription::type).forEach(types::add);
-    workers.all(System.nanoTime()).forEach(worker -> types.addAll(worker.types()));
-    return types;
   }
 
   private static JsonText range(JsonText out, TextRange range) {

@@ -166,7 +166,7 @@ record ClientServers(
     workers.register(registry);
     List<Routes> routes = new ArrayList<>(routes(reported, reads, workers));
     routes.addAll(conditionRoutes(gate, reported, reads, workers));
-    routes.addAll(authorRoutes(reads, workers));
+    routes.addAll(authorRoutes(reads));
     routes.add(streams);
     routes.add(new TicketRoute(tickets, gate::keyOf));
     routes.add(new MemberRoutes(cluster.commands(replicas), upgrade, reported));
@@ -274,7 +274,7 @@ record ClientServers(
   }
 
   /** Returns the routes that help to write rules. */
-  private List<Routes> authorRoutes(BlockingReads reads, ConnectedWorkers workers) {
+  private List<Routes> authorRoutes(BlockingReads reads) {
     CatalogReference catalogs = catalog.reference();
     FactsReads factsReads = new FactsReads(facts);
     StoredMessages stored = new StoredMessages(gateway, partitions.journals(), factsReads, config);
@@ -284,7 +284,7 @@ record ClientServers(
         new RuleStatisticsRoute(new RuleUses(cluster.coordinators(replicas)), catalogs, reads),
         new StoredMessageRoute(stored, reads),
         new ReplayRoute(new Replays(catalogs, drafts, stored, factsReads), reads),
-        new EditorRoute(catalogs, workers, reads));
+        new EditorRoute(catalogs, () -> catalog.taskTypes().described(), reads));
   }
 
   private List<Routes> routes(
