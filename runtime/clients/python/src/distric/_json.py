@@ -137,5 +137,5 @@ def _number(value: float | Decimal) -> str:
 
 
 def json_name(name: str) -> str:
-    """Returns the name in JSON of a parameter or field: `from_` stands for `from`."""
+    """Returns the name in JSON of a parameter or field, such as `from` for `from_`."""
     return name[:-1] if name.endswith("_") and keyword.iskeyword(name[:-1]) else name
