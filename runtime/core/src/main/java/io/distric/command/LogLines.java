@@ -106,7 +106,7 @@ public final class LogLines {
     this.encoded = encoded;
   }
 
-  /** Takes over the bytes that {@link #toByteArray} has returned. Null stands for no lines. */
+  /** Takes over the bytes that {@link #toByteArray} has returned. With null, the log is empty. */
   public static LogLines of(byte @Nullable [] bytes) {
     return bytes == null || bytes.length == 0 ? NONE : new LogLines(bytes);
   }

@@ -18,7 +18,7 @@ public record TaskType(JsonMap json) implements View {
    */
   public record Signature(JsonMap json) implements View {
 
-    /** What the task does. Can be empty. */
+    /** A short description of the task. Can be empty. */
     public String summary() {
       return json.text("summary");
     }
