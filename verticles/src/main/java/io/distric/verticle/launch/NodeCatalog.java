@@ -17,11 +17,14 @@ import io.distric.verticle.process.EventLoops;
 import io.distric.verticle.process.OpenResources;
 import io.distric.verticle.service.ClusterTable;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Starts the catalog of a node and its watched folder.
@@ -40,7 +43,8 @@ record NodeCatalog(
   CatalogService open(
       CatalogMachine machine, Replicas replicas, TaskRegistry tasks, ClusterUpgrade upgrade) {
     EventBus bus = loops.vertx().eventBus();
-    OfferedTypes types = new OfferedTypes(tasks, config.coordinate().leaseDuration());
+    Duration lease = config.coordinate().leaseDuration();
+    OfferedTypes types = new OfferedTypes(tasks, lease, followTypes(tasks, lease));
     bus.<WorkerHello>localConsumer(Addresses.WORKERS, hello -> types.onHeartbeat(hello.body()));
     CatalogService catalog =
         new CatalogService(
@@ -63,6 +67,20 @@ record NodeCatalog(
     resources.add("check of task types", watch);
     watch.start();
     return catalog;
+  }
+
+  private KnownTypes followTypes(TaskRegistry tasks, Duration lease) {
+    KnownTypes known = new KnownTypes(tasks, lease, System::nanoTime);
+    Vertx vertx = loops.vertx();
+    vertx.runOnContext(
+        event -> {
+          vertx
+              .eventBus()
+              .<WorkerHello>localConsumer(
+                  Addresses.WORKERS, hello -> known.onHeartbeat(hello.body()));
+          vertx.setPeriodic(TimeUnit.SECONDS.toMillis(1), timer -> known.removeSilent());
+        });
+    return known;
   }
 
   /** Completes when the watched folder was read, or refused. */

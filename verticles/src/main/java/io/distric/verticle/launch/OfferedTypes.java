@@ -27,15 +27,15 @@ final class OfferedTypes implements TaskTypes {
    *
    * @param lease how long a worker counts as connected after its last heartbeat
    */
-  OfferedTypes(TaskRegistry plugins, Duration lease) {
+  OfferedTypes(TaskRegistry plugins, Duration lease, KnownTypes known) {
     this.plugins = plugins;
-    this.known = new KnownTypes(plugins, lease, System::nanoTime);
+    this.known = known;
     this.leaseNanos = lease.toNanos();
   }
 
   /** Stores a heartbeat. A new worker removes the silent ones, which limits the table. */
   void onHeartbeat(WorkerHello hello) {
-    known.onHeartbeat(hello);
+
     if (workers.put(hello.worker(), new Heartbeat(hello, System.nanoTime())) == null) {
       removeSilent();
     }

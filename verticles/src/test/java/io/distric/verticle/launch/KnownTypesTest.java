@@ -45,7 +45,7 @@ final class KnownTypesTest {
             .optional("rate", Shape.NUMBER)
             .optional("country", Shape.TEXT);
     assertEquals(List.of(new KnownType("tax", false, 2, either, false)), types.known());
-    nanos += LEASE.toNanos() + 1;
+    advance(LEASE.plusNanos(1));
     offer("b", "tax", NEW);
     assertEquals(List.of(new KnownType("tax", false, 1, NEW, true)), types.known());
   }
@@ -58,12 +58,12 @@ final class KnownTypesTest {
     }
 
     // when
-    nanos += LEASE.toNanos() + 1;
+    advance(LEASE.plusNanos(1));
 
     // then
     assertEquals(KnownTypes.REMEMBERED_MAX, types.described().size());
     assertEquals(new KnownType("t10", false, 0, NEW, true), types.known().getFirst());
-    nanos += KnownTypes.REMEMBERED.toNanos();
+    advance(KnownTypes.REMEMBERED);
     assertEquals(List.of(), types.known());
   }
 
@@ -76,6 +76,11 @@ final class KnownTypesTest {
     // then
     assertEquals(
         List.of("message.send"), types.described().stream().map(TaskDescription::type).toList());
+  }
+
+  private void advance(Duration time) {
+    nanos += time.toNanos();
+    types.removeSilent();
   }
 
   private void offer(String worker, String type, TaskSignature signature) {
