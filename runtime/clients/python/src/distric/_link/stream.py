@@ -1,10 +1,10 @@
 """The gRPC stream to one coordinator."""
 
 import asyncio
+import contextlib
 import logging
 import random
 import time
-from collections.abc import AsyncIterator
 from pathlib import Path
 from typing import Any, Protocol
 
@@ -128,25 +128,29 @@ class Stream:
         key = self._settings.key
         self.heard_at = time.monotonic()
         self._queue = asyncio.Queue()
-        self._call = call = connect(
-            self._outgoing(self._queue),
-            metadata=[("authorization", f"Bearer {key}")] if key else [],
-        )
-        async for message in call:
-            self.heard_at = time.monotonic()
-            if self.welcome is None and message.HasField("welcome"):
-                self.refused, self.denial, self._problem = False, None, ""
-                self.coordinator = message.welcome.coordinator
-                text = f"Connected to the coordinator '{self.coordinator}' at {self.address}"
-                self._listener.notice(logging.INFO, text)
-            self._listener.received(self, message)
+        self._call = call = connect(metadata=[("authorization", f"Bearer {key}")] if key else [])
+        writing = asyncio.create_task(self._write(call))
+        try:
+            while (message := await call.read()) is not grpc.aio.EOF:
+                self._received(message)
+        finally:
+            writing.cancel()
 
-    async def _outgoing(
-        self, queue: asyncio.Queue[protocol.WorkerMessage]
-    ) -> AsyncIterator[protocol.WorkerMessage]:
-        yield self._listener.greeting()
-        while True:
-            yield await queue.get()
+    def _received(self, message: protocol.CoordinatorMessage) -> None:
+        self.heard_at = time.monotonic()
+        if self.welcome is None and message.HasField("welcome"):
+            self.refused, self.denial, self._problem = False, None, ""
+            self.coordinator = message.welcome.coordinator
+            text = f"Connected to the coordinator '{self.coordinator}' at {self.address}"
+            self._listener.notice(logging.INFO, text)
+        self._listener.received(self, message)
+
+    async def _write(self, call: Any) -> None:
+        # The reader learns why the stream has ended.
+        with contextlib.suppress(grpc.aio.AioRpcError, asyncio.InvalidStateError):
+            await call.write(self._listener.greeting())
+            while True:
+                await call.write(await self._queue.get())
 
     def _explain(self, code: Any, details: str) -> str:
         self.refused = "connection refused" in details.lower()
