@@ -9,11 +9,11 @@ import { Card } from '../ui/page.tsx';
 
 const RULE = `rule large {
   when amount > 1000
-  run review { amount: amount }
+  run review
 }
 
 workflow review {
-  task note: core.echo { checked: input.amount }
+  task note: core.echo { checked: true }
 }`;
 
 async function isEmpty(): Promise<boolean> {

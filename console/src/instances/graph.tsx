@@ -2,7 +2,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Button } from '../ui/controls.tsx';
 import { Icon } from '../ui/icon.tsx';
 import { lookOf } from '../ui/status.tsx';
-import { layOut, NODE_HEIGHT, NODE_WIDTH, type Slot } from './layout.ts';
+import { layOut, NODE_HEIGHT, NODE_WIDTH, type Layout, type Slot } from './layout.ts';
 import { runsNested, type Step } from './model.ts';
 
 export interface StepsProps {
@@ -11,6 +11,7 @@ export interface StepsProps {
   onSelect: (step: Step) => void;
 }
 
+const CROWDED_EDGES = 100;
 const ZOOM_MIN = 0.2;
 const ZOOM_READABLE = 0.75;
 const ZOOM_MAX = 1.5;
@@ -37,7 +38,6 @@ export function Graph({ steps, selected, onSelect }: StepsProps) {
   }
   useLayoutEffect(() => fit(ZOOM_READABLE), [layout]);
   useLayoutEffect(() => selectedNode()?.scrollIntoView({ block: 'nearest', inline: 'nearest' }), [selected?.id, zoom]);
-  const afterFailure = new Set(steps.filter((step) => step.part !== 'main').map((step) => step.id));
   return (
     <div class="graph card">
       <div class="graph-viewport" ref={viewport} role="group" aria-label="Steps" onKeyDown={move}>
@@ -45,11 +45,7 @@ export function Graph({ steps, selected, onSelect }: StepsProps) {
           class="graph-canvas"
           style={{ width: `${layout.width}px`, height: `${layout.height}px`, zoom: String(zoom) }}
         >
-          <svg width={layout.width} height={layout.height} aria-hidden="true">
-            {layout.edges.map(({ to, path }, index) => (
-              <path key={index} d={path} class={afterFailure.has(to) ? 'after-failure' : ''} />
-            ))}
-          </svg>
+          <Edges layout={layout} steps={steps} selected={selected?.id} />
           {steps.map((step) => (
             <Node
               key={step.id}
@@ -70,6 +66,23 @@ export function Graph({ steps, selected, onSelect }: StepsProps) {
   );
 }
 
+/** The edges of the selected step stand out, and are drawn last. In a crowded graph, the others fade. */
+function Edges({ layout, steps, selected }: { layout: Layout; steps: readonly Step[]; selected: string | undefined }) {
+  const afterFailure = new Set(steps.filter((step) => step.part !== 'main').map((step) => step.id));
+  const draw = (own: boolean) =>
+    layout.edges
+      .filter(({ from, to }) => own === (from === selected || to === selected))
+      .map(({ from, to, path }) => (
+        <path key={`${from} ${to}`} d={path} class={afterFailure.has(to) ? 'after-failure' : ''} />
+      ));
+  return (
+    <svg width={layout.width} height={layout.height} aria-hidden="true">
+      <g class={layout.edges.length > CROWDED_EDGES ? 'crowded' : ''}>{draw(false)}</g>
+      <g class="own">{draw(true)}</g>
+    </svg>
+  );
+}
+
 interface NodeProps {
   step: Step;
   slot: Slot | undefined;
@@ -80,7 +93,7 @@ interface NodeProps {
 function Node({ step, slot, chosen, onSelect }: NodeProps) {
   if (!slot) return null;
   const [tone, icon] = step.task ? lookOf(step.status) : (['neutral', 'branch'] as const);
-  const attempts = (step.task?.attempt ?? 0) > 1 ? `attempt ${step.task?.attempt}` : '';
+  const attempts = (step.task?.attempt ?? 0) > 1 ? `${step.task?.attempt}×` : '';
   const details = [step.type, step.progress || attempts].filter(Boolean).join(' · ');
   const box = { left: slot.x - NODE_WIDTH / 2, top: slot.y, width: NODE_WIDTH, height: NODE_HEIGHT };
   return (

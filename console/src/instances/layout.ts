@@ -25,7 +25,7 @@ export interface Slot {
 
 export interface Layout {
   readonly slots: ReadonlyMap<string, Slot>;
-  readonly edges: readonly { to: string; path: string }[];
+  readonly edges: readonly { from: string; to: string; path: string }[];
   readonly width: number;
   readonly height: number;
 }
@@ -108,9 +108,9 @@ function pathThrough(slots: readonly Slot[]): string {
 }
 
 export function layOut(steps: readonly Ordered[]): Layout {
-  const placed = new Map<string, { slot: Slot; level: number }>();
+  const placed = new Map<string, { id: string; slot: Slot; level: number }>();
   const levels: Slot[][] = [];
-  const routes: { to: string; slots: Slot[] }[] = [];
+  const routes: { from: string; to: string; slots: Slot[] }[] = [];
   const add = (level: number, width: number, above: Slot[]): Slot => {
     const slot = { x: 0, y: 0, width, above };
     (levels[level] ??= []).push(slot);
@@ -127,9 +127,9 @@ export function layOut(steps: readonly Ordered[]): Layout {
         route.push(add(passed, 0, route.slice(-1)));
       }
       slot.above.push(...route.slice(-1));
-      routes.push({ to: id, slots: [...route, slot] });
+      routes.push({ from: from.id, to: id, slots: [...route, slot] });
     }
-    placed.set(id, { slot, level });
+    placed.set(id, { id, slot, level });
   }
   const bottom = levels.reduce((top, level) => place(level, top), MARGIN);
   const all = levels.flat();
@@ -137,7 +137,7 @@ export function layOut(steps: readonly Ordered[]): Layout {
   all.forEach((slot) => (slot.x += MARGIN - left));
   return {
     slots: new Map([...placed].map(([id, { slot }]) => [id, slot])),
-    edges: routes.map(({ to, slots }) => ({ to, path: pathThrough(slots) })),
+    edges: routes.map(({ slots, ...ends }) => ({ ...ends, path: pathThrough(slots) })),
     width: Math.max(0, ...all.map((slot) => slot.x + slot.width / 2)) + MARGIN,
     height: bottom - ROW_HEIGHT + NODE_HEIGHT + MARGIN,
   };
