@@ -55,6 +55,11 @@ const editor = (page) => page.getByRole('textbox', { name: 'Text in the rule lan
 const dialog = (page) => page.getByRole('dialog');
 const source = async (kind, id) => (await node.call('GET', `catalog/items/${kind}/${id}`)).source;
 
+async function write(page, text) {
+  await editor(page).press('ControlOrMeta+a');
+  await page.keyboard.insertText(text);
+}
+
 test('leads from a new rule to the decisions that it would have changed, and saves it', async (t) => {
   const page = await open(t, 'rules');
   await see(page, '<b>bold</b>');
@@ -63,14 +68,14 @@ test('leads from a new rule to the decisions that it would have changed, and sav
   await picture(page, 'rules');
   await link(page, 'New rule').click();
 
-  await editor(page).fill('rule large {\n  when amount >\n}');
+  await write(page, 'rule large {\n  when amount >\n}');
   await see(page.locator('.check'), /line \d/);
   await page.locator('.cm-lintRange-error, .cm-lintPoint-error').first().waitFor({ state: 'attached' });
   assert.ok(await button(page, 'Save').isDisabled());
-  await editor(page).fill('rule large { when ');
+  await write(page, 'rule large { when ');
   await editor(page).pressSequentially('per_');
   await page.getByRole('option', { name: /per_card/ }).waitFor();
-  await editor(page).fill('rule large "A large payment" {\n  priority 10\n  when amount > 4988\n  add risk 30\n}');
+  await write(page, 'rule large "A large payment" {\n  priority 10\n  when amount > 4988\n  add risk 30\n}');
   await see(page, 'Save will create rule large.');
   await page.getByRole('tab', { name: 'Replay' }).click();
   await button(page, 'Replay').click();
@@ -85,7 +90,7 @@ test('leads from a new rule to the decisions that it would have changed, and sav
 
 test('explains a message with window values and shares of scores, without counting it', async (t) => {
   const page = await open(t, 'rules/velocity');
-  await editor(page).fill('rule velocity { priority 10  when per_card.count > 50 and id > 1  add risk 60 }');
+  await write(page, 'rule velocity { priority 10  when per_card.count > 50 and id > 1  add risk 60 }');
   await page.getByLabel('Message', { exact: true }).fill('{"card": "card-1", "id": 9007199254740993}');
 
   await button(page, 'Try').click();
@@ -101,7 +106,7 @@ test('explains a message with window values and shares of scores, without counti
 test('keeps the draft after a conflict, a cancelled question and the end of the login', async (t) => {
   await node.apply('rule shared { when n == 1  emit "first" }');
   const page = await open(t, 'rules/shared', await node.newKey('carla', 'author'));
-  await editor(page).fill('rule shared { when n == 2  emit "mine" }');
+  await write(page, 'rule shared { when n == 2  emit "mine" }');
   await node.apply('rule shared { when n == 3  emit "theirs" }');
 
   await button(page, 'Save').click();
@@ -110,7 +115,7 @@ test('keeps the draft after a conflict, a cancelled question and the end of the 
   await link(page.getByRole('navigation'), 'Versions').click();
   await button(dialog(page), 'Cancel').click();
   const { tokens } = await node.call('GET', 'tokens');
-  await node.text('DELETE', `tokens/${tokens.find((it) => it.client === 'carla').id}`);
+  await node.text('DELETE', `tokens/${tokens.find((it) => it.client === 'carla').token_id}`);
   await button(page, 'Save').click();
   await logIn(page, node.key);
 

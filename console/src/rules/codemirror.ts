@@ -60,12 +60,22 @@ const describe = hoverTooltip(async (view, offset) => {
   return hover ? { pos: hover.from, end: hover.to, create: () => ({ dom: description(hover.markdown) }) } : null;
 });
 
+/** If Chromium replaced coloured text itself, it would add inline styles, which the content security policy forbids. */
+const replaceSelection = EditorView.domEventHandlers({
+  beforeinput({ inputType, data }, view) {
+    if (inputType !== 'insertText' || data === null || view.state.selection.main.empty) return false;
+    view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type' });
+    return true;
+  },
+});
+
 function editing(onChange: (text: string) => void): Extension {
   return [
     history(),
     closeBrackets(),
     autocompletion({ override: [complete], icons: false }),
     describe,
+    replaceSelection,
     // Tab only accepts a proposal. Otherwise it leaves the editor, as users of the keyboard expect.
     keymap.of([{ key: 'Tab', run: acceptCompletion }, ...historyKeymap]),
     EditorView.updateListener.of(({ docChanged, transactions, state }) => {

@@ -44,26 +44,23 @@ async function readStatistics(rules: readonly Listed[]): Promise<Map<string, Sch
 
 function columnsOf(kind: Kind, statistics: Map<string, Schema<'RuleStatistics'>> | undefined): Column<Listed>[] {
   const matches = (rule: Listed) => statistics?.get(rule.id)?.matches;
+  const mode = (rule: Listed) =>
+    rule.enabled === false ? <Badge>disabled</Badge> : rule.shadow && <Badge tone="violet">shadow</Badge>;
   const ofRules: Column<Listed>[] = [
+    { title: 'Mode', head: '', width: 90, cell: mode },
     { title: 'Title', cell: (rule) => rule.title ?? '' },
     {
       title: 'Matches',
-      width: 110,
+      width: 96,
       right: true,
       cell: (rule) => matches(rule) !== undefined && formatCount(matches(rule) ?? 0),
     },
     { title: 'Last match', width: 160, cell: (rule) => <Time at={statistics?.get(rule.id)?.last_match} /> },
   ];
-  const name = (item: Listed) => (
-    <>
-      <a href={itemLink(kind, item.id)}>{item.id}</a> {item.shadow && <Badge tone="violet">shadow</Badge>}{' '}
-      {item.enabled === false && <Badge>disabled</Badge>}
-    </>
-  );
   return [
-    { title: 'Name', cell: name },
+    { title: 'Name', cell: (item) => <a href={itemLink(kind, item.id)}>{item.id}</a> },
     ...(kind === 'rule' ? ofRules : []),
-    { title: 'Version', width: 80, right: true, cell: (item) => item.version },
+    { title: 'Version', width: 72, right: true, cell: (item) => item.version },
     { title: 'Changed', width: 160, cell: (item) => <Time at={item.updated_at} /> },
     {
       title: 'Comes from',

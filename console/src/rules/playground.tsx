@@ -119,7 +119,9 @@ function Explanation({ of }: { of: Schema<'RuleExplanation'> }) {
     <div class="explanation">
       <div class="row">
         <Badge tone={of.matched ? 'good' : 'neutral'}>{of.matched ? 'matches' : 'no match'}</Badge>
-        <a href={itemLink('rule', of.rule_id)}>{of.rule_id}</a>
+        <a class="underlined" href={itemLink('rule', of.rule_id)}>
+          {of.rule_id}
+        </a>
         {of.shares?.map((share, index) => (
           <Badge key={index} tone="info">
             {share.score} {stringify(share.points).replace(/^(?!-)/, '+')} = {stringify(share.total)}

@@ -31,14 +31,14 @@ function VersionList() {
   }, []);
   useReloadOnEvents({ type: 'catalog.changed' }, versions.reload);
   const path = (version: Version) => ['versions', String(version.catalog_version)];
-  const name = (version: Version) => (
-    <>
-      <a href={href(path(version))}>Version {version.catalog_version}</a>{' '}
-      {version === versions.data?.[0] && <Badge tone="good">active</Badge>}
-    </>
-  );
   const columns: Column<Version>[] = [
-    { title: 'Version', width: 180, cell: name },
+    { title: 'Version', width: 120, cell: (it) => <a href={href(path(it))}>Version {it.catalog_version}</a> },
+    {
+      title: 'State',
+      head: '',
+      width: 80,
+      cell: (it) => it === versions.data?.[0] && <Badge tone="good">active</Badge>,
+    },
     { title: 'Time', width: 160, cell: (it) => <Time at={it.created_at} /> },
     { title: 'Who', width: 200, cell: (it) => it.who },
     { title: 'Change', cell: (it) => it.what },
@@ -132,7 +132,15 @@ function ItemChange(props: { change: Change; from: number; to: number; onRestore
   const texts = useLoad(() => Promise.all([source(change.before, from), source(change.after, to)]), [from]);
   const title = (
     <>
-      {kind} {change.after && isKind(kind) ? <a href={itemLink(kind, id)}>{id}</a> : id} <Badge>{change.change}</Badge>
+      {kind}{' '}
+      {change.after && isKind(kind) ? (
+        <a class="underlined" href={itemLink(kind, id)}>
+          {id}
+        </a>
+      ) : (
+        id
+      )}{' '}
+      <Badge>{change.change}</Badge>
     </>
   );
   const restore = may('rollbackItems') && from > 0 && (
