@@ -1,6 +1,5 @@
 package io.distric.api;
 
-import java.util.SequencedMap;
 import io.distric.codec.JsonText;
 import io.distric.command.LogLines;
 import io.distric.command.TaggedFields;
@@ -10,6 +9,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.Predicate;
 
 /** Writes the past attempts of an instance, and the logs of attempts, as JSON. */
@@ -42,16 +42,18 @@ final class AttemptJson {
   }
 
   /** Writes the field {@code past_attempts} for some steps, if they have any. */
-  static void past(JsonText out, InstanceRecord instance, AttemptLogs logs, Predicate<String> steps) {
+  static void past(
+      JsonText out, InstanceRecord instance, AttemptLogs logs, Predicate<String> steps) {
     byte[] stored = instance.fields().bytes(TaggedFields.Field.PAST_ATTEMPTS);
     if (stored == null) {
       return;
     }
     List<SequencedMap<String, Value>> attempts =
-        ((Value.Items) Json.trusted(stored)).elements().stream()
-            .map(attempt -> ((Value.Fields) attempt).fields())
-            .filter(attempt -> steps.test(step(attempt)))
-            .toList();
+        ((Value.Items) Json.trusted(stored))
+            .elements().stream()
+                .map(attempt -> ((Value.Fields) attempt).fields())
+                .filter(attempt -> steps.test(step(attempt)))
+                .toList();
     if (attempts.isEmpty()) {
       return;
     }

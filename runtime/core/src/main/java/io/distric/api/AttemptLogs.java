@@ -82,8 +82,8 @@ public final class AttemptLogs {
   }
 
   /**
-   * Returns the logs within {@link #BYTES_MAX}. The oldest lose their lines, and the last log of each
-   * step loses them only after all others.
+   * Returns the logs within {@link #BYTES_MAX}. The oldest lose their lines, and the last log of
+   * each step loses them only after all others.
    *
    * @param isShown whether users can see an attempt that is not the last one of its step; if not,
    *     its log is removed
@@ -130,6 +130,9 @@ public final class AttemptLogs {
   /** Reads the logs that {@link #writeTo} has written. */
   public static AttemptLogs readFrom(WireReader in) {
     return new AttemptLogs(
-        in.list(3, () -> new Entry(in.text(), in.varintIn(0, Integer.MAX_VALUE), LogLines.of(in.bytes()))));
+        in.list(
+            3,
+            () ->
+                new Entry(in.text(), in.varintIn(0, Integer.MAX_VALUE), LogLines.of(in.bytes()))));
   }
 }

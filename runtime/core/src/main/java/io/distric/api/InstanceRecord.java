@@ -1,8 +1,8 @@
 package io.distric.api;
 
-import java.util.Optional;
 import io.distric.command.TaggedFields;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,20 @@ public record InstanceRecord(
 
   /** Returns a copy with other additional fields. */
   public InstanceRecord with(TaggedFields others) {
-    return new InstanceRecord(id, workflow, version, status, messageId, ruleId, input, output, error, createdAt, completedAt, tasks, others);
+    return new InstanceRecord(
+        id,
+        workflow,
+        version,
+        status,
+        messageId,
+        ruleId,
+        input,
+        output,
+        error,
+        createdAt,
+        completedAt,
+        tasks,
+        others);
   }
 
   /** Returns the step that runs this instance, or null if a rule has started it. */

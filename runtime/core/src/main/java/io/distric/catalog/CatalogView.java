@@ -147,7 +147,7 @@ record CatalogView(
             default ->
                 throw new IOException(
                     ("the snapshot of the catalog has the unknown section %d; start the newer"
-                         + " release that wrote it")
+                            + " release that wrote it")
                         .formatted(section));
           };
     }

@@ -38,7 +38,9 @@ final class CommandReader {
         Command command = withoutFields(tag);
         // A later release can write fields for each command.
         TaggedFields fields = fields();
-        yield fields.size() > 0 && command instanceof Command.EndAttempt report ? withFields(report, fields) : command;
+        yield fields.size() > 0 && command instanceof Command.EndAttempt report
+            ? withFields(report, fields)
+            : command;
       }
     };
   }

@@ -101,7 +101,9 @@ final class CommandWriter {
   }
 
   private static TaggedFields logOf(Command.EndAttempt report) {
-    return report.log().isEmpty() ? TaggedFields.NONE : TaggedFields.NONE.withBytes(TaggedFields.Field.LOG, report.log().toByteArray());
+    return report.log().isEmpty()
+        ? TaggedFields.NONE
+        : TaggedFields.NONE.withBytes(TaggedFields.Field.LOG, report.log().toByteArray());
   }
 
   private void writeContent(Command command) {

@@ -24,7 +24,8 @@ record AttemptHistory(List<PastAttempt> past, AttemptLogs logs) {
   }
 
   private boolean isPast(AttemptLogs.Entry log) {
-    return past.stream().anyMatch(it -> it.attempt() == log.attempt() && it.step().equals(log.step()));
+    return past.stream()
+        .anyMatch(it -> it.attempt() == log.attempt() && it.step().equals(log.step()));
   }
 
   /** Returns the estimated memory in bytes. */

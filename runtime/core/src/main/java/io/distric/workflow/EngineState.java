@@ -45,7 +45,7 @@ final class EngineState {
 
   final LateLogs lateLogs = new LateLogs();
 
-final RefusedRecords refused = new RefusedRecords();
+  final RefusedRecords refused = new RefusedRecords();
 
   /** The accepted records of sources. */
   final SourcePositions sources = new SourcePositions(refused);
@@ -91,7 +91,7 @@ final RefusedRecords refused = new RefusedRecords();
           case SOURCES -> sources;
           case REFUSED_RECORDS -> refused;
           case KEPT_SIGNALS -> keptSignals;
-case LATE_LOGS -> lateLogs;
+          case LATE_LOGS -> lateLogs;
           case DEAD_LETTERS -> deadLetters;
         };
     if (part.section() != section) {

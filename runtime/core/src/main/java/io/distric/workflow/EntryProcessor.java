@@ -77,7 +77,9 @@ final class EntryProcessor {
   }
 
   private Outcome process(Command command, int position) {
-    if (command instanceof Command.EndAttempt ended && !ended.log().isEmpty() && state.has(EngineFeature.TASK_LOGS)) {
+    if (command instanceof Command.EndAttempt ended
+        && !ended.log().isEmpty()
+        && state.has(EngineFeature.TASK_LOGS)) {
       var _ = decide(d -> LogProcessor.decide(d, state, ended));
     }
     return switch (command) {

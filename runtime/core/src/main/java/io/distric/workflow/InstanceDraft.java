@@ -167,11 +167,11 @@ final class InstanceDraft implements OpenInstances.Change {
   }
 
   /** Keeps the lines that an attempt has logged. */
-void keep(AttemptLogs.Entry log) {
-attempts = attempts.withLog(log);
-}
+  void keep(AttemptLogs.Entry log) {
+    attempts = attempts.withLog(log);
+  }
 
-/** Cancels a task, and interrupts it if it is running. */
+  /** Cancels a task, and interrupts it if it is running. */
   void cancel(int ordinal) {
     TaskState task = tasks[ordinal];
     if (task != null && task.stage() == TaskState.Stage.RUNNING) {

@@ -62,7 +62,11 @@ final class InstanceRecords {
         header.createdAt,
         completedAt,
         tasks(state, limits),
-        state.attempts.logs().addTo(fields(header)).with(TaggedFields.Field.MESSAGE, messageForRetry(header, status))
+        state
+            .attempts
+            .logs()
+            .addTo(fields(header))
+            .with(TaggedFields.Field.MESSAGE, messageForRetry(header, status))
             .with(TaggedFields.Field.PAST_ATTEMPTS, PastAttempt.toText(state))
             .with(TaggedFields.Field.AWAITED_SIGNALS, AwaitedSignals.toText(state))
             .with(TaggedFields.Field.WAITING_FOR, WaitingFor.start(state)));

@@ -92,7 +92,8 @@ final class InstanceState {
 
   /** Returns the same state with other data about its attempts. */
   InstanceState with(AttemptHistory history) {
-    return new InstanceState(header, phase, compensating, error, failedTask, ended, tasks, signals, history);
+    return new InstanceState(
+        header, phase, compensating, error, failedTask, ended, tasks, signals, history);
   }
 
   private static long bytes(@Nullable TaskState[] tasks) {

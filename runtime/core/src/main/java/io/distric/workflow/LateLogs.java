@@ -15,9 +15,9 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Logs that have arrived after the end of their instance, usually of attempts that were cancelled or
- * timed out. The journal already has the record of the instance, so queries add these logs to it.
- * The apply thread makes all changes.
+ * Logs that have arrived after the end of their instance, usually of attempts that were cancelled
+ * or timed out. The journal already has the record of the instance, so queries add these logs to
+ * it. The apply thread makes all changes.
  */
 final class LateLogs implements StatePart<LateLogs.Late> {
 
@@ -82,8 +82,10 @@ final class LateLogs implements StatePart<LateLogs.Late> {
 
   @Override
   public Copy copy() {
-    List<Late> all = byAge.stream().map(key -> new Late(key, Objects.requireNonNull(logs.get(key)))).toList();
-    return new Copy(all.size(), snapshot -> snapshot.records(all.stream().map(LateLogs::encode).toList()));
+    List<Late> all =
+        byAge.stream().map(key -> new Late(key, Objects.requireNonNull(logs.get(key)))).toList();
+    return new Copy(
+        all.size(), snapshot -> snapshot.records(all.stream().map(LateLogs::encode).toList()));
   }
 
   private static byte[] encode(Late late) {

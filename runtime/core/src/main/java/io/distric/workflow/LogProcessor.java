@@ -30,9 +30,11 @@ final class LogProcessor {
   }
 
   /** Returns an empty value if the instance has never started the attempt. */
-  private static Optional<AttemptLogs.Entry> entry(InstanceState instance, Command.EndAttempt report) {
+  private static Optional<AttemptLogs.Entry> entry(
+      InstanceState instance, Command.EndAttempt report) {
     int ordinal = InstanceIds.ordinalOf(report.task());
-    TaskState task = ordinal < 0 || ordinal >= instance.tasks.length ? null : instance.tasks[ordinal];
+    TaskState task =
+        ordinal < 0 || ordinal >= instance.tasks.length ? null : instance.tasks[ordinal];
     if (task == null || report.attempt() < 1 || report.attempt() > task.attempt()) {
       return Optional.empty();
     }

@@ -132,7 +132,7 @@ final class Resets {
 
   private void reset(PlanNode node, TaskState task, @Nullable NestedRuns kept) {
     if (task.error() != null) {
-      past = past.withPast( node.id(), task, task.completedAt(), task.error());
+      past = past.withPast(node.id(), task, task.completedAt(), task.error());
     }
     tasks[node.ordinal()] =
         task.attempt() == 0 && kept == null

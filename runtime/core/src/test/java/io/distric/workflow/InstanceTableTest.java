@@ -115,7 +115,9 @@ final class InstanceTableTest {
         null,
         -1,
         0,
-        new TaskState[0], List.of(), AttemptHistory.NONE);
+        new TaskState[0],
+        List.of(),
+        AttemptHistory.NONE);
   }
 
   /** Returns the instance with a task whose timer has another time, or which has no timer. */
@@ -129,9 +131,9 @@ final class InstanceTableTest {
         random.nextBoolean() ? InstanceState.Phase.MAIN : InstanceState.Phase.ON_FAILURE;
     return new InstanceState(
         header, phase, false, null, -1, 0, new TaskState[] {task}, List.of(), AttemptHistory.NONE);
-}
+  }
 
-private InstanceHeader header(UUID id, long deadline) {
+  private InstanceHeader header(UUID id, long deadline) {
     return new InstanceHeader(
         id,
         0,

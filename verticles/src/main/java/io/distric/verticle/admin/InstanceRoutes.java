@@ -16,7 +16,6 @@ import io.distric.verticle.http.Routes;
 import io.distric.verticle.service.Changed;
 import io.distric.verticle.service.Instances;
 import io.distric.workflow.InstanceCounts;
-import io.distric.workflow.InstanceIds;
 import io.distric.workflow.InstanceQueries;
 import java.io.IOException;
 import java.util.Optional;
@@ -131,7 +130,7 @@ public final class InstanceRoutes implements Routes {
 
   private JsonText task(UUID id) throws IOException {
     InstanceRecord instance = instances.withTask(id);
-TaskRecord task = instance.task(id).orElseThrow();
+    TaskRecord task = instance.task(id).orElseThrow();
     JsonText out = new JsonText(512);
     InstanceJson.write(out, instance, task, waitingFor(instance.id()).apply(task));
     return out;

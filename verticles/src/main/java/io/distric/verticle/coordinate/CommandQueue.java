@@ -128,7 +128,7 @@ final class CommandQueue {
 
   private static int resultBytes(Command command) {
     int log = command instanceof Command.EndAttempt ended ? ended.log().size() : 0;
-return log + (command instanceof Command.CompleteTask done ? done.result().length : 0);
+    return log + (command instanceof Command.CompleteTask done ? done.result().length : 0);
   }
 
   private Deque<Pending> queue(Work work) {

@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * Limits the memory that results of open workflow instances take. At the limit {@code
  * coordinate.openBytesMax} new messages are refused. Open instances continue up to 1.5 times the
- * limit. Above it, tasks with long results fail, so that their instances end and free memory.
- * Log lines are dropped from half of the limit on, so that they never cause refusals. Immutable.
+ * limit. Above it, tasks with long results fail, so that their instances end and free memory. Log
+ * lines are dropped from half of the limit on, so that they never cause refusals. Immutable.
  */
 final class ResultMemory {
 
@@ -16,7 +16,7 @@ final class ResultMemory {
   private static final int SHORT_BYTES = 1024;
 
   private final long bytesMax;
-private final long logBytesMax;
+  private final long logBytesMax;
 
   /**
    * Creates the limit for results.
@@ -25,8 +25,8 @@ private final long logBytesMax;
    */
   ResultMemory(long openBytesMax) {
     this.bytesMax = openBytesMax + openBytesMax / 2;
-this.logBytesMax = openBytesMax / 2;
-}
+    this.logBytesMax = openBytesMax / 2;
+  }
 
   /**
    * Drops log lines if memory is short, and replaces long results by failures if it is full.
@@ -37,25 +37,34 @@ this.logBytesMax = openBytesMax / 2;
     if (openBytes < logBytesMax) {
       return batch;
     }
-    List<Command> reports = batch.reports().stream().map(ResultMemory::withoutLines).map(report -> openBytes < bytesMax ? report : withoutLongResult(report)).toList();
+    List<Command> reports =
+        batch.reports().stream()
+            .map(ResultMemory::withoutLines)
+            .map(report -> openBytes < bytesMax ? report : withoutLongResult(report))
+            .toList();
     return new ReportBatch(
         batch.partition(), batch.worker(), batch.session(), reports, batch.releaseReason());
   }
 
   private static Command withoutLines(Command report) {
-    return report instanceof Command.EndAttempt ended && !ended.log().isEmpty() ? ended.withLog(ended.log().withoutLines()) : report;
+    return report instanceof Command.EndAttempt ended && !ended.log().isEmpty()
+        ? ended.withLog(ended.log().withoutLines())
+        : report;
   }
 
   private Command withoutLongResult(Command report) {
     return report instanceof Command.CompleteTask(var task, var attempt, var result, var log)
             && result.length > SHORT_BYTES
         ? new Command.FailTask(
-            task,
-            attempt,
-            "result_too_large",
-            "the result has "
-                + result.length
-                + " bytes, and open instances take all memory that coordinate.openBytesMax allows",
-            false).withLog(log) : report;
+                task,
+                attempt,
+                "result_too_large",
+                "the result has "
+                    + result.length
+                    + " bytes, and open instances take all memory that coordinate.openBytesMax"
+                    + " allows",
+                false)
+            .withLog(log)
+        : report;
   }
 }

@@ -1,8 +1,7 @@
 package io.distric.verticle.execute;
 
-import io.distric.task.AttemptLog;
-import java.util.function.Consumer;
 import io.distric.protocol.Assignment;
+import io.distric.task.AttemptLog;
 import io.distric.telemetry.TaskSpan;
 import io.distric.tracing.LogIds;
 import java.time.Duration;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -46,11 +46,11 @@ final class RunningAttempts {
   private final Consumer<Attempt> onAbandoned;
 
   /** Creates an empty set for tasks that log nothing. */
-RunningAttempts() {
-this(attempt -> {});
-}
+  RunningAttempts() {
+    this(attempt -> {});
+  }
 
-/**
+  /**
    * Creates an empty set.
    *
    * @param onAbandoned is called once for an attempt that is cancelled, replaced or overdue
@@ -65,11 +65,11 @@ this(attempt -> {});
     private final long startNanos = System.nanoTime();
     private final TaskSpan span = TaskSpan.open();
     private final AttemptLog log = new AttemptLog();
-private final long deadlineNanos;
+    private final long deadlineNanos;
     private @Nullable Thread thread;
     private boolean stuck;
-private boolean abandoned;
-private boolean reported;
+    private boolean abandoned;
+    private boolean reported;
 
     /**
      * Starts an attempt.
@@ -105,10 +105,10 @@ private boolean reported;
     }
 
     AttemptLog log() {
-return log;
-}
+      return log;
+    }
 
-void runsOn(Thread runner) {
+    void runsOn(Thread runner) {
       thread = runner;
     }
 
@@ -182,17 +182,17 @@ void runsOn(Thread runner) {
   void cancel(UUID task) {
     Attempt attempt = running.get(task);
     if (attempt != null) {
-abandon(attempt);
-}
-}
+      abandon(attempt);
+    }
+  }
 
-private void abandon(Attempt attempt) {
-attempt.interrupt();
-if (!attempt.abandoned) {
-attempt.abandoned = true;
-onAbandoned.accept(attempt);
-}
-}
+  private void abandon(Attempt attempt) {
+    attempt.interrupt();
+    if (!attempt.abandoned) {
+      attempt.abandoned = true;
+      onAbandoned.accept(attempt);
+    }
+  }
 
   /** Interrupts the tasks of a partition that are not in a list. */
   void cancelOthers(int partition, List<Assignment> listed) {
@@ -200,7 +200,7 @@ onAbandoned.accept(attempt);
     for (Attempt attempt : running.values()) {
       if (attempt.assignment.partition() == partition
           && !tasks.contains(attempt.assignment.task())) {
-abandon(attempt);
+        abandon(attempt);
       }
     }
   }
@@ -214,8 +214,8 @@ abandon(attempt);
     for (Attempt attempt : byDeadline) {
       if (attempt.deadlineNanos - nanos > 0) {
         return;
-}
-abandon(attempt);
+      }
+      abandon(attempt);
       if (!attempt.stuck && nanos - attempt.deadlineNanos >= STUCK.toNanos()) {
         warnOfStuck(attempt);
       }

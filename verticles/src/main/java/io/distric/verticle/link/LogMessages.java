@@ -13,7 +13,11 @@ final class LogMessages {
   static Log encode(LogLines log) {
     Log.Builder encoded = Log.newBuilder().setDropped(log.dropped());
     for (LogLines.Line line : log.lines()) {
-      encoded.addLines(LogLine.newBuilder().setTimeMillis(line.time()).setLevel(encode(line.level())).setText(line.text()));
+      encoded.addLines(
+          LogLine.newBuilder()
+              .setTimeMillis(line.time())
+              .setLevel(encode(line.level()))
+              .setText(line.text()));
     }
     return encoded.build();
   }
@@ -29,7 +33,8 @@ final class LogMessages {
 
   /** Decodes a log. If it is above the limits, cuts lines and drops the first ones. */
   static LogLines decode(Log log) {
-    LogLines.Builder lines = new LogLines.Builder().dropped(Integer.toUnsignedLong(log.getDropped()));
+    LogLines.Builder lines =
+        new LogLines.Builder().dropped(Integer.toUnsignedLong(log.getDropped()));
     for (LogLine line : log.getLinesList()) {
       lines.add(line.getTimeMillis(), decode(line.getLevel()), line.getText());
     }

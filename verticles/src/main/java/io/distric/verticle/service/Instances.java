@@ -91,7 +91,9 @@ public final class Instances {
   public InstanceRecord withTask(UUID id) throws IOException {
     return gateway.confirmed(
         () ->
-            queries.find(InstanceIds.instanceOf(id)).filter(instance -> instance.task(id).isPresent())
+            queries
+                .find(InstanceIds.instanceOf(id))
+                .filter(instance -> instance.task(id).isPresent())
                 .orElseThrow(
                     () ->
                         new RefusedException(

@@ -1,13 +1,13 @@
 package io.distric.verticle.coordinate;
 
-import io.distric.task.api.TaskLog;
-import io.distric.command.LogLines;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.distric.command.Command;
+import io.distric.command.LogLines;
 import io.distric.protocol.ReportBatch;
+import io.distric.task.api.TaskLog;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

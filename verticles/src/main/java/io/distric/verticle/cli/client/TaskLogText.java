@@ -19,7 +19,8 @@ record TaskLogText(Terminal terminal) {
       lines(past.log(), past.logDropped());
     }
     // While a task waits for its retry, its last attempt is also a past one.
-    boolean printed = task.pastAttempts().stream().anyMatch(past -> past.number() == task.attempt());
+    boolean printed =
+        task.pastAttempts().stream().anyMatch(past -> past.number() == task.attempt());
     if (!printed && (!task.log().isEmpty() || task.logDropped() > 0)) {
       heading(task.attempt(), task.worker().orElse(""), "");
       lines(task.log(), task.logDropped());
@@ -34,7 +35,12 @@ record TaskLogText(Terminal terminal) {
   /** Indents the further lines of a text, so that they cannot pass for lines of their own. */
   private void lines(List<LogLine> log, long dropped) {
     if (dropped > 0) {
-      terminal.print(INDENT + "(" + dropped + (dropped == 1 ? " earlier line is" : " earlier lines are") + " not kept)");
+      terminal.print(
+          INDENT
+              + "("
+              + dropped
+              + (dropped == 1 ? " earlier line is" : " earlier lines are")
+              + " not kept)");
     }
     for (LogLine line : log) {
       String start = INDENT + line.json().text("time") + " " + "%-5s ".formatted(line.level());

@@ -1,8 +1,8 @@
 package io.distric.client.model;
 
-import java.util.List;
 import io.distric.client.json.JsonMap;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
