@@ -41,7 +41,7 @@ final class NodeProcess {
     }
     List<String> command = new ArrayList<>(program());
     command.addAll(List.of("dev", "--data", folder.resolve("data").toString()));
-    command.addAll(List.of("--http-port", "0", "--grpc-port", "0"));
+    command.addAll(List.of("--http-port", "0", "--grpc-port", "0", "--tcp-port", "0"));
     command.addAll(arguments);
     ProcessBuilder builder =
         new ProcessBuilder(command)
