@@ -29,6 +29,9 @@ final class Trial {
   /** The lease for cases that wait for its end. */
   static final Duration SHORT_LEASE = Duration.ofSeconds(4);
 
+  /** Many processes start at the same time, which takes long on a busy machine. */
+  private static final Duration START_MAX = Duration.ofMinutes(4);
+
   private static final Duration RESULT_POLL = Duration.ofSeconds(2);
 
   private final Suite suite;
@@ -72,11 +75,16 @@ final class Trial {
   }
 
   void awaitConnected() {
-    await(
+    find(
         "the worker has a stream to each coordinator",
+        START_MAX,
         () ->
-            proxy().streams().stream().map(it -> it.relay().coordinator()).distinct().count()
-                == proxy().wires().size());
+            Optional.of(
+                    proxy().streams().stream()
+                        .map(it -> it.relay().coordinator())
+                        .distinct()
+                        .count())
+                .filter(count -> count == proxy().wires().size()));
   }
 
   /** Cuts all connections, and waits until the worker has new streams. */
@@ -146,9 +154,13 @@ final class Trial {
 
   /** Waits until a search finds something. Gives up early if the worker has ended. */
   <T> T find(String event, Supplier<Optional<T>> search) {
+    return find(event, Expect.PATIENCE, search);
+  }
+
+  private <T> T find(String event, Duration limit, Supplier<Optional<T>> search) {
     return Expect.soon(
         event,
-        Expect.PATIENCE,
+        limit,
         () -> {
           ChildProcess process = lane.process();
           boolean ended = process != null && !process.isAlive();
