@@ -33,6 +33,13 @@ after(() => Promise.all([browser?.close(), node?.stop()]));
 const open = (t, path, key = node.key) => openConsole(t, browser, `${node.url}#/${path}`, key);
 const messages = (count, kind) => node.call('POST', 'messages', Array(count).fill({ kind }));
 
+function scrollThrough(page, rows) {
+  return until(`${rows} rows are loaded`, async () => {
+    await page.locator('.table').evaluate((table) => table.scrollTo(0, table.scrollHeight));
+    return (await page.locator(`[aria-rowindex="${rows + 1}"]`).count()) === 1;
+  });
+}
+
 /** Starts a proxy that serves the node under a prefix. `cut` closes its WebSockets. */
 async function startProxy(t) {
   const sockets = [];
@@ -127,8 +134,7 @@ test('reports the real numbers if selected instances end before they are cancell
   await node.apply('rule hold { when kind == "hold"  run held }  workflow held { wait go: signal("go") }');
   const receipts = await messages(210, 'hold');
   const page = await open(t, 'instances?workflow=held');
-  await page.getByRole('group', { name: 'Instances' }).press('End');
-  await see(page, /^210 instances$/);
+  await scrollThrough(page, 210);
 
   await page.getByLabel('Select all loaded rows').check();
   for (const { instances } of receipts.slice(0, 7))
@@ -187,9 +193,6 @@ test('stays usable at more than 1 000 events a second, and scrolls through 10 00
   assert.ok(busy < 5, `at 1 000 events a second, the page would be busy for ${busy} of 20 s`);
 
   await page.reload();
-  await until('all rows are loaded', async () => {
-    await page.locator('.table').evaluate((table) => table.scrollTo(0, table.scrollHeight));
-    return (await page.locator('[aria-rowindex="10001"]').count()) === 1;
-  });
+  await scrollThrough(page, 10_000);
   assert.ok((await page.locator('tr').count()) < 100);
 });

@@ -78,28 +78,32 @@ async function cancel(id: string): Promise<Result> {
 function useInstances() {
   const filters = currentFilters();
   const missing = useRef<string | undefined>(undefined);
+  const continuing = useRef(false);
   const list = usePages(
     async (cursor) => {
+      continuing.current = cursor !== undefined;
       const page = await api('get', '/api/v1/instances', {
         query: { ...filters, cursor, limit: cursor ? PAGE_ROWS : FIRST_PAGE_ROWS },
-      });
+      }).finally(() => (continuing.current = false));
       missing.current = page.missing;
       return { items: page.instances.map(rowOf), next: page.next };
     },
     [JSON.stringify(filters)],
   );
-  return { list, missing: missing.current, filters };
+  // A reload would drop the page that the user has just scrolled to.
+  const refresh = () => continuing.current || list.reload();
+  return { list, refresh, missing: missing.current, filters };
 }
 
 export function InstanceList() {
-  const { list, missing, filters } = useInstances();
+  const { list, refresh, missing, filters } = useInstances();
   const rows = list.data ?? [];
   const selection = useSelection(rows);
   const [cancelled, setCancelled] = useState<readonly string[]>();
   const [pointing, setPointing] = useState(false);
   // Rows do not move while the user points at them, selects them or has scrolled to further pages.
   const live = !pointing && selection.ids.length === 0 && rows.length <= FIRST_PAGE_ROWS;
-  useReloadOnEvents(live ? { type: 'instance.*', workflow_id: filters.workflow } : null, () => live && list.reload());
+  useReloadOnEvents(live ? { type: 'instance.*', workflow_id: filters.workflow } : null, () => live && refresh());
   function endCancel(): void {
     setCancelled(undefined);
     selection.clear();
