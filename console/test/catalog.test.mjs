@@ -169,6 +169,36 @@ test('adds, finds and deletes a row of a live table', async (t) => {
   await see(page, 'No row has this key');
 });
 
+test('keeps the rows of a live table if a key exists already, or does not fit into a URL', async (t) => {
+  await node.call('POST', 'tables/blocked/loads/odd', { rows: [{ card: '.' }, { card: 'old', reason: 'lost' }] });
+  await node.call('POST', 'tables/blocked/loads/odd/finish?rows=2');
+  const rows = await node.call('GET', 'tables/blocked/rows');
+  const page = await open(t, 'tables/blocked');
+
+  await button(page, 'Add row').click();
+  await page.getByLabel('Key: card').fill('old');
+  await button(dialog(page), 'Save').click();
+  await see(page, 'already has a row with this key');
+  await button(dialog(page), 'Close').click();
+  await button(page, 'Delete row .').click();
+  await button(dialog(page), 'Delete').click();
+  await see(page, 'cannot use "." as a key');
+
+  assert.deepEqual(await node.call('GET', 'tables/blocked/rows'), rows);
+});
+
+test('asks for a new login also after Escape', async (t) => {
+  const page = await open(t, 'tables');
+  await page.context().clearCookies();
+  await visit(page, 'versions');
+  await see(page, 'Your login has ended');
+
+  for (let presses = 0; presses < 3; presses++) await page.keyboard.press('Escape');
+  await logIn(page, node.key);
+
+  await link(page, 'Version 1').waitFor();
+});
+
 test('lets nobody edit the items of a watched folder, and a viewer nothing', async (t) => {
   const admin = await open(t, 'rules/fixed');
   const viewer = await open(t, 'rules?text=odd', await node.newKey('reader', 'viewer'));

@@ -293,6 +293,25 @@ test('lets a user answer only their approvals, with a form for the declared payl
   );
 });
 
+test('answers only one approval after a double click', async (t) => {
+  await node.apply('workflow release { wait go: signal("released") with { roles: ["shipping"] } }');
+  const first = await run('release');
+  await until('the first one waits', async () => (await instance(first)).awaited_signals?.length);
+  const second = await run('release');
+  const page = await open(t, 'inbox', await node.newKey('sam', 'client', 'viewer', 'shipping'));
+  await button(page, 'release').nth(1).waitFor();
+
+  await button(page, 'Send the answer').click();
+  await page.locator(`aside a[href$="${second}"]`).waitFor();
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+  await page.getByLabel('Payload').fill('{"read": true}');
+  await button(page, 'Send the answer').click();
+
+  await reaches(second, 'completed');
+  assert.match(await node.text('GET', `instances/${second}`), /"read":true/);
+});
+
 test('retries dead letters at a limited rate, with a result for each', async (t) => {
   await node.apply('workflow many { task once: core.fail { code: "down", until_attempt: 1 } }');
   const ids = await Promise.all(numbers(12).map(() => run('many', {}, 'wait=result')));

@@ -110,7 +110,7 @@ function Findings() {
       <Loaded from={findings}>
         {(answer) =>
           answer.findings.length === 0 ? (
-            <p class="muted">No problems found.</p>
+            <p class="muted">{findings.error ? 'The findings are unknown.' : 'No problems found.'}</p>
           ) : (
             answer.findings.map(({ kind, what, advice }) => (
               <div key={what} class="finding">

@@ -1,6 +1,7 @@
 import { api } from '../shell/api.ts';
 import { useLoad } from '../shell/load.ts';
 import { route } from '../shell/router.ts';
+import { may } from '../shell/session.ts';
 import { Loaded } from '../ui/feedback.tsx';
 import { ItemList } from './list.tsx';
 import './rules.css';
@@ -10,7 +11,7 @@ import { KINDS, isKind } from './kinds.ts';
 /** The paths are `rules`, `rules/ID`, `rules/KIND/ID` and `rules/new/KIND`. */
 export function RulesPage() {
   const [, first, second] = route.value.path;
-  if (first === undefined) return <ItemList />;
+  if (first === undefined || (first === 'new' && isKind(second) && !may('applyCatalog'))) return <ItemList />;
   if (first === 'new' && isKind(second))
     return <ItemPage key={second} kind={second} template={KINDS[second].template} />;
   const [kind, id] = second === undefined ? ['rule', first] : [first, second];

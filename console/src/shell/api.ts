@@ -58,6 +58,12 @@ export async function send(method: Method, path: string, options: RequestOptions
   return answer;
 }
 
+/** Browsers resolve dots in a path, so that the request would go to another route. */
+function segment(text: string): string {
+  if (['', '.', '..'].includes(text)) throw new Error(`The console cannot use "${text}" as a key or a name.`);
+  return encodeURIComponent(text);
+}
+
 /** Calls an operation: `api('get', '/api/v1/rules/{id}', { path: { id } })`. Shows the login if that has expired. */
 export async function api<M extends Method, P extends PathWith<M>>(
   method: M,
@@ -65,7 +71,7 @@ export async function api<M extends Method, P extends PathWith<M>>(
   options?: ParametersOf<paths[P][M]> & RequestOptions,
 ): Promise<Answer<paths[P][M]>> {
   const given = (options ?? {}) as { path?: Record<string, string | number>; query?: Query };
-  const filled = path.replace(/\{(\w+)\}/g, (_, name: string) => encodeURIComponent(given.path?.[name] ?? ''));
+  const filled = path.replace(/\{(\w+)\}/g, (_, name: string) => segment(String(given.path?.[name] ?? '')));
   const request = () => send(method, filled + queryText(given.query ?? {}), options) as Promise<Answer<paths[P][M]>>;
   const token = login.peek()?.token;
   try {

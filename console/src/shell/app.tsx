@@ -45,7 +45,7 @@ function LoadedPage({ page }: { page: PageEntry }) {
 function NoPage({ exists }: { exists: boolean }) {
   return exists ? (
     <Page title="No access">
-      <Empty title="Your roles do not allow this page">Ask an administrator for the role viewer.</Empty>
+      <Empty title="Your roles do not allow this page">Ask an administrator for a role that allows it.</Empty>
     </Page>
   ) : (
     <Page title="Not found">

@@ -155,6 +155,8 @@ function RowDialog({ table, row, onClose, onChanged }: RowDialogProps<Row | unde
   const minutesLeft = row?.expires_at && Math.max(1, Math.ceil((Date.parse(row.expires_at) - Date.now()) / 60_000));
   async function put(value: (name: string) => string): Promise<void> {
     const path = { id: table.name, key: value('key') };
+    if (!row && (await readRows(path.id, path.key)).items.length > 0)
+      throw new Error('The table already has a row with this key. Find that row, and edit it.');
     await api('put', '/api/v1/tables/{id}/rows/{key}', {
       path,
       query: { ttl: value('ttl') },

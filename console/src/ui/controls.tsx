@@ -21,7 +21,8 @@ export function Button({ kind, icon, label, disabled, submit, onClick, children 
       aria-label={label}
       title={label}
       disabled={disabled}
-      onClick={() => onClick?.()}
+      // The second click of a double click could submit the form that has replaced the first one.
+      onClick={(event) => (submit && event.detail > 1 ? event.preventDefault() : onClick?.())}
     >
       {icon && <Icon name={icon} />}
       {children}

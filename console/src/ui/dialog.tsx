@@ -26,8 +26,12 @@ export function Dialog({ title, wide, onClose, children }: DialogProps) {
     event.preventDefault();
     onClose?.();
   }
+  // Browsers close a dialog at the second Escape, even if the page objects.
+  function reopen(): void {
+    if (element.current?.isConnected) element.current.showModal();
+  }
   return (
-    <dialog ref={element} class={wide ? 'wide' : ''} aria-labelledby={id} onCancel={cancel}>
+    <dialog ref={element} class={wide ? 'wide' : ''} aria-labelledby={id} onCancel={cancel} onClose={reopen}>
       <div class="dialog-body stack">
         <h2 id={id}>{title}</h2>
         {children}

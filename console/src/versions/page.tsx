@@ -79,7 +79,7 @@ function VersionPage({ number }: { number: number }) {
     },
     [from],
   );
-  const actions = may('rollbackCatalog') && (
+  const actions = version.data && may('rollbackCatalog') && (
     <Button icon="undo" onClick={() => setRollback({ to: number })}>
       Roll back to this version
     </Button>
