@@ -198,6 +198,9 @@ public enum EngineFeature {
   /** The lines that an attempt has logged are kept with its instance. */
   TASK_LOGS(6),
 
+  /** A task fails if expressions cannot read its result, which they would see as missing. */
+  READABLE_RESULTS(6),
+
   /** Rules can add to scores and reply. The engine stores the reply with the message id. */
   REPLIES(6),
   /** {@code notify.webhook} can have the options {@code sign} and {@code ok}. */

@@ -4,6 +4,8 @@ import io.distric.api.Event;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.TaskError;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.MalformedJson;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +31,27 @@ final class ReportProcessor {
       Attempts.failed(instance, ordinal, new Event.Failure(code, message), code, false, 0);
       return;
     }
+    String fault = whyUnreadable(instance.context, report.result());
+    if (fault != null) {
+      String code = TaskError.EFFECT_UNKNOWN.code();
+      String message = "the task has completed, but workflows cannot read its result: " + fault;
+      Attempts.failed(instance, ordinal, new Event.Failure(code, message), code, false, 0);
+      return;
+    }
     Flow.completed(instance, ordinal, report.result());
+  }
+
+  /** Returns null if expressions can read a result. */
+  private static @Nullable String whyUnreadable(EntryContext context, byte[] result) {
+    if (!context.has(EngineFeature.READABLE_RESULTS) || result.length == 0) {
+      return null;
+    }
+    try {
+      var _ = Json.parse(result, 0, result.length, Json.TRUSTED_DEPTH_MAX);
+      return null;
+    } catch (MalformedJson e) {
+      return e.getMessage();
+    }
   }
 
   static void decide(Decision decision, Command.FailTask report) {

@@ -312,6 +312,20 @@ final class AttemptTest {
   }
 
   @Test
+  void shouldFailATaskWhoseResultExpressionsCannotRead() {
+    // given
+    EngineRig rig = new EngineRig(flow("f", task("a").retry(3, 0, 0)));
+
+    for (String value : List.of("\"\\ud83d\"", "1e999999", "NaN")) {
+      // when
+      Applied applied = rig.complete(only(rig.start("f", "{}")), "{\"a\":" + value + "}");
+
+      // then
+      assertEquals("effect_unknown", finished(applied).error().code(), value);
+    }
+  }
+
+  @Test
   void shouldTakeTheIdempotencyKeyFromTheTaskOrTheRuleOrTheTaskId() {
     // given
     EngineRig rig = new EngineRig(flow("f", task("a").key(path("input.k")), task("b")));

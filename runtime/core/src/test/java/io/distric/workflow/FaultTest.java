@@ -345,8 +345,10 @@ final class FaultTest {
   }
 
   @Test
-  void shouldTreatAnInvalidResultAsMissing() {
+  void shouldTreatAnInvalidResultAsMissingAtLevel5() {
     // given
+    rig.engine = new PartitionEngine(0, rig.language());
+    rig.apply(new Command.RaiseLevel(5));
     Applied started = rig.start("condition", "{}");
 
     // when
