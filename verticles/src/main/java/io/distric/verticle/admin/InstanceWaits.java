@@ -6,25 +6,24 @@ import io.distric.protocol.Addresses;
 import io.distric.protocol.EventBatch;
 import io.distric.verticle.RefusedException;
 import io.vertx.core.eventbus.EventBus;
-import io.vertx.core.eventbus.MessageConsumer;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Tells requests when an instance may have ended. Gets events only while a request waits. Confined
- * to one event loop.
+ * Tells requests when an instance may have ended. Gets events from the first wait on, because
+ * Vert.x logs a warning for each event that is on its way to a removed consumer. Confined to one
+ * event loop.
  */
 final class InstanceWaits {
 
   private final EventBus bus;
   private final int waitsMax;
   private final Map<UUID, Set<Runnable>> waits = new HashMap<>();
-  private @Nullable MessageConsumer<EventBatch> events;
+  private boolean subscribed;
   private int size;
 
   InstanceWaits(EventBus bus, int waitsMax) {
@@ -44,8 +43,9 @@ final class InstanceWaits {
               waitsMax + " requests wait for instances already; try again, or read without 'wait'",
               1));
     }
-    if (events == null) {
-      events = bus.localConsumer(Addresses.EVENTS, message -> onEvents(message.body()));
+    if (!subscribed) {
+      subscribed = true;
+      bus.<EventBatch>localConsumer(Addresses.EVENTS, message -> onEvents(message.body()));
     }
     waits.computeIfAbsent(instance, _ -> new LinkedHashSet<>()).add(action);
     size++;
@@ -61,13 +61,12 @@ final class InstanceWaits {
     if (actions.isEmpty()) {
       waits.remove(instance);
     }
-    if (size == 0 && events != null) {
-      events.unregister();
-      events = null;
-    }
   }
 
   private void onEvents(EventBatch batch) {
+    if (size == 0) {
+      return;
+    }
     if (batch.events().isEmpty()) {
       // An empty batch means that events up to its index were not published.
       List.copyOf(waits.keySet()).forEach(this::wake);
