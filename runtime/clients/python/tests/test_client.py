@@ -81,6 +81,23 @@ def test_should_change_live_tables(node):
     assert [table["rows"] for table in tables.list()] == [0]
 
 
+@pytest.mark.parametrize("card", [5.0, Decimal("1.50"), Decimal("100.00"), 200])
+def test_should_put_a_number_as_the_key_that_rules_look_for(node, card):
+    node.client.tables.put("blocked", card, {"reason": "lost"})
+
+    assert node.client.send({"card": card})["reply"]["reason"] == "lost"
+    node.client.tables.delete("blocked", card)
+
+
+def test_should_refuse_a_missing_key_and_an_empty_id(node):
+    with pytest.raises(distric.InvalidRequestError, match="the key is None"):
+        node.client.tables.put("blocked", None, {})
+    with pytest.raises(distric.InvalidRequestError, match="the id is empty"):
+        node.client.send({}, id="")
+    with pytest.raises(distric.InvalidRequestError, match="the id is empty"):
+        node.client.run("copy", {"value": 1}, id="")
+
+
 def test_should_continue_events_at_a_cursor(node):
     conditions = {"types": ["instance.completed"], "workflow": "copy"}
     with node.client.events(**conditions) as events:

@@ -12,7 +12,7 @@ from urllib.parse import quote
 import pytest
 
 import distric.testing
-from distric import _json
+from distric import _convert, _json
 from distric._worker.function import Function
 from distric._worker.secrets import Mask
 
@@ -66,6 +66,18 @@ def test_should_derive_the_signature_from_type_hints():
         ("anything", "ANY", False),
     ]
     assert not described.accepts_others
+
+
+def test_should_use_the_default_for_null_if_the_type_has_no_none():
+    converted = arguments('{"parts": [], "from": {"city": "Ulm"}, "count": null, "at": null}')
+
+    assert "count" not in converted
+    assert converted["at"] is None
+
+
+def test_should_refuse_a_number_beyond_the_range_of_a_float():
+    with pytest.raises(_convert.MismatchError, match="range of a float"):
+        _convert.converter(float).convert(Decimal("1e400"))
 
 
 def test_should_convert_the_input():

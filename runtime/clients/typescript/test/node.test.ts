@@ -120,6 +120,19 @@ test("rules read the rows of a live table", async () => {
   );
 });
 
+test("the key of a row is the one that rules look for", async () => {
+  await client.tables.put("blocked", new Decimal("2.50"), { reason: "lost" });
+  await client.tables.put("blocked", ["DE", 7], {});
+
+  assert.deepEqual((await client.send({ card: 2.5 })).reply, { reason: "lost" });
+  assert.ok(await client.tables.find("blocked", '["DE",7]'));
+  await assert.rejects(client.tables.put("blocked", undefined as never, {}), /the key is undefined/);
+});
+
+test("a list refuses an unknown filter", () => {
+  assert.throws(() => client.instances.list({ workflow_id: "echo" } as never), /no filter 'workflow_id'/);
+});
+
 test("a workflow reads the details of a TaskError, and a failed instance can be retried", async () => {
   const failing = await client.run("failing");
 

@@ -2,6 +2,7 @@
 
 import base64
 import dataclasses
+import math
 import re
 import types
 import typing
@@ -84,7 +85,12 @@ def fill(fields: dict[str, Field], values: dict[str, Any]) -> dict[str, Any]:
     filled = {}
     for key, field in fields.items():
         if key in values:
-            filled[field.name] = within(f".{key}", field.converter, values[key])
+            try:
+                filled[field.name] = within(f".{key}", field.converter, values[key])
+            except MismatchError:
+                # If the type has no None, null selects the default.
+                if field.required or values[key] is not None:
+                    raise
         elif field.required:
             raise MismatchError("is missing", f".{key}")
     return filled
@@ -131,6 +137,13 @@ def _decimal(value: Any) -> Decimal:
     return Decimal(str(value))
 
 
+def _float(value: Any) -> float:
+    number = float(_decimal(value))
+    if math.isinf(number):
+        raise _mismatch("within the range of a float", value)
+    return number
+
+
 def _integer(value: Any) -> int:
     if type(value) is int:
         return value
@@ -165,7 +178,7 @@ _SIMPLE: dict[Any, Converter] = {
     str: _exactly(str, "a text"),
     bool: _exactly(bool, "true or false"),
     int: Converter("NUMBER", _integer),
-    float: Converter("NUMBER", lambda value: float(_decimal(value))),
+    float: Converter("NUMBER", _float),
     Decimal: Converter("NUMBER", _decimal),
     bytes: _parsed(lambda text: base64.b64decode(text, validate=True), "a text in Base64"),
     datetime: _parsed(_time, "a time such as 2026-01-15T12:00:00Z"),

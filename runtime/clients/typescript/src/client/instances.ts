@@ -1,5 +1,5 @@
 import type { operations } from "../api.js";
-import { InstanceFailedError, WaitTimeoutError } from "../errors.js";
+import { InstanceFailedError, InvalidRequestError, WaitTimeoutError } from "../errors.js";
 import type { Json } from "../json.js";
 import { printable } from "../settings.js";
 import { Listing } from "./listing.js";
@@ -31,6 +31,23 @@ export interface CancelOptions extends CallOptions {
 
 /** The parameters of `GET /api/v1/instances`. `limit` is the size of a page. */
 export type InstanceFilter = Omit<NonNullable<operations["listInstances"]["parameters"]["query"]>, "cursor">;
+
+/** Nodes ignore other names, so a misspelt filter would list all instances. */
+const FILTERS: Record<keyof InstanceFilter, true> = {
+  status: true,
+  workflow: true,
+  limit: true,
+  rule: true,
+  message: true,
+  business_key: true,
+  approvals: true,
+  waiting_for: true,
+  error_code: true,
+  created_from: true,
+  created_before: true,
+  parent: true,
+  position: true,
+};
 
 /** The operations on one workflow instance. Changes return the instance as it is after them. */
 export class InstanceHandle<Output = Json> {
@@ -109,6 +126,10 @@ export class Instances {
   }
 
   list(filter: InstanceFilter = {}, { signal }: CallOptions = {}): Listing<Instance> {
+    const unknown = Object.keys(filter).find((name) => !Object.hasOwn(FILTERS, name));
+    if (unknown !== undefined) {
+      throw new InvalidRequestError(`there is no filter '${unknown}'; use one of: ${Object.keys(FILTERS).join(", ")}`);
+    }
     return new Listing(async (cursor) => {
       const request: Request = { method: "GET", path: "/instances", query: { ...filter, cursor }, signal };
       const { instances, next } = await this.#transport.call<Schemas["InstancePage"]>(request);

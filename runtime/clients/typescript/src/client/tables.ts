@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
-import { ProblemError } from "../errors.js";
+import { InvalidRequestError, ProblemError } from "../errors.js";
+import { Decimal } from "../json.js";
 import { Listing } from "./listing.js";
 import { type CallOptions, json, path, type Request, type Transport } from "./transport.js";
 import type { LiveTable, Row, Schemas } from "./types.js";
@@ -8,7 +9,9 @@ const ROW_NOT_FOUND = "DC-5031";
 /** A load sends its rows in parts of about this length. */
 const PART_CHARS = 300_000;
 
-export type RowKey = string | number | bigint | boolean;
+type KeyPart = string | number | bigint | Decimal;
+/** A list if the table has several key columns. */
+export type RowKey = KeyPart | readonly KeyPart[];
 
 export interface RowOptions extends CallOptions {
   /** Milliseconds after which the row expires. */
@@ -81,5 +84,13 @@ export class Tables {
 }
 
 function rowPath(table: string, key: RowKey): string {
-  return path`/tables/${table}/rows/${String(key)}`;
+  return path`/tables/${table}/rows/${keyText(key)}`;
+}
+
+function keyText(key: unknown): string {
+  if (typeof key === "string") return key;
+  if (Array.isArray(key) || typeof key === "number" || typeof key === "bigint") return json(key, "key");
+  // A rule looks for 1.50 as 1.5, and for 5.0 as 5.
+  if (key instanceof Decimal) return key.text.replace(/\.0*$|(\.\d*[1-9])0+$/, "$1");
+  throw new InvalidRequestError(`the key is ${String(key)}; use a text, a number or a list of them`);
 }

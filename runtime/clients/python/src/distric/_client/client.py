@@ -3,7 +3,6 @@
 import functools
 import math
 import ssl
-import uuid
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
@@ -90,7 +89,7 @@ class Client:
             path("/workflows/{}/run", workflow),
             {"business_key": business_key},
             object_body({} if input is None else input, "input"),
-            {messages.ID_HEADER: id or uuid.uuid4(), "Message-Key": key},
+            {messages.ID_HEADER: messages.id_or_new(id), "Message-Key": key},
             repeatable=True,
         )
         return self.instance(self._transport.call(request)["instances"][0])

@@ -34,13 +34,20 @@ class MessageOptions(TypedDict, total=False):
     explain: bool
 
 
+def id_or_new(given: str | None) -> str:
+    """Returns the id of a message. An empty one would not prevent a second effect."""
+    if given == "":
+        raise InvalidRequestError("the id is empty; leave it out to get a new one")
+    return str(uuid.uuid4()) if given is None else given
+
+
 def request(body: bytes, options: MessageOptions) -> Request:
     """Returns a request with an id, so that it can be repeated."""
     if unknown := options.keys() - MessageOptions.__annotations__.keys():
         known = ", ".join(MessageOptions.__annotations__)
         raise InvalidRequestError(f"unknown option '{min(unknown)}'; the options are: {known}")
     headers = {
-        ID_HEADER: options.get("id") or str(uuid.uuid4()),
+        ID_HEADER: id_or_new(options.get("id")),
         "Message-Type": options.get("type"),
         "Message-Key": options.get("key"),
         "Message-Source": options.get("source"),

@@ -1,17 +1,18 @@
 """Live tables."""
 
 import itertools
+import re
 import uuid
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from decimal import Decimal
 from typing import Any
 
-from .._errors import ProblemError
+from .._errors import InvalidRequestError, ProblemError
 from ..models import LiveTable, Row
 from .request import Request, duration, json_body, object_body, path
 from .transport import Transport
 
-Key = str | int | Decimal
+Key = str | int | Decimal | Sequence[str | int | Decimal]
 
 _ROW_NOT_FOUND = "DC-5031"
 _PART_BYTES = 300_000
@@ -76,6 +77,11 @@ class Tables:
 
 def _row(table: str, key: Key) -> str:
     text = key if isinstance(key, str) else json_body(key, "key").decode()
+    if not isinstance(key, str) and text in ("null", "true", "false"):
+        raise InvalidRequestError(f"the key is {key}; use a text, a number or a list of them")
+    if isinstance(key, (float, Decimal)):
+        # A rule looks for 1.50 as 1.5, and for 5.0 as 5.
+        text = re.sub(r"\.0*$|(\.\d*[1-9])0+$", r"\1", text)
     return path("/tables/{}/rows/{}", table, text)
 
 

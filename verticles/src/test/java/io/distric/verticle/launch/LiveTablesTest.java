@@ -64,6 +64,7 @@ final class LiveTablesTest {
 
       assertEquals("completed", cluster.node(1).result("{\"block\": 978}").getString("status"));
       assertTrue(tables.find("blocked", 978).orElseThrow().expiresAt().isPresent());
+      assertTrue(tables.find("blocked", 978.0).isPresent());
       assertFalse(tables.find("blocked", "c1").isPresent());
 
       cluster.stop(2);

@@ -2,6 +2,7 @@ package io.distric.client;
 
 import io.distric.client.model.LiveTable;
 import io.distric.client.model.Row;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Tables {
 
+  private static final int PLAIN_ZEROS_MAX = 30;
   private static final String ROW = "/tables/{}/rows/{}";
   private static final String ROW_NOT_FOUND = "DC-5031";
 
@@ -88,7 +90,20 @@ public final class Tables {
   }
 
   private static String text(Object key) {
-    return key instanceof String text ? text : Request.jsonText(key);
+    if (key instanceof String text) {
+      return text;
+    }
+    String json = Request.jsonText(key);
+    if (json.equals("null")) {
+      throw new InvalidRequestException("the key of a row is null; use a text or a number", null);
+    }
+    return key instanceof Number ? spell(new BigDecimal(json).stripTrailingZeros()) : json;
+  }
+
+  /** Writes a number as a rule does when it looks for a row. */
+  private static String spell(BigDecimal number) {
+    int zeros = number.scale() < 0 ? -number.scale() : number.scale() - number.precision();
+    return zeros > PLAIN_ZEROS_MAX ? number.toString() : number.toPlainString();
   }
 
   private static @Nullable String text(@Nullable Duration ttl) {
