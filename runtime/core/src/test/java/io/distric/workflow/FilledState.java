@@ -9,6 +9,7 @@ import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.FieldChanges;
+import io.distric.command.LogLines;
 import io.distric.command.MessageSignals;
 import io.distric.command.PlannedTime;
 import io.distric.command.RefusedRecord;
@@ -17,6 +18,7 @@ import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.command.TaskLimit;
 import io.distric.dsl.ast.Options;
+import io.distric.task.api.TaskLog;
 import java.util.List;
 import java.util.UUID;
 
@@ -52,6 +54,11 @@ final class FilledState {
         new Command.MoveInstance(open, next.version(), List.of(next)),
         new Command.MoveInstance(failed, next.version(), List.of(next)));
     var _ = startAndFail();
+    if (EngineFeature.TASK_LOGS.isIn(rig.engine.gauges().level())) {
+      LogLines.Builder lines = new LogLines.Builder();
+      lines.add(rig.now, TaskLog.Level.WARN, "after the end of the instance");
+      rig.apply(new Command.CompleteTask(new UUID(round, 1), 1, bytes("{}"), lines.build()));
+    }
     if (EngineFeature.RULE_SIGNALS.isIn(rig.engine.gauges().level())) {
       var early = new MessageSignals.RuleSignal("rule", "f", "go", "key", bytes("{}"), 1000);
       MessageSignals signals = new MessageSignals(List.of(early), List.of("finance"), 1 << 20);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SnapshotBytesTest {
 
   @ParameterizedTest
-  @CsvSource({"5, 1618233092", "6, 935012277"})
+  @CsvSource({"5, 1618233092", "6, -1210659256"})
   void shouldKeepTheBytesOfAllSections(int level, int hash) {
     // given
     FilledState state = new FilledState(level);
