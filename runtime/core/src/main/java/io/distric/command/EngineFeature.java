@@ -198,7 +198,7 @@ public enum EngineFeature {
   /** The lines that an attempt has logged are kept with its instance. */
   TASK_LOGS(6),
 
-  /** A task fails if expressions cannot read its result, which they would see as missing. */
+  /** A task fails if expressions use its result, but cannot read it and would see it as missing. */
   READABLE_RESULTS(6),
 
   /** Rules can add to scores and reply. The engine stores the reply with the message id. */

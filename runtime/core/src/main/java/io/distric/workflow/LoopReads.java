@@ -45,6 +45,11 @@ final class LoopReads {
     return outer != null && (workflow.names().contains(id) || outer.isRead());
   }
 
+  /** Returns whether an expression reads a step in this loop, directly or through the loop. */
+  boolean isRead(String step) {
+    return workflow.names().contains(step) || isRead();
+  }
+
   /** Returns the parts of the loop's result that are read, directly or through a loop around it. */
   ReadParts result() {
     if (outer == null) {

@@ -266,6 +266,9 @@ final class PlanBuilder {
     @Nullable Supplier<CompiledExpression> key = compile(draft, options.idempotencyKey());
     @Nullable Supplier<CompiledExpression> affinity = affinity(options);
     List<Supplier<CompiledExpression>> needed = reads.stream().map(expressions::add).toList();
+    // The plan must not keep this builder or the draft alive.
+    LoopReads reading = loops;
+    String id = draft.id;
     return () ->
         new PlanNode.RunTask(
             type,
@@ -276,7 +279,8 @@ final class PlanBuilder {
             key == null ? null : key.get(),
             affinity == null ? null : affinity.get(),
             draft.undo,
-            needed.stream().map(Supplier::get).toList());
+            needed.stream().map(Supplier::get).toList(),
+            () -> reading.isRead(id));
   }
 
   /**

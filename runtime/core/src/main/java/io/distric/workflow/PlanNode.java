@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.value.Scope;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +73,7 @@ record PlanNode(
    *     level 4
    * @param undo ordinal of the node that undoes the task, or -1
    * @param needed only for undo tasks: the parts of the original result that the input reads
+   * @param isRead whether an expression of the workflow reads the task
    */
   record RunTask(
       String type,
@@ -82,7 +84,8 @@ record PlanNode(
       @Nullable CompiledExpression idempotencyKey,
       @Nullable CompiledExpression affinity,
       int undo,
-      List<CompiledExpression> needed)
+      List<CompiledExpression> needed,
+      BooleanSupplier isRead)
       implements Work {}
 
   /**

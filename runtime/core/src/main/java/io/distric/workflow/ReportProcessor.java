@@ -31,7 +31,7 @@ final class ReportProcessor {
       Attempts.failed(instance, ordinal, new Event.Failure(code, message), code, false, 0);
       return;
     }
-    String fault = whyUnreadable(instance.context, report.result());
+    String fault = whyUnreadable(instance, ordinal, report.result());
     if (fault != null) {
       String code = TaskError.EFFECT_UNKNOWN.code();
       String message = "the task has completed, but workflows cannot read its result: " + fault;
@@ -41,9 +41,13 @@ final class ReportProcessor {
     Flow.completed(instance, ordinal, report.result());
   }
 
-  /** Returns null if expressions can read a result. */
-  private static @Nullable String whyUnreadable(EntryContext context, byte[] result) {
-    if (!context.has(EngineFeature.READABLE_RESULTS) || result.length == 0) {
+  /** Returns null if expressions can read a result, or if none of them needs it. */
+  private static @Nullable String whyUnreadable(
+      InstanceDraft instance, int ordinal, byte[] result) {
+    boolean needed =
+        instance.plan.node(ordinal).work() instanceof PlanNode.RunTask task
+            && task.isRead().getAsBoolean();
+    if (!needed || result.length == 0 || !instance.context.has(EngineFeature.READABLE_RESULTS)) {
       return null;
     }
     try {

@@ -314,13 +314,18 @@ final class AttemptTest {
   @Test
   void shouldFailATaskWhoseResultExpressionsCannotRead() {
     // given
-    EngineRig rig = new EngineRig(flow("f", task("a").retry(3, 0, 0)));
+    EngineRig rig =
+        new EngineRig(
+            flow("f", task("a").retry(3, 0, 0)).output("a", TaskSketch.path("a.result.a")),
+            flow("unread", task("a")));
 
     for (String value : List.of("\"\\ud83d\"", "1e999999", "NaN")) {
       // when
       Applied applied = rig.complete(only(rig.start("f", "{}")), "{\"a\":" + value + "}");
+      Applied unread = rig.complete(only(rig.start("unread", "{}")), "{\"a\":" + value + "}");
 
       // then
+      assertEquals(Status.COMPLETED, finished(unread).status(), value);
       assertEquals("effect_unknown", finished(applied).error().code(), value);
     }
   }
