@@ -40,7 +40,8 @@ let browser;
 before(async () => {
   folder = await mkdtemp(join(tmpdir(), 'distric-rules-'));
   await writeFile(join(folder, 'fixed.distric'), 'rule fixed { when fixed is present  emit "fixed" }');
-  [node, browser] = await Promise.all([startNode({ flags: ['--catalog', folder] }), startBrowser()]);
+  browser = await startBrowser();
+  node = await startNode({ flags: ['--catalog', folder] });
   await node.apply(CATALOG);
   for (let first = 1; first <= 5000; first += 500) {
     const payment = (_, n) => ({ card: `card-${(first + n) % 100}`, amount: first + n });

@@ -7,7 +7,8 @@ let node;
 let browser;
 
 before(async () => {
-  [node, browser] = await Promise.all([startNode({ demo: true }), startBrowser()]);
+  browser = await startBrowser();
+  node = await startNode({ demo: true });
 });
 
 after(() => Promise.all([browser?.close(), node?.stop()]));
