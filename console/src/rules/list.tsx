@@ -57,11 +57,15 @@ function columnsOf(kind: Kind, statistics: Map<string, Schema<'RuleStatistics'>>
     },
     { title: 'Last match', width: 160, cell: (rule) => <Time at={statistics?.get(rule.id)?.last_match} /> },
   ];
+  const changed: Column<Listed> = { title: 'Changed', width: 160, cell: (item) => <Time at={item.updated_at} /> };
   return [
-    { title: 'Name', cell: (item) => <a href={itemLink(kind, item.id)}>{item.id}</a> },
-    ...(kind === 'rule' ? ofRules : []),
+    {
+      title: 'Name',
+      width: kind === 'rule' ? 240 : undefined,
+      cell: (item) => <a href={itemLink(kind, item.id)}>{item.id}</a>,
+    },
+    ...(kind === 'rule' ? ofRules : [changed]),
     { title: 'Version', width: 72, right: true, cell: (item) => item.version },
-    { title: 'Changed', width: 160, cell: (item) => <Time at={item.updated_at} /> },
     {
       title: 'Comes from',
       width: 140,

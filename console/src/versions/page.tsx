@@ -20,8 +20,8 @@ type Change = Schema<'CatalogDifference'>['changes'][number];
 const CHANGES_AT_ONCE = 10;
 
 export function VersionsPage() {
-  const number = route.value.path[1];
-  return number === undefined ? <VersionList /> : <VersionPage key={number} number={Number(number)} />;
+  const number = Number(route.value.path[1]);
+  return Number.isInteger(number) ? <VersionPage key={number} number={number} /> : <VersionList />;
 }
 
 function VersionList() {

@@ -33,8 +33,8 @@ const COLUMNS: Column<Proposal>[] = [
 ];
 
 export function ProposalsPage() {
-  const id = route.value.path[1];
-  return id === undefined ? <ProposalList /> : <ProposalPage key={id} id={Number(id)} />;
+  const id = Number(route.value.path[1]);
+  return Number.isInteger(id) ? <ProposalPage key={id} id={id} /> : <ProposalList />;
 }
 
 function ProposalList() {
