@@ -33,8 +33,8 @@ final class JsonBinding {
           Integer.class, BigDecimal::intValueExact,
           long.class, BigDecimal::longValueExact,
           Long.class, BigDecimal::longValueExact,
-          double.class, BigDecimal::doubleValue,
-          Double.class, BigDecimal::doubleValue,
+          double.class, JsonBinding::finiteDouble,
+          Double.class, JsonBinding::finiteDouble,
           BigInteger.class, BigDecimal::toBigIntegerExact,
           BigDecimal.class, number -> number);
 
@@ -143,5 +143,13 @@ final class JsonBinding {
     return new IllegalArgumentException(
         "the JSON value %.100s at '%s' does not fit the type %s"
             .formatted(Json.write(value), pointer, type.getTypeName()));
+  }
+
+  private static double finiteDouble(BigDecimal number) {
+    double value = number.doubleValue();
+    if (Double.isInfinite(value)) {
+      throw new ArithmeticException("Overflow");
+    }
+    return value;
   }
 }

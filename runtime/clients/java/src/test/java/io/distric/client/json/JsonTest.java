@@ -133,6 +133,12 @@ final class JsonTest {
   }
 
   @Test
+  void shouldNotConvertAHugeNumberToInfinity() {
+    assertThrows(
+        IllegalArgumentException.class, () -> Json.convert(Json.parse("1e400"), Double.class));
+  }
+
+  @Test
   void shouldRefuseValuesWithoutAFormInJson() {
     for (Object value : List.of(Double.NaN, Float.NEGATIVE_INFINITY, new Object())) {
       assertThrows(IllegalArgumentException.class, () -> Json.write(Map.of("a", value)));
