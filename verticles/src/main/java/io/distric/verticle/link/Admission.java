@@ -80,8 +80,8 @@ final class Admission {
     return client == null
         ? ProblemCode.UNAUTHORIZED.problem(
             "the worker has no valid key; create one with 'distric token create NAME --role"
-                + " worker', and set it as http.key of the worker, or send it in the header"
-                + " authorization: Bearer KEY")
+                + " worker', and set it as DISTRIC_KEY for a library or as http.key for 'distric"
+                + " worker', or send it in the header authorization: Bearer KEY")
         : client.refusal(Role.WORKERS);
   }
 
