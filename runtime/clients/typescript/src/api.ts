@@ -1606,7 +1606,10 @@ export interface components {
         Failure: {
             code: string;
             message: string;
-            /** @description only in the error of a task, if its worker has reported it: for HTTP tasks, the status of the response */
+            /**
+             * @description only in the error of a task, if its worker has reported it: for HTTP tasks, the status of the response
+             * @example 503
+             */
             status?: unknown;
             /** @description only in the error of a task, if its worker has reported it: for HTTP tasks, the body of the response */
             body?: unknown;

@@ -103,7 +103,7 @@ final class DocumentedApi implements ScriptedNode.Answer {
     if (!alternatives.isEmpty()) {
       return sample(batch ? alternatives.getLast() : alternatives.getFirst(), false);
     }
-    if (schema.get("enum") instanceof List<?> values) {
+    if (schema.getOrDefault("enum", schema.get("examples")) instanceof List<?> values) {
       return values.getFirst();
     }
     Object type =
