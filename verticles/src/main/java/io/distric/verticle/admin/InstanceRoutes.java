@@ -64,8 +64,8 @@ public final class InstanceRoutes implements Routes {
   }
 
   private void graph(Call call) {
-    UUID id = PathIds.parse(call.pathParam("id"));
     String withInput = call.request().getParam("input_of");
+    UUID id = PathIds.parse(call.pathParam("id"));
     reads.json(call, () -> GraphJson.of(queries.graph(instances.find(id), withInput)));
   }
 
