@@ -160,6 +160,7 @@ test('adds, finds and deletes a row of a live table', async (t) => {
   await page.getByLabel('Key: card').fill('41/11');
   await page.getByLabel('Other cells').fill('{"case": 9007199254740993}');
   await button(dialog(page), 'Save').click();
+  await dialog(page).waitFor({ state: 'detached' });
   await page.getByRole('searchbox').fill('41/11');
 
   await see(page, '9007199254740993');
