@@ -72,7 +72,7 @@ public final class ScheduledRuns {
     this.partition = partition;
   }
 
-  /** Returns whether a message stands for a planned time. No rule has seen such a message. */
+  /** Returns whether a schedule has sent a message. Rules do not evaluate such messages. */
   public static boolean hasSent(String client, String messageId) {
     return client.equals(CLIENT) && MESSAGE_ID.matcher(messageId).matches();
   }
