@@ -27,6 +27,11 @@ public final class Logging {
   private static final long FLUSH_MILLIS = 1000;
   private static final LogQueue STANDARD_ERROR =
       new LogQueue(new FileOutputStream(FileDescriptor.err), QUEUE_BYTES_MAX);
+
+  /** Does not use Logback. The JDK forgets the level of a logger to which nobody refers. */
+  private static final java.util.logging.Logger GRPC_OF_RATIS =
+      java.util.logging.Logger.getLogger("org.apache.ratis.thirdparty.io.grpc");
+
   private static volatile LogQueue queue = STANDARD_ERROR;
 
   private Logging() {}
@@ -71,6 +76,7 @@ public final class Logging {
         .setLevel(Level.ERROR);
     // Warns when a node that stops has to end a stream to another member by force.
     context.getLogger("org.apache.ratis.grpc.GrpcUtil").setLevel(Level.ERROR);
+    GRPC_OF_RATIS.setLevel(java.util.logging.Level.WARNING);
     context.getLogger("io.netty").setLevel(Level.WARN);
     context.getLogger("io.vertx").setLevel(Level.WARN);
     // The source reports the errors of this client, whose debug output contains passwords.
@@ -100,6 +106,12 @@ public final class Logging {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Ends the process without its shutdown hooks, but after its last lines are written. */
+  public static void flushAndHalt(int exitCode) {
+    flush();
+    Runtime.getRuntime().halt(exitCode);
   }
 
   private static Encoder<ILoggingEvent> json(LoggerContext context) {

@@ -53,8 +53,7 @@ final class OutOfMemory extends TurboFilter {
           "The process ends, because its memory is full ("
               + thrown
               + "). Start it with a larger -Xmx or, for Metaspace, -XX:MaxMetaspaceSize");
-      Logging.flush();
-      Runtime.getRuntime().halt(EXIT_CODE);
+      Logging.flushAndHalt(EXIT_CODE);
     }
     return FilterReply.NEUTRAL;
   }

@@ -7,6 +7,7 @@ import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.RunningMember;
 import io.distric.verticle.cli.session.RunningNode;
 import io.distric.verticle.cli.session.Session;
+import io.distric.verticle.process.Logging;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -55,7 +56,7 @@ public final class Nodes {
                     stop.run();
                   }
                   // After a signal, the exit code of the JVM would otherwise be 143 or 130.
-                  Runtime.getRuntime().halt(ExitCode.OK);
+                  Logging.flushAndHalt(ExitCode.OK);
                 });
     Runtime.getRuntime().addShutdownHook(hook);
     return () -> remove(hook);

@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.node;
 
 import io.distric.verticle.cli.session.ExitCode;
+import io.distric.verticle.process.Logging;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -68,6 +69,6 @@ final class StopSignal {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    Runtime.getRuntime().halt(ExitCode.BROKEN);
+    Logging.flushAndHalt(ExitCode.BROKEN);
   }
 }
