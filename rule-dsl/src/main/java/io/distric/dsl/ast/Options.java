@@ -68,10 +68,12 @@ public record Options(
 
   /** Returns the value of one of the {@link #more other options}. */
   public Optional<Expr> find(String option) {
-    return more.stream()
-        .filter(entry -> entry.key().equals(option))
-        .findFirst()
-        .map(Expr.Entry::value);
+    for (Expr.Entry entry : more) {
+      if (entry.key().equals(option)) {
+        return Optional.of(entry.value());
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns whether one of the {@link #more other options} is {@code true}. */

@@ -102,9 +102,13 @@ final class ClientUse {
 
   /** Changes the number of running attempts and the used time, and so the place in all lanes. */
   void add(int attempts, long usedMillis) {
-    queues.keySet().forEach(lane -> lane.clients.remove(this));
+    for (Lane lane : queues.keySet()) {
+      lane.clients.remove(this);
+    }
     running += attempts;
     millis += usedMillis;
-    queues.keySet().forEach(lane -> lane.clients.add(this));
+    for (Lane lane : queues.keySet()) {
+      lane.clients.add(this);
+    }
   }
 }

@@ -77,11 +77,7 @@ final class InstanceState {
     this.tasks = tasks;
     this.signals = signals;
     this.attempts = attempts;
-    this.bytes =
-        header.bytes()
-            + bytes(tasks)
-            + signals.stream().mapToLong(Signal::bytes).sum()
-            + attempts.bytes();
+    this.bytes = header.bytes() + bytes(tasks) + bytes(signals) + attempts.bytes();
   }
 
   /** Returns the same state with other constant properties. */
@@ -102,6 +98,10 @@ final class InstanceState {
       bytes += task == null ? 0 : task.bytes();
     }
     return bytes;
+  }
+
+  private static long bytes(List<Signal> signals) {
+    return signals.isEmpty() ? 0 : signals.stream().mapToLong(Signal::bytes).sum();
   }
 
   Status status() {

@@ -33,7 +33,10 @@ final class ReadyQueue {
       Collections.unmodifiableSequencedMap(new LinkedHashMap<>());
 
   static final Comparator<Waiting> OLDEST_FIRST =
-      Comparator.comparingLong(Waiting::instance).thenComparingLong(Waiting::place);
+      (one, other) ->
+          one.instance == other.instance
+              ? Long.compare(one.place, other.place)
+              : Long.compare(one.instance, other.instance);
 
   private final InstanceTable instances;
   private final TaskLimits limits;

@@ -82,7 +82,7 @@ enum MediaTypes {
    * @return null for unsupported formats
    */
   static @Nullable MediaTypes of(@Nullable String contentType, byte[] bytes, int length) {
-    if (contentType == null) {
+    if (contentType == null || contentType.equals(PLAIN)) {
       return JSON;
     }
     String[] parts = contentType.toLowerCase(Locale.ROOT).split(";", -1);

@@ -57,13 +57,16 @@ record WaitOption(long timeoutMillis, boolean explain) {
   /** Refuses misspelt parameters. Other unknown parameters only cause a warning. */
   private static void checkNames(Set<String> names) throws Refused {
     for (String name : names) {
+      if (PARAMETERS.contains(name)) {
+        continue;
+      }
       if (Suggestion.nearest(name, Set.of("dry_run")).isPresent()) {
         throw new Refused(
             ProblemCode.BAD_PARAMETER.at(
                 "messages have no dry run; 'distric eval' shows what rules do with them", name));
       }
       Optional<String> meant = Suggestion.nearest(name, PARAMETERS);
-      if (!PARAMETERS.contains(name) && meant.isPresent()) {
+      if (meant.isPresent()) {
         throw new Refused(
             ProblemCode.BAD_PARAMETER.at(
                 "there is no parameter '%s'; did you mean %s?".formatted(name, meant.get()), name));
