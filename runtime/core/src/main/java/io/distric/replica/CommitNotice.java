@@ -1,9 +1,9 @@
 package io.distric.replica;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 final class CommitNotice {
 
   /** After a commit, the leader waits this long for another entry. */
-  private static final Executor LATER =
-      CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS);
+  private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final Supplier<RaftServer.@Nullable Division> division;
   private final ReplicatedMachine machine;
   private final Runnable sendEmptyEntry;
   private final AtomicBoolean waiting = new AtomicBoolean();
+  private final AtomicLong dueAt = new AtomicLong(System.nanoTime());
 
   CommitNotice(
       Supplier<RaftServer.@Nullable Division> division,
@@ -36,14 +36,31 @@ final class CommitNotice {
 
   /** Called after each entry with content. An empty entry therefore does not cause another one. */
   private void applied() {
+    expectEntry(0);
+    sendAfter(WAIT_NANOS);
+  }
+
+  /** Delays the notice, because the leader collects commands for this time. Any thread. */
+  void expectEntry(long nanos) {
+    long due = System.nanoTime() + nanos + WAIT_NANOS;
+    dueAt.updateAndGet(before -> due - before > 0 ? due : before);
+  }
+
+  private void sendAfter(long nanos) {
     if (waiting.compareAndSet(false, true)) {
-      LATER.execute(this::send);
+      CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS).execute(this::send);
     }
   }
 
   private void send() {
     waiting.set(false);
-    sendNow();
+    // Under load, each entry informs the followers about those before it.
+    long left = dueAt.get() - System.nanoTime();
+    if (left > 0) {
+      sendAfter(left);
+    } else {
+      sendNow();
+    }
   }
 
   /** Informs the followers, unless a later entry is on its way to them. */

@@ -6,6 +6,8 @@ import io.distric.replica.ReplicaGroup.NotLeadingException;
 import io.distric.replica.ReplicaGroup.OutcomeUnknownException;
 import io.distric.replica.ReplicaGroup.Status;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +40,7 @@ import org.slf4j.LoggerFactory;
 final class RatisGroup {
 
   private static final Logger LOG = LoggerFactory.getLogger(RatisGroup.class);
+  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   /** An entry without effect. */
   private static final byte[] EMPTY = {};
@@ -117,6 +120,10 @@ final class RatisGroup {
 
   CompletableFuture<Object> submit(byte[] entry) {
     return propose(entry, call -> write(client, call, entry));
+  }
+
+  void expectEntry(long nanos) {
+    notice.expectEntry(nanos);
   }
 
   private void writeEmpty() {
@@ -367,7 +374,9 @@ final class RatisGroup {
       StateCopy copy = machine.copy();
       SnapshotInfo latest = machine.getLatestSnapshot();
       if (copy.index() >= 0 && (latest == null || copy.index() != latest.getIndex())) {
+        long cpuBefore = THREADS.getCurrentThreadCpuTime();
         policy.written(machine.getStateMachineStorage().write(copy));
+        policy.cost(THREADS.getCurrentThreadCpuTime() - cpuBefore);
         purgeWanted = true;
         purge();
       }

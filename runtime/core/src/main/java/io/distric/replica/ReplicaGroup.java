@@ -40,6 +40,14 @@ public interface ReplicaGroup {
     return false;
   }
 
+  /**
+   * Announces that the leader collects commands for its next entry. This entry tells the followers
+   * that the last one is committed, so that the log need not send an empty one.
+   *
+   * @param nanos maximum time for which the leader collects commands
+   */
+  default void expectEntry(long nanos) {}
+
   /** Writes a snapshot. Completes with its log index. */
   CompletableFuture<Long> takeSnapshot();
 

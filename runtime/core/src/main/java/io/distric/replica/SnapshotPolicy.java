@@ -28,6 +28,12 @@ final class SnapshotPolicy {
   /** For a large state, that CPU time is this multiple of the time that its last snapshot took. */
   private static final int WORK_FACTOR = 4;
 
+  /** A snapshot that costs little is already due after this CPU time for entries. */
+  private static final long CHEAP_WORK_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** A snapshot costs little if the time since the last one is this multiple of its CPU time. */
+  private static final int CHEAP_FACTOR = 50;
+
   /** Before a log closes, a snapshot is due after {@code logBytes} divided by this number. */
   private static final int DIVISOR_BEFORE_CLOSE = 16;
 
@@ -41,6 +47,7 @@ final class SnapshotPolicy {
   private final AtomicLong work = new AtomicLong();
 
   private volatile long workMax = WORK_NANOS_MIN;
+  private volatile long cheapAfterNanos;
   private volatile long last = System.nanoTime();
 
   /** Size of the log entries after which the next snapshot is due. */
@@ -78,7 +85,8 @@ final class SnapshotPolicy {
     if (failed && since < Math.min(intervalNanos, RETRY_NANOS)) {
       return false;
     }
-    return applied >= logBytes || (applied > 0 && (since > intervalNanos || work.get() >= workMax));
+    boolean worked = work.get() >= (since >= cheapAfterNanos ? CHEAP_WORK_NANOS : workMax);
+    return applied >= logBytes || (applied > 0 && (since > intervalNanos || worked));
   }
 
   /**
@@ -101,6 +109,11 @@ final class SnapshotPolicy {
     workMax = Math.max(WORK_NANOS_MIN, WORK_FACTOR * (System.nanoTime() - last));
     logBytes =
         Math.clamp(LOG_FACTOR * snapshotBytes, Math.min(logBytesMax, LOG_BYTES_MIN), logBytesMax);
+  }
+
+  /** Notes the CPU time that writing the last snapshot took. */
+  void cost(long nanos) {
+    cheapAfterNanos = CHEAP_FACTOR * nanos;
   }
 
   /** The snapshot was not written. Its entries count for the next one, after a short wait. */

@@ -177,6 +177,14 @@ public final class SupervisedGroup implements ReplicaGroup {
   }
 
   @Override
+  public void expectEntry(long nanos) {
+    RatisGroup group = group();
+    if (group != null) {
+      group.expectEntry(nanos);
+    }
+  }
+
+  @Override
   public boolean expectsLeader() {
     Status status = status();
     long others = status.members().stream().filter(peers::isConnected).count();

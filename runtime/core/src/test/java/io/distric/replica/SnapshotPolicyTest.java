@@ -67,6 +67,7 @@ class SnapshotPolicyTest {
   @Test
   void shouldWriteASnapshotWhenFewEntriesTookLongToApply() {
     // given
+    policy.cost(TimeUnit.MINUTES.toNanos(1));
     policy.applied(10);
 
     // when
@@ -81,6 +82,22 @@ class SnapshotPolicyTest {
     assertFalse(early);
     assertTrue(afterFiveSeconds);
     assertFalse(policy.due());
+  }
+
+  @Test
+  void shouldWriteACheapSnapshotAfterLessWork() {
+    // given
+    policy.cost(0);
+    policy.applied(10);
+
+    // when
+    policy.worked(TimeUnit.MILLISECONDS.toNanos(900));
+    boolean early = policy.due();
+    policy.worked(TimeUnit.MILLISECONDS.toNanos(100));
+
+    // then
+    assertFalse(early);
+    assertTrue(policy.due());
   }
 
   @Test

@@ -31,9 +31,6 @@ final class PartitionLeader {
   /** Runs due timers. Its entry also assigns ready tasks to workers. */
   private static final Command ADVANCE = new Command.Advance();
 
-  /** While an entry is in flight, the next one waits until it has this many commands. */
-  private static final int ENTRY_COMMANDS_MIN = 64;
-
   /** Time-outs are checked several times a second. A longer gap is a pause of the process. */
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -43,6 +40,7 @@ final class PartitionLeader {
   /** An idle leader writes an entry at this interval, so that old ids and history expire. */
   private static final long IDLE_MILLIS_MAX = TimeUnit.HOURS.toMillis(1);
 
+  private final Vertx vertx;
   private final Context context;
   private final NodeConfig config;
   private final ReplicaGroup log;
@@ -51,6 +49,7 @@ final class PartitionLeader {
   private final CommandQueue queue;
   private final EntryBuilder builder;
   private final InflightEntries inflight;
+  private final EntryPace pace;
   private final Workers workers;
   private final OwnTaskTypes ownTypes;
   private final EngineClock clock;
@@ -67,6 +66,7 @@ final class PartitionLeader {
   private EngineGauges state;
 
   private boolean submitScheduled;
+  private long waitTimer = -1;
   private long timeoutsCheckedAt = System.nanoTime();
   private long settingsCheckedAt = System.nanoTime();
 
@@ -85,6 +85,7 @@ final class PartitionLeader {
       Outbox outbox,
       CoordinateMeters meters,
       IntSupplier engineLevel) {
+    this.vertx = vertx;
     this.context = context;
     this.config = config;
     this.log = log;
@@ -94,6 +95,7 @@ final class PartitionLeader {
     this.queue = queue;
     this.builder = builder;
     this.inflight = new InflightEntries(context, log, problems, this::onEntryFailed);
+    this.pace = new EntryPace(config.coordinate().entriesInflightMax());
     this.workers = workers;
     this.ownTypes = ownTypes;
     this.clock = clock;
@@ -189,6 +191,7 @@ final class PartitionLeader {
     term = newTerm;
     state = newState;
     builder.forgetEntries();
+    endWait();
     if (!leads) {
       timer.cancel();
       queue.takeAll().forEach(slice -> replies.refuse(slice, problems.notLeading()));
@@ -253,6 +256,7 @@ final class PartitionLeader {
 
   private void onProposedApplied(ProposedEntry entry, Applied applied) {
     meters.applied(entry);
+    awaitCommands(entry);
     workers.release(entry.reservations());
     builder.definitionsApplied(entry.definitions());
     if (entry.reservations().isEmpty() || Arrays.stream(applied.slotsUsed()).sum() > 0) {
@@ -306,6 +310,7 @@ final class PartitionLeader {
 
   private void updateSettings() {
     settingsCheckedAt = System.nanoTime();
+    pace.setReplicated(log.status().members().size() > 1);
     EngineSettings.changes(config, state, engineLevel.getAsInt()).forEach(this::addOwn);
     ownTypes.changes(state.level()).forEach(this::addOwn);
   }
@@ -331,15 +336,30 @@ final class PartitionLeader {
     }
   }
 
-  /**
-   * Each entry costs an fsync, whatever its size. So a few commands wait while another entry is in
-   * flight, and share the next entry with commands that arrive in the meantime.
-   */
+  /** Lets the commands that follow an entry share the next one, see {@link EntryPace}. */
+  private void awaitCommands(ProposedEntry entry) {
+    endWait();
+    long nanos =
+        pace.beginWait(entry.commands(), System.nanoTime() - entry.startNanos(), queue.size());
+    if (nanos > 0) {
+      log.expectEntry(nanos);
+      waitTimer =
+          vertx.setTimer(
+              Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos)),
+              fired -> {
+                endWait();
+                submitQueued();
+              });
+    }
+  }
+
+  private void endWait() {
+    vertx.cancelTimer(waitTimer);
+    pace.endWait();
+  }
+
   private boolean canSubmit() {
-    int entries = inflight.size();
-    return entries == 0
-        || (entries < config.coordinate().entriesInflightMax()
-            && queue.size() >= ENTRY_COMMANDS_MIN);
+    return pace.allows(inflight.size(), queue.size());
   }
 
   private void submitQueued() {
@@ -350,6 +370,7 @@ final class PartitionLeader {
     while (leads && !queue.isEmpty() && canSubmit()) {
       ProposedEntry entry = builder.next(state, memoryIsFull(), inflight.size() == 0);
       if (entry != null) {
+        endWait();
         meters.proposed(entry);
         inflight.submit(entry);
       } else if (builder.stoppedByOutdatedMessage()) {
