@@ -16,12 +16,14 @@ import io.distric.verticle.data.Partitions;
 import io.distric.verticle.link.LocalCoordinator;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.ReplicaReport;
+import io.distric.verticle.link.Startup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class ClusterMember implements LocalCoordinator {
+
+  /** Under load, the JVM has compiled most code of a coordinator after this time. */
+  private static final long WARM_UP_NANOS = Duration.ofMinutes(1).toNanos();
 
   private final NodeConfig config;
   private final DataFolder folder;
@@ -57,6 +62,10 @@ public final class ClusterMember implements LocalCoordinator {
   private final Set<String> allowed = ConcurrentHashMap.newKeySet();
 
   private final List<Supplier<Map<String, String>>> pausing = new CopyOnWriteArrayList<>();
+
+  /** When this node caught up after its start, by {@link System#nanoTime}. */
+  private volatile OptionalLong startedAt = OptionalLong.empty();
+
   private volatile boolean draining;
   private volatile boolean joinsFacts;
   private volatile boolean stopping;
@@ -91,6 +100,21 @@ public final class ClusterMember implements LocalCoordinator {
   /** Sets a function that returns the status of the other coordinators. */
   public void follow(Supplier<List<PeerStatus>> coordinators) {
     others = coordinators;
+  }
+
+  /** Tells the other coordinators that this node has caught up, so that it can get leaderships. */
+  public void announceStarted() {
+    startedAt = OptionalLong.of(System.nanoTime());
+  }
+
+  Startup startup() {
+    OptionalLong since = startedAt;
+    if (since.isEmpty()) {
+      return Startup.LOADING;
+    }
+    return System.nanoTime() - since.getAsLong() < WARM_UP_NANOS
+        ? Startup.WARMING_UP
+        : Startup.DONE;
   }
 
   /** Tells the other coordinators that this node stops, so that it gets no leaderships. */
@@ -131,7 +155,8 @@ public final class ClusterMember implements LocalCoordinator {
         pausedWorkers(),
         open == null ? Map.of() : lastEntries(open),
         resources.sample(),
-        replicaReport());
+        replicaReport(),
+        startup());
   }
 
   /** The settings and replicas of this coordinator. */

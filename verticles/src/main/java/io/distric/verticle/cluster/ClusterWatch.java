@@ -64,7 +64,7 @@ public final class ClusterWatch implements AutoCloseable {
     this.clocks = self.clocks();
     this.changes = new MemberChanges(cluster, folder.identity().clusterId(), self, thread);
     this.leaderships = new Leaderships(cluster, self);
-    this.stoppedLeaders = new StoppedLeaders(cluster);
+    this.stoppedLeaders = new StoppedLeaders(cluster, self);
     this.comparison = new ReplicaComparison(cluster, self.settings(), others, self::replicaReport);
     this.removedMember = new RemovedMember(folder, cluster);
   }

@@ -90,6 +90,7 @@ public final class HandOver {
         .filter(peer -> Leaderships.canLead(peer) && group.upToDate().contains(peer.node()))
         .min(
             Comparator.comparingInt((PeerStatus peer) -> workersMissing(group, peer))
+                .thenComparing(PeerStatus::startup)
                 .thenComparingInt(peer -> received.getOrDefault(peer.node(), 0)))
         .ifPresent(peer -> transfer(group, peer.node()));
   }

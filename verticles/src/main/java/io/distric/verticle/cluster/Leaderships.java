@@ -4,12 +4,14 @@ import io.distric.placement.WorkerLists;
 import io.distric.replica.SupervisedGroup;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.link.PeerStatus;
+import io.distric.verticle.link.Startup;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +47,7 @@ final class Leaderships {
   void check() {
     List<String> present =
         cluster.replicas().groups().stream().map(group -> group.status().leader()).toList();
-    if (!present.equals(leaders) || !cluster.connected().containsAll(members())) {
+    if (!present.equals(leaders) || !allMembersRun()) {
       leaders = present;
       steadySince = System.nanoTime();
     }
@@ -55,7 +57,7 @@ final class Leaderships {
     WorkerLists workers = cluster.link().workers();
     Predicate<String> hasWorkers = other -> workers.leftBehind(cluster.node(), other).isEmpty();
     if (self.avoidsLeading()) {
-      List<String> successors = shares().successors();
+      List<String> successors = fastestFirst();
       if (!transferOne(successors, hasWorkers)) {
         transferOne(successors, other -> true);
       }
@@ -97,11 +99,30 @@ final class Leaderships {
     return members;
   }
 
+  private boolean allMembersRun() {
+    Set<String> members = members();
+    return cluster.connected().containsAll(members)
+        && cluster.link().peers().stream()
+            .noneMatch(peer -> peer.startup() == Startup.LOADING && members.contains(peer.node()));
+  }
+
+  /** The members that can lead instead of this node. Those that have just started come last. */
+  private List<String> fastestFirst() {
+    return Stream.of(Startup.values())
+        .flatMap(startup -> shares(peer -> peer.startup() == startup).successors().stream())
+        .toList();
+  }
+
+  /** The shares of the members that have caught up since their start. */
   private LeaderShares shares() {
+    return shares(peer -> peer.startup() != Startup.LOADING);
+  }
+
+  private LeaderShares shares(Predicate<PeerStatus> wanted) {
     Set<String> members = members();
     List<String> others =
         cluster.link().peers().stream()
-            .filter(peer -> members.contains(peer.node()) && canLead(peer))
+            .filter(peer -> members.contains(peer.node()) && canLead(peer) && wanted.test(peer))
             .map(PeerStatus::node)
             .toList();
     return new LeaderShares(cluster.node(), others, leaders);

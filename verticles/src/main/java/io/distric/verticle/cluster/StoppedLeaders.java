@@ -2,27 +2,26 @@ package io.distric.verticle.cluster;
 
 import io.distric.replica.SupervisedGroup;
 import io.distric.verticle.link.LinkVerticle;
-import io.distric.verticle.link.PeerStatus;
 import java.util.HashMap;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces a leader whose process has stopped, without waiting for the election time-out. Of the
- * remaining members, the one with the longest log starts the election, because all others vote for
- * it. Confined to one thread.
+ * Replaces a leader whose process has stopped, without waiting for the election time-out. The best
+ * {@link Candidate} of the remaining members starts the election. Confined to one thread.
  */
 final class StoppedLeaders {
 
   private static final Logger LOG = LoggerFactory.getLogger(StoppedLeaders.class);
 
   private final ClusterView cluster;
-
+  private final ClusterMember self;
   private final Map<String, Succession> successions = new HashMap<>();
 
-  StoppedLeaders(ClusterView cluster) {
+  StoppedLeaders(ClusterView cluster, ClusterMember self) {
     this.cluster = cluster;
+    this.self = self;
   }
 
   /** Starts an election if one is needed. Call it several times a second. */
@@ -34,7 +33,7 @@ final class StoppedLeaders {
       String name = group.name();
       Succession succession = successions.computeIfAbsent(name, _ -> new Succession());
       if (succession.isDue(group.status().leader(), others.stopped(), sentAt, now)
-          && hasLongestLog(group, others)) {
+          && isBestCandidate(group, others)) {
         succession.electionStarts(now);
         if (group.replaceLeader(succession.stoppedLeader())) {
           LOG.info(
@@ -46,15 +45,10 @@ final class StoppedLeaders {
     }
   }
 
-  /** Of several members with equally long logs, the one with the lowest id counts. */
-  private boolean hasLongestLog(SupervisedGroup group, LinkVerticle.Coordinators others) {
-    long own = group.lastEntry();
-    for (PeerStatus peer : others.peers()) {
-      long last = peer.lastEntries().getOrDefault(group.name(), 0L);
-      if (last > own || (last == own && peer.node().compareTo(cluster.node()) < 0)) {
-        return false;
-      }
-    }
-    return true;
+  private boolean isBestCandidate(SupervisedGroup group, LinkVerticle.Coordinators others) {
+    Candidate own = new Candidate(cluster.node(), group.lastEntry(), self.startup());
+    return others.peers().stream()
+        .map(peer -> Candidate.of(peer, group.name()))
+        .noneMatch(other -> other.precedes(own));
   }
 }

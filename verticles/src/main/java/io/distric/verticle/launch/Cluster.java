@@ -190,6 +190,11 @@ final class Cluster {
     return new ClusterCommands(view(replicas), member);
   }
 
+  /** Tells the other coordinators that this node has caught up, so that it can get leaderships. */
+  void announceStarted() {
+    member.announceStarted();
+  }
+
   /** Lets other coordinators lead, before this node stops. Takes at most half of the drain time. */
   void handOver(Replicas replicas) throws InterruptedException {
     new HandOver(view(replicas), member).run(config.http().drainTimeout().dividedBy(2));

@@ -259,6 +259,7 @@ public final class Node implements RunningNode {
     servers.startLeaderWork(table, nodeNews, status);
     Readiness readiness = new Readiness(health, disk, replicas.groups(), folder);
     readiness.awaitReachable(FAULT_TIMEOUT, folderRead);
+    cluster.announceStarted();
     servers.startSources(this::giveUp);
     writeNodeFile(startedAt, replicas, cluster.port(), gossip);
     awaitReady(readiness, onWaiting);

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  */
 final class Readiness {
 
-  private static final long POLL_MILLIS = 5;
+  private static final long POLL_MILLIS = 20;
 
   private final Health health;
   private final DiskWatch disk;

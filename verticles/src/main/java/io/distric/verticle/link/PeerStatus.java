@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastEntries index of the last entry of each of its replicated logs
  * @param resources its CPU and memory; null if it does not report them
  * @param replicas its settings and replicas
+ * @param startup how far it has come since its start
  */
 public record PeerStatus(
     String node,
@@ -44,7 +45,8 @@ public record PeerStatus(
     Map<String, String> pausedWorkers,
     Map<String, Long> lastEntries,
     @Nullable NodeResources resources,
-    ReplicaReport replicas) {
+    ReplicaReport replicas,
+    Startup startup) {
 
   public PeerStatus {
     joining = List.copyOf(joining);
@@ -53,7 +55,7 @@ public record PeerStatus(
     lastEntries = Map.copyOf(lastEntries);
   }
 
-  /** Creates the status of a coordinator that reports no resources and no replicas. */
+  /** Creates the status of a started coordinator that reports no resources and no replicas. */
   public PeerStatus(
       String node,
       String cluster,
@@ -81,7 +83,8 @@ public record PeerStatus(
         pausedWorkers,
         lastEntries,
         null,
-        ReplicaReport.NONE);
+        ReplicaReport.NONE,
+        Startup.DONE);
   }
 
   /** Whether this coordinator leads a log of which a node is not a member. */
@@ -112,6 +115,8 @@ public record PeerStatus(
         .putAllPausedWorkers(pausedWorkers)
         .putAllLastEntries(lastEntries)
         .setReplicas(replicas.encode())
+        .setLoading(startup == Startup.LOADING)
+        .setWarmingUp(startup == Startup.WARMING_UP)
         .build();
   }
 
@@ -131,6 +136,14 @@ public record PeerStatus(
         status.getPausedWorkersMap(),
         status.getLastEntriesMap(),
         status.hasResources() ? WorkerMessages.decode(status.getResources()) : null,
-        ReplicaReport.decode(status.getReplicas()));
+        ReplicaReport.decode(status.getReplicas()),
+        startup(status));
+  }
+
+  private static Startup startup(io.distric.grpc.v1.Status status) {
+    if (status.getLoading()) {
+      return Startup.LOADING;
+    }
+    return status.getWarmingUp() ? Startup.WARMING_UP : Startup.DONE;
   }
 }

@@ -1,5 +1,6 @@
 package io.distric.verticle.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,7 @@ import io.distric.config.NodeConfig;
 import io.distric.protocol.MemberChange;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.link.PeerStatus;
+import io.distric.verticle.link.Startup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,6 +37,22 @@ final class ClusterMemberTest {
       // then
       assertTrue(member.avoidsLeading());
       assertTrue(member.status().draining());
+    }
+  }
+
+  @Test
+  void shouldReportThatItLoadsUntilItHasCaughtUp() throws IOException {
+    try (DataFolder folder = DataFolder.open(dir.toString())) {
+      // given
+      ClusterMember member =
+          new ClusterMember(NodeConfig.defaults(), folder, () -> false, 1, () -> {});
+      assertEquals(Startup.LOADING, member.status().startup());
+
+      // when
+      member.announceStarted();
+
+      // then
+      assertEquals(Startup.WARMING_UP, member.status().startup());
     }
   }
 

@@ -33,10 +33,11 @@ final class ReportedResourcesTest {
             Map.of(),
             Map.of(),
             resources,
-            ReplicaReport.NONE);
+            ReplicaReport.NONE,
+            Startup.WARMING_UP);
 
     // when, then
-    assertEquals(resources, PeerStatus.decode(status.encode()).resources());
+    assertEquals(status, PeerStatus.decode(status.encode()));
   }
 
   @Test
