@@ -12,7 +12,7 @@ final class NodeCache {
 
   private NodeCache() {}
 
-  /** Creates the cache for a jar, by some seconds of typical work. */
+  /** Creates the cache for a jar, by a minute of typical work. */
   static void create(String jar, Path file) throws IOException, InterruptedException {
     Process training =
         new ProcessBuilder(
@@ -21,6 +21,7 @@ final class NodeCache {
                 "--sun-misc-unsafe-memory-access=allow",
                 "-XX:+UseCompactObjectHeaders",
                 "-Xmx512m",
+                "-XX:CompileThresholdScaling=2",
                 "-XX:AOTCacheOutput=" + file,
                 "-jar",
                 jar,

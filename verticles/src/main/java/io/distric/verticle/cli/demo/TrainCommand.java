@@ -27,10 +27,11 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 
 /**
- * {@code distric train}: compiles rules and processes messages for some seconds. With {@code
- * -XX:AOTCacheOutput}, the JVM then writes a cache that makes later starts faster.
+ * {@code distric train}: compiles rules, and processes messages on one node and in a cluster. With
+ * {@code -XX:AOTCacheOutput}, the JVM then writes a cache of its classes and of the methods to
+ * compile. With this cache, nodes start sooner and reach their full speed sooner.
  */
-@Command(description = "Runs typical work of a node for some seconds.", hidden = true)
+@Command(description = "Runs typical work of a node and a cluster.", hidden = true)
 public final class TrainCommand implements CliCommand {
 
   private static final String CATALOG =
@@ -44,7 +45,10 @@ public final class TrainCommand implements CliCommand {
       rules:
       """;
   private static final int RULES = 40;
-  private static final int LARGE_CATALOG_RULES = 2000;
+
+  /** With more rules, each start would spend seconds on optimizing the code that reads them. */
+  private static final int CATALOG_RULES = 400;
+
   private static final int FIELDS_MANY = 90;
   private static final int FIELDS_FEW = 12;
   private static final int MESSAGES = 1000;
@@ -52,6 +56,8 @@ public final class TrainCommand implements CliCommand {
   private static final int CONNECTIONS = 16;
   private static final int BATCH = 100;
   private static final int EDITS = 50;
+  private static final int TLS_SECONDS = 6;
+  private static final int CLUSTER_SECONDS = 20;
 
   @Override
   public int run(Session session) throws Exception {
@@ -68,6 +74,7 @@ public final class TrainCommand implements CliCommand {
       } finally {
         node.stop();
       }
+      trainCluster(session, folder);
       return ExitCode.OK;
     } finally {
       removeHook.run();
@@ -79,9 +86,9 @@ public final class TrainCommand implements CliCommand {
   private static void compileLargeCatalogs(Terminal terminal, Path folder) throws IOException {
     Map<String, String> files =
         Map.of(
-            "wide.yaml", TrainingRules.yaml(LARGE_CATALOG_RULES, FIELDS_MANY),
-            "narrow.yaml", TrainingRules.yaml(LARGE_CATALOG_RULES, FIELDS_FEW),
-            "trained.distric", TrainingRules.language(LARGE_CATALOG_RULES));
+            "wide.yaml", TrainingRules.yaml(CATALOG_RULES, FIELDS_MANY),
+            "narrow.yaml", TrainingRules.yaml(CATALOG_RULES, FIELDS_FEW),
+            "trained.distric", TrainingRules.language(CATALOG_RULES));
     for (Map.Entry<String, String> file : files.entrySet()) {
       Path written = folder.resolve(file.getKey());
       Files.writeString(written, file.getValue());
@@ -90,12 +97,29 @@ public final class TrainCommand implements CliCommand {
   }
 
   private static void train(RunningNode node) throws CliException, InterruptedException {
+    List<RunningNode> one = List.of(node);
     List<String> mixed = messages(MATCHING_EVERY);
-    load(node, LoadRequests.of(PaymentsExample.messages(), 1), true, 1);
-    load(node, LoadRequests.of(mixed, 1), false, 3);
-    load(node, LoadRequests.of(mixed, BATCH), false, 1);
-    load(node, LoadRequests.of(messages(1), 1), true, 2);
+    load(one, LoadRequests.of(PaymentsExample.messages(), 1), true, 1);
+    load(one, LoadRequests.of(mixed, 1), false, 3);
+    load(one, LoadRequests.of(mixed, BATCH), false, 1);
+    load(one, LoadRequests.of(messages(1), 1), true, 2);
     changeRule(node);
+  }
+
+  /** The second start reads the snapshots and logs of the first one. */
+  private static void trainCluster(Session session, Path folder) throws Exception {
+    TrainingCluster cluster =
+        new TrainingCluster(session, folder.resolve("cluster"), folder.resolve("catalog"));
+    LoadRequests matching = LoadRequests.of(messages(1), 1);
+    try {
+      load(cluster.start(TrainingCertificate.write(folder)), matching, true, TLS_SECONDS);
+      cluster.stop();
+      List<RunningNode> nodes = cluster.start(Map.of());
+      load(nodes, LoadRequests.of(messages(MATCHING_EVERY), BATCH), false, 2);
+      load(nodes, matching, true, CLUSTER_SECONDS);
+    } finally {
+      cluster.stop();
+    }
   }
 
   private static void changeRule(RunningNode node) {
@@ -106,16 +130,17 @@ public final class TrainCommand implements CliCommand {
     }
   }
 
-  private static void load(RunningNode node, LoadRequests requests, boolean wait, int seconds)
+  private static void load(
+      List<RunningNode> nodes, LoadRequests requests, boolean wait, int seconds)
       throws CliException, InterruptedException {
-    URI url = URI.create(node.url());
+    List<URI> urls = nodes.stream().map(node -> URI.create(node.url())).toList();
     // One thread, one request at a time on each connection, and no limit for the rate.
     LoadPlan plan =
         new LoadPlan(
-            List.of(url),
-            requests.encode(url, node.key().orElse(null), wait),
+            urls,
+            requests.encode(urls.getFirst(), nodes.getFirst().key().orElse(null), wait),
             requests.batch(),
-            CONNECTIONS,
+            CONNECTIONS * nodes.size(),
             1,
             1,
             0,

@@ -17,7 +17,9 @@ final class TrainingRules {
    * @param fields number of different fields in their conditions
    */
   static String yaml(int rules, int fields) {
-    StringBuilder yaml = new StringBuilder("rules:\n");
+    StringBuilder yaml =
+        new StringBuilder(
+            "workflows: [{id: training, tasks: [{id: a, task: core.noop}]}]\nrules:\n");
     for (int i = 0; i < rules; i++) {
       yaml.append("  - id: trained-").append(i).append("\n    priority: ").append(i % 1000);
       yaml.append("\n    when: {all: [").append(condition(i, fields)).append(", ");
@@ -64,7 +66,7 @@ final class TrainingRules {
 
   /** Generates rules in the rule language. */
   static String language(int rules) {
-    StringBuilder text = new StringBuilder();
+    StringBuilder text = new StringBuilder("workflow training { task a: core.noop }\n");
     for (int i = 0; i < rules; i++) {
       int low = i * 31 % 2000;
       text.append("rule \"written-%d\" {\n  priority %d\n".formatted(i, i % 1000));

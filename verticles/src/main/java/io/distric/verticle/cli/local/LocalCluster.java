@@ -85,6 +85,13 @@ public final class LocalCluster {
                         .formatted(folder, name, nodes.stream().map(LocalNode::name).toList())));
   }
 
+  /** Writes the configuration files of the nodes, unless the cluster exists. */
+  public void create(Plan plan) throws IOException, CliException {
+    if (nodes().isEmpty()) {
+      ClusterFiles.write(folder, plan);
+    }
+  }
+
   /**
    * Starts all nodes that do not run, and waits until all are ready.
    *
@@ -93,9 +100,7 @@ public final class LocalCluster {
    */
   public void start(Plan plan, Map<String, String> settings)
       throws IOException, InterruptedException, CliException {
-    if (nodes().isEmpty()) {
-      ClusterFiles.write(folder, plan);
-    }
+    create(plan);
     for (LocalNode node : nodes()) {
       if (node.process().isEmpty()) {
         node.start(settings);

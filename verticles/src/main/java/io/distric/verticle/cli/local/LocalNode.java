@@ -68,7 +68,8 @@ public final class LocalNode {
     return data.resolveSibling(name + ".log");
   }
 
-  Path config() {
+  /** Its configuration file. */
+  public Path config() {
     return data.resolveSibling(name + ".yaml");
   }
 
