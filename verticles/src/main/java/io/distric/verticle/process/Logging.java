@@ -108,12 +108,6 @@ public final class Logging {
     }
   }
 
-  /** Ends the process without its shutdown hooks, but after its last lines are written. */
-  public static void flushAndHalt(int exitCode) {
-    flush();
-    Runtime.getRuntime().halt(exitCode);
-  }
-
   private static Encoder<ILoggingEvent> json(LoggerContext context) {
     JsonEncoder encoder = new JsonEncoder();
     encoder.setContext(context);

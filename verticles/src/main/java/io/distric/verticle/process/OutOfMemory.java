@@ -53,7 +53,8 @@ final class OutOfMemory extends TurboFilter {
           "The process ends, because its memory is full ("
               + thrown
               + "). Start it with a larger -Xmx or, for Metaspace, -XX:MaxMetaspaceSize");
-      Logging.flushAndHalt(EXIT_CODE);
+      Logging.flush();
+      Runtime.getRuntime().halt(EXIT_CODE);
     }
     return FilterReply.NEUTRAL;
   }

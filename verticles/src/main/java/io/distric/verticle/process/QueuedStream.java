@@ -11,6 +11,7 @@ import java.io.OutputStream;
 final class QueuedStream extends OutputStream {
 
   private static final int LINE_BYTES_MAX = 16 << 10;
+  private static final long CLOSE_MILLIS_MAX = 3000;
 
   private final LogQueue queue;
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -32,6 +33,16 @@ final class QueuedStream extends OutputStream {
   public void write(byte[] bytes, int from, int length) {
     for (int i = from; i < from + length; i++) {
       write(bytes[i]);
+    }
+  }
+
+  /** Waits some seconds until the lines are written, so that the process can halt. */
+  @Override
+  public void close() {
+    try {
+      queue.flush(CLOSE_MILLIS_MAX);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 }

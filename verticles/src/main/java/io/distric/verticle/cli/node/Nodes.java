@@ -7,7 +7,6 @@ import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.RunningMember;
 import io.distric.verticle.cli.session.RunningNode;
 import io.distric.verticle.cli.session.Session;
-import io.distric.verticle.process.Logging;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -56,7 +55,7 @@ public final class Nodes {
                     stop.run();
                   }
                   // After a signal, the exit code of the JVM would otherwise be 143 or 130.
-                  Logging.flushAndHalt(ExitCode.OK);
+                  Runtime.getRuntime().halt(ExitCode.OK);
                 });
     Runtime.getRuntime().addShutdownHook(hook);
     return () -> remove(hook);

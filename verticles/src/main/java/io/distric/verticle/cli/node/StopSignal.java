@@ -1,7 +1,6 @@
 package io.distric.verticle.cli.node;
 
 import io.distric.verticle.cli.session.ExitCode;
-import io.distric.verticle.process.Logging;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +47,7 @@ final class StopSignal {
     try {
       stop.get(START_SECONDS_MAX, TimeUnit.SECONDS).run();
     } catch (TimeoutException | ExecutionException e) {
-      System.err.println("The process ends before its start is complete.");
+      printLastLine("The process ends before its start is complete.");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -63,12 +62,22 @@ final class StopSignal {
         cause
             + ". The process ends as after a crash, and a task fails with worker_lost when it has"
             + " lost three workers. Correct the plugin, or set execute.isolatedJars to true.";
+    printLastLine(message);
+    Runtime.getRuntime().halt(ExitCode.BROKEN);
+  }
+
+  /** Waits until a line is written. Standard error of a node only adds it to a queue. */
+  private static void printLastLine(String line) {
+    Runnable print =
+        () -> {
+          System.err.println(line);
+          System.err.close();
+        };
     try {
       // Standard error blocks if nobody reads it.
-      Thread.ofPlatform().start(() -> System.err.println(message)).join(PRINT_MAX);
+      Thread.ofPlatform().start(print).join(PRINT_MAX);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    Logging.flushAndHalt(ExitCode.BROKEN);
   }
 }
