@@ -49,7 +49,7 @@ final class EntryPace {
 
   /**
    * Begins to wait for the commands that follow an entry: workers report the tasks that it has
-   * assigned, and clients send their next messages. The wait is no longer than the entry took.
+   * assigned, and clients send their next messages. It lasts at most as long as the entry took.
    *
    * @param commands number of commands in the entry that was applied
    * @param nanos time from its submission until now
