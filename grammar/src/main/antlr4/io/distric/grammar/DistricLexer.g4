@@ -125,6 +125,7 @@ MINUS: '-';
 STAR: '*';
 SLASH: '/';
 REMAINDER: '%';
+POWER: '**';
 LEFT_PARENTHESIS: '(';
 RIGHT_PARENTHESIS: ')';
 LEFT_BRACKET: '[';

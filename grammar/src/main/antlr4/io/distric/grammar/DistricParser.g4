@@ -164,7 +164,7 @@ comparator
 coalescing: sum (COALESCE sum)*;
 sum: product ((PLUS | MINUS) product)*;
 product: signed ((STAR | SLASH | REMAINDER) signed)*;
-signed: MINUS signed | postfix;
+signed: MINUS signed | postfix (POWER signed)?;
 postfix: primary suffix*;
 
 suffix

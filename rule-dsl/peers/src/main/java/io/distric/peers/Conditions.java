@@ -51,7 +51,7 @@ final class Conditions {
       case ENDS_WITH -> test(binary, Kind.ENDS_WITH, negated);
       case CONTAINS -> test(binary, Kind.CONTAINS, negated);
       case MATCHES -> test(binary, Kind.MATCHES, negated);
-      case ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE ->
+      case ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, POWER, COALESCE ->
           throw unsupported(binary.operator());
     };
   }

@@ -236,7 +236,9 @@ public sealed interface Expr {
     /** {@code a ?? b}: {@code b} if {@code a} is missing or null, otherwise {@code a}. */
     COALESCE("??"),
     /** Remainder of a division, with the sign of the left operand. */
-    REMAINDER("%");
+    REMAINDER("%"),
+    /** Power with 34 digits, rounded half to even. */
+    POWER("**");
 
     private final String word;
 
@@ -254,7 +256,7 @@ public sealed interface Expr {
       return switch (this) {
         case EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL -> true;
         case IN, NOT_IN, CONTAINS, STARTS_WITH, ENDS_WITH, MATCHES -> true;
-        case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE -> false;
+        case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, POWER, COALESCE -> false;
       };
     }
 
@@ -267,7 +269,7 @@ public sealed interface Expr {
         case GREATER -> LESS;
         case GREATER_OR_EQUAL -> LESS_OR_EQUAL;
         case IN, NOT_IN, CONTAINS, STARTS_WITH, ENDS_WITH, MATCHES -> null;
-        case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE -> null;
+        case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, POWER, COALESCE -> null;
       };
     }
   }

@@ -14,7 +14,7 @@ final class ArithmeticKinds {
 
   /** The type of the result; empty if the operator cannot combine the two types. */
   static Optional<Kind> result(BinaryOperator operator, Kind left, Kind right) {
-    if (operator == BinaryOperator.REMAINDER) {
+    if (operator == BinaryOperator.REMAINDER || operator == BinaryOperator.POWER) {
       boolean numbers = left.isOneOf(Kind.ANY, Kind.NUMBER) && right.isOneOf(Kind.ANY, Kind.NUMBER);
       return numbers ? Optional.of(Kind.NUMBER) : Optional.empty();
     }
@@ -48,7 +48,7 @@ final class ArithmeticKinds {
   static boolean isArithmetic(Expr expr) {
     return expr instanceof Expr.Binary binary
         && switch (binary.operator()) {
-          case ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER -> true;
+          case ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, POWER -> true;
           default -> false;
         };
   }

@@ -35,7 +35,7 @@ record ComparisonChecker(Scope scope, ItemDiagnostics diagnostics) {
         checkTexts(binary, left, right);
         checkPattern(binary.right());
       }
-      case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE ->
+      case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, POWER, COALESCE ->
           throw new IllegalArgumentException(
               "internal error: not a comparison: " + binary.operator());
     }

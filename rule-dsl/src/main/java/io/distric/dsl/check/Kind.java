@@ -69,7 +69,7 @@ enum Kind {
       case NOW, TODAY, TIMESTAMP -> TIME;
       case DURATION -> DURATION;
       case LOWER, UPPER, TRIM, TEXT -> TEXT;
-      case ROUND, FLOOR, CEIL, ABS, LENGTH, NUMBER -> NUMBER;
+      case ROUND, FLOOR, CEIL, ABS, SQRT, LENGTH, NUMBER -> NUMBER;
       case MIN, MAX, SUM, AVG, JSON -> ANY;
     };
   }
@@ -87,7 +87,7 @@ enum Kind {
       case ANY, ALL, COUNT, FILTER, MAP, ROW_KEY -> ANY;
       case LOWER, UPPER, TRIM -> TEXT;
       case FROM_ENDPOINT, FROM_ROLE, FROM_WORKFLOW -> ANY;
-      case ROUND, FLOOR, CEIL, ABS -> NUMBER;
+      case ROUND, FLOOR, CEIL, ABS, SQRT -> NUMBER;
       case NOW, IS_VALID, TODAY, TIMESTAMP, DURATION, TEXT, LENGTH, NUMBER, MIN, MAX, SUM -> ANY;
     };
   }

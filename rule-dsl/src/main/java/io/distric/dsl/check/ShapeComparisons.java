@@ -49,7 +49,7 @@ record ShapeComparisons(ShapeWarnings warnings) {
         require(right, "text", Kind.TEXT);
         part(test, left, right);
       }
-      case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE ->
+      case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, POWER, COALESCE ->
           throw new IllegalArgumentException("internal error: not a test: " + test.operator());
     }
   }

@@ -97,6 +97,7 @@ record ShapeOperations(ShapeWarnings warnings) {
       case MULTIPLY -> Arithmetic::multiply;
       case DIVIDE -> Arithmetic::divide;
       case REMAINDER -> Arithmetic::remainder;
+      case POWER -> Arithmetic::power;
       case AND,
           OR,
           COALESCE,

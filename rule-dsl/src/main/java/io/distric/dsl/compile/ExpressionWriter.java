@@ -197,6 +197,7 @@ final class ExpressionWriter {
       case DIVIDE -> binary(ClassDescriptors.ARITHMETIC, "divide", binary.left(), binary.right());
       case REMAINDER ->
           binary(ClassDescriptors.ARITHMETIC, "remainder", binary.left(), binary.right());
+      case POWER -> binary(ClassDescriptors.ARITHMETIC, "power", binary.left(), binary.right());
       case COALESCE -> coalesce(binary.left(), binary.right());
       case AND, OR, EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL ->
           truth(binary);

@@ -32,7 +32,17 @@ final class Operators {
       case STARTS_WITH -> "startsWith";
       case ENDS_WITH -> "endsWith";
       case MATCHES -> "matches";
-      case NOT_EQUAL, NOT_IN, AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE ->
+      case NOT_EQUAL,
+          NOT_IN,
+          AND,
+          OR,
+          ADD,
+          SUBTRACT,
+          MULTIPLY,
+          DIVIDE,
+          REMAINDER,
+          POWER,
+          COALESCE ->
           throw new IllegalArgumentException(
               "internal error: " + operator + " is not a comparison");
     };

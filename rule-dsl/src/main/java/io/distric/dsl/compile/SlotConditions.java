@@ -70,7 +70,7 @@ record SlotConditions(ExpressionWriter code, Environment environment, int slot) 
         yield call("matches", ClassDescriptors.PATTERN);
       }
       case NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL, IN, NOT_IN -> false;
-      case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE -> false;
+      case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, POWER, COALESCE -> false;
     };
   }
 
@@ -92,7 +92,7 @@ record SlotConditions(ExpressionWriter code, Environment environment, int slot) 
         yield call(Operators.method(operator), ConstantDescs.CD_long, INT);
       }
       case NOT_EQUAL, IN, NOT_IN, CONTAINS, STARTS_WITH, ENDS_WITH, MATCHES -> false;
-      case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE -> false;
+      case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, POWER, COALESCE -> false;
     };
   }
 

@@ -50,6 +50,10 @@ public final class FunctionDocs {
               "The number, rounded up to a whole number."),
           doc(Builtin.ABS, "abs(x: decimal): decimal", "The absolute value."),
           doc(
+              Builtin.SQRT,
+              "sqrt(x: decimal): decimal",
+              "The square root with 34 digits; missing for a negative number."),
+          doc(
               Builtin.MIN,
               "min(a, b, …)",
               "The smallest argument, the smallest element of a list, or `min(list, item =>"

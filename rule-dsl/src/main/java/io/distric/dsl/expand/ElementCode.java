@@ -174,6 +174,7 @@ final class ElementCode {
       case SUBTRACT -> applied(both, values -> Arithmetic.subtract(values[0], values[1]));
       case MULTIPLY -> applied(both, values -> Arithmetic.multiply(values[0], values[1]));
       case DIVIDE -> applied(both, values -> Arithmetic.divide(values[0], values[1]));
+      case POWER -> applied(both, values -> Arithmetic.power(values[0], values[1]));
       case REMAINDER -> applied(both, values -> Arithmetic.remainder(values[0], values[1]));
       case COALESCE -> {
         Part first = part(binary.left());

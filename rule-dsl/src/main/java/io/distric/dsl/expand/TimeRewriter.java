@@ -147,7 +147,7 @@ public final class TimeRewriter {
     Expr same = with(binary, List.of(left.expr(), right.expr()));
     TimeType calculated = left.type() == TIME || right.type() == TIME ? TIME : NONE;
     return switch (binary.operator()) {
-      case AND, OR, STARTS_WITH, ENDS_WITH, MATCHES, REMAINDER -> new Typed(same, NONE);
+      case AND, OR, STARTS_WITH, ENDS_WITH, MATCHES, REMAINDER, POWER -> new Typed(same, NONE);
       case COALESCE -> new Typed(same, left.type().or(right.type()));
       case ADD ->
           left.isTimeText() || right.isTimeText()

@@ -70,7 +70,8 @@ record Evaluator(RuleVariables names) {
                 test(ElementTest.valueOf(operator.name()), left, right);
             case IN, CONTAINS, STARTS_WITH, ENDS_WITH, MATCHES ->
                 test(ElementTest.valueOf(operator.name()), left, right);
-            case ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE -> Truth.of(value(expr));
+            case ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, POWER, COALESCE ->
+                Truth.of(value(expr));
           };
       case Expr.Between(var operand, var low, var high, var negated, _) -> {
         int truth = ElementTest.anyBetween(many(operand), value(low), value(high));
@@ -111,6 +112,7 @@ record Evaluator(RuleVariables names) {
       case SUBTRACT -> Arithmetic.subtract(value(binary.left()), value(binary.right()));
       case MULTIPLY -> Arithmetic.multiply(value(binary.left()), value(binary.right()));
       case DIVIDE -> Arithmetic.divide(value(binary.left()), value(binary.right()));
+      case POWER -> Arithmetic.power(value(binary.left()), value(binary.right()));
       case REMAINDER -> Arithmetic.remainder(value(binary.left()), value(binary.right()));
       case COALESCE -> {
         Value first = value(binary.left());

@@ -270,7 +270,7 @@ final class ReasonText {
       case STARTS_WITH -> "to start with";
       case ENDS_WITH -> "to end with";
       case MATCHES -> "to match";
-      case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE -> "";
+      case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, POWER, COALESCE -> "";
     };
   }
 }

@@ -161,7 +161,7 @@ final class AtomReader {
               ? Optional.of(new Test.AtMost(number, operator == BinaryOperator.LESS_OR_EQUAL))
               : Optional.empty();
       case CONTAINS, STARTS_WITH, ENDS_WITH, MATCHES, AND, OR -> Optional.empty();
-      case ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE -> Optional.empty();
+      case ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, POWER, COALESCE -> Optional.empty();
     };
   }
 
@@ -214,7 +214,7 @@ final class AtomReader {
       case IN -> BinaryOperator.NOT_IN;
       case NOT_IN -> BinaryOperator.IN;
       case CONTAINS, STARTS_WITH, ENDS_WITH, MATCHES -> operator;
-      case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE -> operator;
+      case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, POWER, COALESCE -> operator;
     };
   }
 

@@ -106,7 +106,18 @@ record FieldTests(FieldResolver fields) {
           constant instanceof Value.Text(var text)
               ? TextPattern.compile(text).map(Test.Found::new).orElse(null)
               : null;
-      case NOT_EQUAL, NOT_IN, AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE -> null;
+      case NOT_EQUAL,
+          NOT_IN,
+          AND,
+          OR,
+          ADD,
+          SUBTRACT,
+          MULTIPLY,
+          DIVIDE,
+          REMAINDER,
+          POWER,
+          COALESCE ->
+          null;
     };
   }
 

@@ -138,6 +138,9 @@ public final class ExpressionPrinter {
   /** Prints operators of the same precedence in a loop, like {@link #unary}. */
   private static String binary(Expr.Binary binary) {
     Precedence level = Precedence.of(binary.operator());
+    if (level == Precedence.POWER) {
+      return above(binary.left(), level) + " ** " + at(binary.right(), Precedence.SIGNED);
+    }
     boolean comparison = level == Precedence.COMPARISON;
     List<Expr.Binary> row = new ArrayList<>(List.of(binary));
     while (!comparison

@@ -15,6 +15,7 @@ enum Precedence {
   SUM,
   PRODUCT,
   SIGNED,
+  POWER,
   POSTFIX;
 
   static Precedence of(Expr expr) {
@@ -62,6 +63,7 @@ enum Precedence {
       case COALESCE -> COALESCING;
       case ADD, SUBTRACT -> SUM;
       case MULTIPLY, DIVIDE, REMAINDER -> PRODUCT;
+      case POWER -> POWER;
     };
   }
 

@@ -29,7 +29,7 @@ public final class Arithmetic {
   /** Maximum distance between the decimal point and the last digit of a number. */
   public static final int SCALE_MAX = 400;
 
-  private static final MathContext DIVISION = new MathContext(34, RoundingMode.HALF_EVEN);
+  static final MathContext DIVISION = new MathContext(34, RoundingMode.HALF_EVEN);
   private static final BigDecimal NANOS = BigDecimal.valueOf(1_000_000_000);
 
   private Arithmetic() {}
@@ -105,6 +105,11 @@ public final class Arithmetic {
     BigInteger rest =
         a.setScale(scale).unscaledValue().remainder(b.setScale(scale).unscaledValue());
     return number(new BigDecimal(rest, scale));
+  }
+
+  /** Raises a number to a power, with 34 digits. Missing if the result is no real number. */
+  public static Value power(Value left, Value right) {
+    return left instanceof Num(var a) && right instanceof Num(var b) ? Powers.power(a, b) : MISSING;
   }
 
   /** Changes the sign of a number or duration. */

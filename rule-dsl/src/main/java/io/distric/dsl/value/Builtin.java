@@ -36,6 +36,7 @@ public enum Builtin {
       1,
       1,
       (_, arguments) -> arguments[0] instanceof Num(var number) ? new Num(number.abs()) : MISSING),
+  SQRT(1, 1, (_, arguments) -> Powers.squareRoot(arguments[0])),
   MIN(1, 255, (_, arguments) -> Functions.extreme(arguments, false)),
   MAX(1, 255, (_, arguments) -> Functions.extreme(arguments, true)),
   SUM(1, 1, (_, arguments) -> Functions.sum(arguments[0])),

@@ -136,7 +136,7 @@ final class Oracle {
                     left,
                     right,
                     (a, b) -> texts(a, b, (x, y) -> Pattern.compile(y).matcher(x).find()));
-            case ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, COALESCE -> known(value(expr));
+            case ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, POWER, COALESCE -> known(value(expr));
           };
       case Expr.Between(var operand, var low, var high, var negated, _) -> {
         Boolean any = false;
@@ -304,7 +304,7 @@ final class Oracle {
 
   private static boolean isArithmetic(Expr.BinaryOperator operator) {
     return switch (operator) {
-      case ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER -> true;
+      case ADD, SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, POWER -> true;
       default -> false;
     };
   }

@@ -336,6 +336,9 @@ public enum EngineFeature {
   /** The record of an ended instance has the inputs that its tasks were sent. */
   SENT_INPUTS(7),
 
+  /** Expressions can have {@code **} and {@code sqrt}. */
+  POWERS(7),
+
   /** Endpoints can have the schemes {@code svix}, {@code slack} and {@code shopify}. */
   MORE_SCHEMES(7),
 

@@ -146,7 +146,10 @@ public final class ExpressionBuilder {
 
   private Expr signed(DistricParser.SignedContext tree) {
     if (tree.MINUS() == null) {
-      return paths.postfix(tree.postfix());
+      Expr base = paths.postfix(tree.postfix());
+      return tree.POWER() == null
+          ? base
+          : binary(BinaryOperator.POWER, base, signed(tree.signed()));
     }
     Optional<Expr> constant = literals.negative(tree.signed(), span(tree));
     return constant.orElseGet(

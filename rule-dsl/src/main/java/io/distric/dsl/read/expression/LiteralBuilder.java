@@ -30,6 +30,7 @@ record LiteralBuilder(ExpressionBuilder expressions, SyntaxErrors errors) {
   Optional<Expr> negative(DistricParser.SignedContext tree, Span span) {
     boolean bare =
         tree.postfix() != null
+            && tree.POWER() == null
             && tree.postfix().suffix().isEmpty()
             && tree.postfix().primary() instanceof DistricParser.ConstantContext;
     if (!bare) {

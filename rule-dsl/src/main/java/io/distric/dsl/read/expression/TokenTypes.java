@@ -136,6 +136,7 @@ public final class TokenTypes {
           DistricLexer.MINUS,
           DistricLexer.STAR,
           DistricLexer.SLASH,
+          DistricLexer.POWER,
           DistricLexer.REMAINDER ->
           true;
       default -> false;

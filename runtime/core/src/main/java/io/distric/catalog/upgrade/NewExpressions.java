@@ -34,6 +34,7 @@ final class NewExpressions {
   private final Set<String> functions = new HashSet<>();
 
   private final boolean lacksOperators;
+  private final boolean lacksPowers;
 
   NewExpressions(Model model, Predicate<EngineFeature> available) {
     lacksOperators = !available.test(EngineFeature.MORE_EXPRESSIONS);
@@ -42,6 +43,10 @@ final class NewExpressions {
     }
     if (!available.test(EngineFeature.SENDER_ROLES)) {
       functions.addAll(List.of("from_role", "from_workflow"));
+    }
+    lacksPowers = !available.test(EngineFeature.POWERS);
+    if (lacksPowers) {
+      functions.add("sqrt");
     }
     model.macros().forEach(macro -> functions.remove(macro.name()));
   }
@@ -76,6 +81,8 @@ final class NewExpressions {
       case Expr.Binary binary
           when lacksOperators && binary.operator() == Expr.BinaryOperator.REMAINDER ->
           Optional.of("the operator %");
+      case Expr.Binary binary when lacksPowers && binary.operator() == Expr.BinaryOperator.POWER ->
+          Optional.of("the operator **");
       default -> Optional.empty();
     };
   }
