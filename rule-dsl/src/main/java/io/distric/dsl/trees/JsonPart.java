@@ -1,0 +1,88 @@
+package io.distric.dsl.trees;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A part of the JSON of a model. Numbers keep their spelling, so that they are rounded only once,
+ * and NaN is a number, as XGBoost writes it.
+ */
+record JsonPart(String text, boolean isNumber, List<JsonPart> items, Map<String, JsonPart> fields) {
+
+  private static final JsonFactory JSON =
+      JsonFactory.builder().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build();
+  private static final JsonPart EMPTY = new JsonPart("", false, List.of(), Map.of());
+
+  static JsonPart parse(String text) {
+    try (JsonParser parser = JSON.createParser(text)) {
+      return read(parser, parser.nextToken());
+    } catch (IOException e) {
+      throw ModelException.damaged("its JSON is not valid or not complete");
+    }
+  }
+
+  private static JsonPart read(JsonParser parser, JsonToken token) throws IOException {
+    if (token == JsonToken.START_OBJECT) {
+      Map<String, JsonPart> fields = new HashMap<>();
+      for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        fields.put(name, read(parser, parser.nextToken()));
+      }
+      return new JsonPart("", false, List.of(), fields);
+    }
+    if (token == JsonToken.START_ARRAY) {
+      List<JsonPart> items = new ArrayList<>();
+      while (parser.nextToken() != JsonToken.END_ARRAY) {
+        items.add(read(parser, parser.currentToken()));
+      }
+      return new JsonPart("", false, items, Map.of());
+    }
+    if (token == null) {
+      throw ModelException.damaged("its JSON is empty");
+    }
+    return new JsonPart(parser.getText(), token.isNumeric(), List.of(), Map.of());
+  }
+
+  boolean has(String name) {
+    return fields.containsKey(name);
+  }
+
+  JsonPart get(String name) {
+    JsonPart part = fields.get(name);
+    if (part == null) {
+      throw ModelException.damaged("the field " + name + " is missing");
+    }
+    return part;
+  }
+
+  JsonPart orEmpty(String name) {
+    return fields.getOrDefault(name, EMPTY);
+  }
+
+  int integer() {
+    return Integer.parseInt(text);
+  }
+
+  int integerAt(int position) {
+    return items.get(position).integer();
+  }
+
+  float floatAt(int position) {
+    return Float.parseFloat(items.get(position).text());
+  }
+
+  List<String> texts() {
+    return items.stream().map(JsonPart::text).toList();
+  }
+
+  /** The name of the category that this part stands for. */
+  String category() {
+    return isNumber ? ModelInputs.nameOfNumber(text) : text;
+  }
+}
