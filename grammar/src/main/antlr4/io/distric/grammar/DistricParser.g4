@@ -49,7 +49,8 @@ cells: cell (COMMA cell)*;
 cell: (NOT | NOT_EQUAL)? (cellPart | LEFT_BRACKET cellPart (COMMA cellPart)* RIGHT_BRACKET);
 cellPart: NAME | MISSING | cellBound (AND cellBound)? | cellValue (RANGE LESS? cellValue)?;
 cellBound: (LESS | LESS_OR_EQUAL | GREATER | GREATER_OR_EQUAL) cellValue;
-cellValue: MINUS? (NUMBER | DURATION | PERCENT) | DATE | TRUE | FALSE | plainText;
+cellValue: MINUS? (NUMBER | DURATION | PERCENT) | DATE | TRUE | FALSE | plainText | cellExpression;
+cellExpression: LEFT_PARENTHESIS expr RIGHT_PARENTHESIS;
 
 setting: (word | clauseWord) (name COLON)? expr (COMMA expr)*;
 

@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A decision table. Rules read its results by its name: {@code fee.points}.
@@ -44,6 +46,9 @@ public record Decision(
   /** Maximum number of columns in {@code when}, and in {@code then}. */
   public static final int COLUMNS_MAX = 32;
 
+  /** Maximum number of different expressions in the cells. */
+  public static final int EXPRESSIONS_MAX = 200;
+
   /** The key of {@link Row#line} in YAML and JSON. */
   public static final String LINE_KEY = "$line";
 
@@ -72,6 +77,11 @@ public record Decision(
     return when.stream().map(column -> column.value().orElseGet(() -> field(column))).toList();
   }
 
+  /** Whether a cell has an expression. */
+  public boolean computes() {
+    return rows.stream().anyMatch(row -> row.computesCondition() || !row.computed().isEmpty());
+  }
+
   private Expr field(Column column) {
     Stream<String> names =
         column.name().equals(name) ? Stream.of("msg", name) : Stream.of(column.name());
@@ -87,11 +97,21 @@ public record Decision(
   }
 
   /**
-   * Returns the value that rules read.
+   * Returns the value that rules read, if no result is an expression.
    *
    * @param hits positions of all matching rows, in ascending order
    */
   public Value result(int[] hits) {
+    return result(hits, _ -> Value.Missing.MISSING);
+  }
+
+  /**
+   * Returns the value that rules read.
+   *
+   * @param hits positions of all matching rows, in ascending order
+   * @param values gives the value of an expression in a cell
+   */
+  public Value result(int[] hits, Function<Expr, Value> values) {
     boolean single = hit == Hit.FIRST ? hits.length > 0 : hits.length == 1;
     if (!single && !hit.takesAll()) {
       return Value.Missing.MISSING;
@@ -100,9 +120,9 @@ public record Decision(
     for (int column = 0; column < then.size(); column++) {
       Value value =
           switch (hit) {
-            case FIRST, UNIQUE -> rows.get(hits[0]).then().get(column);
-            case ALL -> new Value.Items(results(hits, column).toList());
-            case SUM -> results(hits, column).reduce(Scores.START, Scores::plus);
+            case FIRST, UNIQUE -> result(hits[0], column, values);
+            case ALL -> new Value.Items(results(hits, column, values).toList());
+            case SUM -> results(hits, column, values).reduce(Scores.START, Scores::plus);
           };
       if (!(value instanceof Value.Missing)) {
         fields.put(then.get(column).name(), value);
@@ -111,9 +131,15 @@ public record Decision(
     return new Value.Fields(fields);
   }
 
-  private Stream<Value> results(int[] hits, int column) {
+  private Value result(int position, int column, Function<Expr, Value> values) {
+    Row row = rows.get(position);
+    Expr expr = row.expression(column);
+    return expr == null ? row.then().get(column) : then.get(column).typed(values.apply(expr));
+  }
+
+  private Stream<Value> results(int[] hits, int column, Function<Expr, Value> values) {
     return IntStream.of(hits)
-        .mapToObj(row -> rows.get(row).then().get(column))
+        .mapToObj(row -> result(row, column, values))
         .filter(value -> !(value instanceof Value.Missing));
   }
 
@@ -239,26 +265,60 @@ public record Decision(
   }
 
   /**
+   * A result that is an expression.
+   *
+   * @param column its position in {@code then}
+   */
+  public record Result(int column, Expr value) {}
+
+  /**
    * A row. Equality ignores where it is written.
    *
    * @param when a cell for each column of {@code when}
-   * @param then a value for each column of {@code then}; missing for an empty cell
+   * @param then a value for each column of {@code then}; missing for an empty cell or an expression
+   * @param computed the cells of {@code then} that are expressions, in the order of the columns
    * @param line number of the row in its file, from 1; 0 if the source contains the row
    */
-  public record Row(List<Cell> when, List<Value> then, int line, Span span) {
+  public record Row(List<Cell> when, List<Value> then, List<Result> computed, int line, Span span) {
     public Row {
       when = List.copyOf(when);
       then = List.copyOf(then);
+      computed = List.copyOf(computed);
+    }
+
+    /** Creates a row whose results are all values. */
+    public Row(List<Cell> when, List<Value> then, int line, Span span) {
+      this(when, then, List.of(), line, span);
+    }
+
+    /** Returns the expression in a column of {@code then}, or null. */
+    public @Nullable Expr expression(int column) {
+      for (Result result : computed) {
+        if (result.column() == column) {
+          return result.value();
+        }
+      }
+      return null;
+    }
+
+    /** Whether a cell of {@code when} has an expression. */
+    public boolean computesCondition() {
+      return when.stream().anyMatch(cell -> !cell.computed().isEmpty());
+    }
+
+    /** Whether both rows have the same cells in {@code then}. */
+    public boolean hasResultsOf(Row other) {
+      return then.equals(other.then) && computed.equals(other.computed);
     }
 
     @Override
     public boolean equals(Object other) {
-      return other instanceof Row row && when.equals(row.when) && then.equals(row.then);
+      return other instanceof Row row && when.equals(row.when) && hasResultsOf(row);
     }
 
     @Override
     public int hashCode() {
-      return Objects.hash(when, then);
+      return Objects.hash(when, then, computed);
     }
   }
 }

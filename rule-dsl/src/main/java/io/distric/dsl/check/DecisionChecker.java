@@ -19,13 +19,14 @@ record DecisionChecker(Decision decision, DeclaredNames declared, ItemDiagnostic
   void check(DecisionReads reads) {
     checkColumns();
     checkInputs();
+    new CellChecker(decision, declared, diagnostics).check();
     if (decision.name().equals(RuleScope.MESSAGE)) {
       error("has the name of the message", "give it another name");
     }
     if (!reads.canExpand(decision)) {
       error(
-          "has columns that read the decision itself, or have more than %s parts"
-              .formatted(DecisionReads.PARTS_MAX),
+          "has columns %sthat read the decision itself, or have more than %s parts"
+              .formatted(decision.computes() ? "or cells " : "", DecisionReads.PARTS_MAX),
           "a column can read other decisions, but not in a cycle");
     }
     checkRows();
@@ -118,16 +119,23 @@ record DecisionChecker(Decision decision, DeclaredNames declared, ItemDiagnostic
     DecisionSpace space = new DecisionSpace(decision);
     space.overlaps(
         (one, other) -> {
+          boolean computed =
+              decision.rows().get(one).computesCondition()
+                  || decision.rows().get(other).computesCondition();
           diagnostics.error(
               DiagnosticCode.NOT_UNIQUE,
               decision.rows().get(other).span(),
-              "decision '%s' has hit unique, but %s and %s both match if %s"
+              "decision '%s' has hit unique, but %s and %s %s match if %s"
                   .formatted(
                       decision.name(),
                       decision.rowName(one),
                       decision.rowName(other),
+                      computed ? "can both" : "both",
                       space.common(one, other)),
-              "narrow one of the rows, or use hit first; 10..20 includes 20, and 10..<20 does not");
+              "narrow one of the rows, or use hit first; "
+                  + (computed
+                      ? "only opposite tests of the same expression exclude each other"
+                      : "10..20 includes 20, and 10..<20 does not"));
           return diagnostics.errors() < OVERLAPS_MAX;
         });
   }

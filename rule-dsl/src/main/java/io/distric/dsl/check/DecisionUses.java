@@ -60,7 +60,7 @@ final class DecisionUses {
     for (Decision decision : model.decisions()) {
       String name = decision.name();
       new DecisionChecker(decision, declared, diagnostics.apply(Part.DECISION, name)).check(reads);
-      decision.inputs().forEach(input -> checkReads(input, List.of(), Part.DECISION, name));
+      reads.arguments(decision).forEach(input -> checkReads(input, List.of(), Part.DECISION, name));
     }
     for (Macro macro : model.macros()) {
       checkReads(macro.body(), macro.parameters(), Part.MACRO, macro.name());

@@ -7,6 +7,7 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.expand.Calls;
+import io.distric.dsl.expand.DecisionCall;
 import io.distric.dsl.expand.ReadPaths;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -76,7 +77,11 @@ final class Dependents {
       model.lists().forEach(entry -> addUser(entry.key(), entry.value(), names));
       model
           .decisions()
-          .forEach(it -> it.inputs().forEach(input -> addUser(it.name(), input, names)));
+          .forEach(
+              it ->
+                  new DecisionCall(it)
+                      .arguments()
+                      .forEach(input -> addUser(it.name(), input, names)));
       model.macros().forEach(macro -> addUser(macro.name(), macro.body(), macros));
     } while (names.size() + macros.size() > before);
   }

@@ -64,6 +64,6 @@ final class DecisionClauses {
     Decision.Row row = decision.rows().get(position);
     return row.when().stream().map(CellText::inBlock).collect(Collectors.joining(", "))
         + " => "
-        + row.then().stream().map(CellText::literal).collect(Collectors.joining(", "));
+        + String.join(", ", CellText.results(row));
   }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Follows the names by which decision tables and macros read each other. Confined to one thread.
  */
 public final class DecisionReads {
-  /** Maximum number of parts in the columns of a decision, with all that they read. */
+  /** Maximum number of parts in the columns and cells of a decision, with all that they read. */
   public static final int PARTS_MAX = 2_000;
 
   private static final int DEPTH_MAX = 64;
@@ -27,6 +27,7 @@ public final class DecisionReads {
   private final Map<String, Integer> sizes = new HashMap<>();
 
   private final Map<String, Optional<String>> readByMacro = new HashMap<>();
+  private final Map<String, List<Expr>> arguments = new HashMap<>();
   private int depth;
 
   /** Takes a model that may have errors. */
@@ -37,7 +38,12 @@ public final class DecisionReads {
 
   /** Whether the columns of a decision are small enough, and do not read the decision itself. */
   public boolean canExpand(Decision decision) {
-    return size(decision.name(), decision.inputs(), List.of()) <= PARTS_MAX;
+    return size(decision.name(), arguments(decision), List.of()) <= PARTS_MAX;
+  }
+
+  /** Returns the {@link DecisionCall#arguments}. */
+  public List<Expr> arguments(Decision decision) {
+    return arguments.computeIfAbsent(decision.name(), _ -> new DecisionCall(decision).arguments());
   }
 
   private int size(String key, List<Expr> exprs, List<String> hidden) {
@@ -60,7 +66,7 @@ public final class DecisionReads {
       Decision read = read(expr, hidden);
       Macro called = expr instanceof Expr.Call call ? macros.get(call.function()) : null;
       if (read != null) {
-        size += size(read.name(), read.inputs(), List.of());
+        size += size(read.name(), arguments(read), List.of());
       } else if (called != null) {
         size += size(called.name() + "()", List.of(called.body()), called.parameters());
       }

@@ -1,5 +1,6 @@
 package io.distric.dsl.expand;
 
+import io.distric.dsl.ast.Cell;
 import io.distric.dsl.ast.Decision;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -8,8 +9,12 @@ import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
-/** The values that the rows of a decision table accept, as parts of {@link ColumnScale}s. */
+/**
+ * The values that the rows of a decision table accept, as parts of {@link ColumnScale}s. A cell
+ * with an expression counts as accepting every value that is not missing.
+ */
 public final class DecisionSpace {
+  private final List<Decision.Row> written;
   private final List<ColumnScale> scales = new ArrayList<>();
 
   /** The {@link ColumnScale#runs} by column and row. */
@@ -17,6 +22,7 @@ public final class DecisionSpace {
 
   /** Takes a decision with at least one column in {@code when}. */
   public DecisionSpace(Decision decision) {
+    written = decision.rows();
     runs = new int[decision.when().size()][][];
     for (int column = 0; column < runs.length; column++) {
       int at = column;
@@ -87,7 +93,13 @@ public final class DecisionSpace {
         return false;
       }
     }
-    return true;
+    return IntStream.range(0, runs.length).noneMatch(column -> exclude(column, one, other));
+  }
+
+  private boolean exclude(int column, int one, int other) {
+    List<Cell.Computed> others = written.get(other).when().get(column).computed();
+    return written.get(one).when().get(column).computed().stream()
+        .anyMatch(test -> others.stream().anyMatch(test::excludes));
   }
 
   private static int firstCommon(int[] one, int[] other) {

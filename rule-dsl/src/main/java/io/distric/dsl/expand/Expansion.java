@@ -38,11 +38,12 @@ public final class Expansion {
   private final Set<String> tables = new HashSet<>();
   private final Set<String> tablesWithSeveralKeys = new HashSet<>();
   private final Map<String, Decision> decisions = new HashMap<>();
+  private final DecisionReads reads;
   private final Map<String, Expr> bodies = new HashMap<>();
   private final Map<String, Set<String>> freeNames = new HashMap<>();
 
   private Expansion(Model model) {
-    DecisionReads reads = new DecisionReads(model);
+    reads = new DecisionReads(model);
     model.decisions().stream().filter(reads::canExpand).forEach(it -> decisions.put(it.name(), it));
     model.macros().forEach(macro -> macros.put(macro.name(), macro));
     model.tables().stream().map(Table::name).forEach(tables::add);
@@ -170,7 +171,7 @@ public final class Expansion {
   /** Replaces a path that begins with a decision. Its columns get the position of the path. */
   private Expr decided(Decision decision, Expr.Path path) {
     List<Expr> inputs =
-        decision.inputs().stream()
+        reads.arguments(decision).stream()
             .map(input -> substituted(expand(input, Set.of()), Map.of(), path.span(), Set.of()))
             .toList();
     Expr call = new Expr.Call(FactNames.ofDecision(decision.name()), inputs, path.span());
@@ -181,7 +182,7 @@ public final class Expansion {
   private Set<String> namesInColumns(String name) {
     Decision decision = decisions.get(name);
     Set<String> names = new HashSet<>();
-    for (Expr input : decision == null ? List.<Expr>of() : decision.inputs()) {
+    for (Expr input : decision == null ? List.<Expr>of() : reads.arguments(decision)) {
       ReadPaths.of(expand(input, Set.of())).forEach(path -> names.add(path.head()));
     }
     return names;

@@ -83,6 +83,10 @@ final class DecisionLint {
 
   private int openFrom(int row) {
     int column = decision.when().size();
+    if (decision.rows().get(row).computesCondition()) {
+      // Such a row can always leave a message to later ones.
+      return column + 1;
+    }
     while (column > 0 && isOpen(space.runs(column - 1, row), column - 1)) {
       column--;
     }
@@ -109,6 +113,10 @@ final class DecisionLint {
       reached.set(first);
       return;
     }
+    if (column == decision.when().size()) {
+      reachUpToCertain(rows);
+      return;
+    }
     int missing = space.scale(column).missing();
     NavigableMap<Integer, List<Integer>> edges = edges(rows, column);
     edges.putIfAbsent(0, List.of());
@@ -123,6 +131,15 @@ final class DecisionLint {
         return;
       }
       visit(accepting, column + 1, chosen);
+    }
+  }
+
+  private void reachUpToCertain(BitSet rows) {
+    for (int row = rows.nextSetBit(0); row >= 0; row = rows.nextSetBit(row + 1)) {
+      reached.set(row);
+      if (openFrom[row] <= decision.when().size()) {
+        return;
+      }
     }
   }
 
@@ -183,7 +200,9 @@ final class DecisionLint {
     if (!special
         && reached.get(earlier)
         && reached.get(later)
-        && !one.then().equals(other.then())) {
+        && !one.computesCondition()
+        && !other.computesCondition()
+        && !one.hasResultsOf(other)) {
       List<Decision.Column> differing =
           IntStream.range(0, columns)
               .filter(it -> !one.when().get(it).equals(other.when().get(it)))

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.check.Sources.Part;
 import io.distric.dsl.expand.Calls;
+import io.distric.dsl.expand.DecisionCall;
 import io.distric.dsl.expand.EndpointSettings;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
@@ -44,7 +45,7 @@ final class EndpointLint {
     model.rules().forEach(rule -> all.addAll(Calls.in(rule)));
     model.macros().forEach(macro -> all.add(macro.body()));
     model.schemas().forEach(schema -> schema.match().ifPresent(all::add));
-    model.decisions().forEach(decision -> all.addAll(decision.inputs()));
+    model.decisions().forEach(decision -> all.addAll(new DecisionCall(decision).arguments()));
     model.windows().forEach(window -> window.settings().forEach(it -> all.add(it.value())));
     return all.stream().flatMap(expr -> Calls.in(expr).stream()).toList();
   }

@@ -11,6 +11,7 @@ import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.check.Sources.Part;
 import io.distric.dsl.expand.Calls;
+import io.distric.dsl.expand.DecisionCall;
 import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.ScheduledRule;
 import io.distric.dsl.expand.WindowDefinition;
@@ -64,7 +65,9 @@ final class UseLint {
     model.constants().forEach(e -> collect(e.value()));
     model.lists().forEach(e -> collect(e.value()));
     model.schemas().forEach(s -> s.match().ifPresent(this::collect));
-    model.decisions().forEach(decision -> decision.inputs().forEach(this::collect));
+    model
+        .decisions()
+        .forEach(decision -> new DecisionCall(decision).arguments().forEach(this::collect));
     model.workflows().forEach(workflow -> used.addAll(WorkflowConstants.names(workflow)));
     model.workflows().forEach(workflow -> workflow.allSteps().forEach(this::collectTables));
     model.connections().forEach(it -> it.settings().forEach(setting -> collect(setting.value())));

@@ -1,6 +1,7 @@
 package io.distric.dsl.print;
 
 import io.distric.dsl.ast.Cell;
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Times;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Prints the cells of decision tables. */
 public final class CellText {
@@ -19,7 +21,36 @@ public final class CellText {
 
   /** Prints a cell as in a block of the rule language. */
   public static String inBlock(Cell cell) {
-    return print(cell, CellText::literal, true);
+    if (cell.computed().isEmpty()) {
+      return print(cell, CellText::literal, true);
+    }
+    boolean mixed = !cell.computed().stream().allMatch(it -> it.value() instanceof Expr.Literal);
+    return cell.computed().stream().map(it -> test(it, mixed)).collect(Collectors.joining(" and "));
+  }
+
+  private static String test(Cell.Computed test, boolean mixed) {
+    boolean bare =
+        mixed
+            && test.value() instanceof Expr.Literal(var value, _)
+            && (value instanceof Value.Num
+                || value instanceof Value.Time
+                || value instanceof Value.Length);
+    String value = ExpressionPrinter.print(test.value());
+    String operator =
+        switch (test.operator()) {
+          case EQUAL -> "";
+          case NOT_EQUAL -> "not ";
+          default -> test.operator().word() + " ";
+        };
+    return operator + (bare ? value : "(" + value + ")");
+  }
+
+  /** Prints the cells of {@code then} as in a block of the rule language. */
+  public static List<String> results(Decision.Row row) {
+    List<String> cells = new ArrayList<>(row.then().stream().map(CellText::literal).toList());
+    row.computed()
+        .forEach(it -> cells.set(it.column(), "(" + ExpressionPrinter.print(it.value()) + ")"));
+    return cells;
   }
 
   /** Prints a value as in a block of the rule language. */

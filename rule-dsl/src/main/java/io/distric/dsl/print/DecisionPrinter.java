@@ -3,6 +3,7 @@ package io.distric.dsl.print;
 import io.distric.dsl.ast.Cell;
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Decision.Column;
+import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
@@ -57,9 +58,7 @@ final class DecisionPrinter {
     List<List<String>> table = new ArrayList<>();
     for (Decision.Row row : decision.rows()) {
       List<String> cells = new ArrayList<>();
-      Stream.concat(
-              row.when().stream().map(CellText::inBlock),
-              row.then().stream().map(CellText::literal))
+      Stream.concat(row.when().stream().map(CellText::inBlock), CellText.results(row).stream())
           .forEach(cells::add);
       for (int i = 0; i < widths.length; i++) {
         cells.set(i, cells.get(i) + (i + 1 == conditions || i + 1 == widths.length ? "" : ","));
@@ -123,7 +122,12 @@ final class DecisionPrinter {
       Cell cell = row.when().get(i);
       boolean one = !cell.negated() && !cell.missing() && cell.ranges().size() == 1;
       Value single = one ? cell.ranges().getFirst().single() : null;
-      if (single instanceof Value.Num || single instanceof Value.Bool) {
+      if (!cell.computed().isEmpty()) {
+        MapBuilder tests = new MapBuilder();
+        cell.computed()
+            .forEach(it -> tests.put(it.operator().word(), ExpressionPrinter.print(it.value())));
+        cells.put(decision.when().get(i).name(), tests.done());
+      } else if (single instanceof Value.Num || single instanceof Value.Bool) {
         cells.put(decision.when().get(i).name(), single);
       } else if (!cell.equals(Cell.ANY)) {
         cells.put(decision.when().get(i).name(), CellText.inText(cell));
@@ -131,7 +135,12 @@ final class DecisionPrinter {
     }
     for (int i = 0; i < row.then().size(); i++) {
       Value value = row.then().get(i);
-      if (value instanceof Value.Time || value instanceof Value.Length) {
+      Expr expr = row.expression(i);
+      if (expr != null) {
+        cells.put(
+            decision.then().get(i).name(),
+            new MapBuilder().put("expr", ExpressionPrinter.print(expr)).done());
+      } else if (value instanceof Value.Time || value instanceof Value.Length) {
         cells.put(decision.then().get(i).name(), CellText.plain(value));
       } else if (!(value instanceof Value.Missing)) {
         cells.put(decision.then().get(i).name(), value);

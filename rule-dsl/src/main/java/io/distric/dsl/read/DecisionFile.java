@@ -176,6 +176,7 @@ record DecisionFile(Decision decision, Diagnostics diagnostics) {
   private Decision.Row row(Sheet sheet, Sheet.Line line, List<Integer> positions) {
     List<Cell> when = new ArrayList<>();
     List<Value> then = new ArrayList<>();
+    List<Decision.Result> computed = new ArrayList<>();
     List<Column> columns = decision.columns();
     for (int i = 0; i < columns.size(); i++) {
       boolean isCondition = i < decision.when().size();
@@ -187,11 +188,19 @@ record DecisionFile(Decision decision, Diagnostics diagnostics) {
       Consumer<BadCell> doubts = it -> warn(place(sheet, position, line, values.column()), it);
       try {
         String text = text(entry, values.column());
+        FileExpressions expressions = new FileExpressions(values, decision.span());
+        boolean computes = expressions.isIn(text, isCondition);
         if (isCondition) {
-          cell = new CellDoubts(values, CellDoubts.Notation.FILE).read(text, doubts);
+          cell =
+              computes
+                  ? expressions.condition(text)
+                  : new CellDoubts(values, CellDoubts.Notation.FILE).read(text, doubts);
+        } else if (computes) {
+          computed.add(new Decision.Result(then.size(), expressions.expression(text)));
         } else {
           result = text.isEmpty() ? values.empty() : values.value(text);
         }
+        expressions.doubt(text).filter(_ -> !computes).ifPresent(doubts);
         damage(entry, isCondition).ifPresent(doubts);
       } catch (BadCell e) {
         String message = place(sheet, position, line, values.column()) + e.getMessage();
@@ -199,7 +208,7 @@ record DecisionFile(Decision decision, Diagnostics diagnostics) {
       }
       var _ = isCondition ? when.add(cell) : then.add(result);
     }
-    return new Decision.Row(when, then, line.number(), decision.span());
+    return new Decision.Row(when, then, computed, line.number(), decision.span());
   }
 
   private static String text(Sheet.Entry entry, Column column) throws BadCell {

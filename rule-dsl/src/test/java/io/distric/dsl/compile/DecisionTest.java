@@ -396,7 +396,7 @@ final class DecisionTest {
         .replace("H", String.valueOf(low + 1 + random.nextInt(2)));
   }
 
-  private static String reply(Matcher matcher, String json) throws MalformedMessage {
+  static String reply(Matcher matcher, String json) throws MalformedMessage {
     byte[] bytes = json.getBytes(UTF_8);
     MessageView view = matcher.newView();
     view.readJson(bytes, 0, bytes.length, 0, null);
@@ -406,13 +406,13 @@ final class DecisionTest {
     return new String(Objects.requireNonNull(matches.reply()), UTF_8);
   }
 
-  private static Model checked(String text) {
+  static Model checked(String text) {
     Model model = read(text);
     assertEquals(List.of(), Checker.check(model, SOURCES));
     return model;
   }
 
-  private static Model read(String text) {
+  static Model read(String text) {
     ReadResult result = new SourceReader().read(new SourceText("a.distric", text));
     assertEquals(List.of(), result.diagnostics(), text);
     return result.model();

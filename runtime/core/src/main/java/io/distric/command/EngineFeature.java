@@ -339,6 +339,9 @@ public enum EngineFeature {
   /** Expressions can have {@code **} and {@code sqrt}. */
   POWERS(7),
 
+  /** The cells of decision tables can have expressions. */
+  COMPUTED_CELLS(7),
+
   /** Endpoints can have the schemes {@code svix}, {@code slack} and {@code shopify}. */
   MORE_SCHEMES(7),
 

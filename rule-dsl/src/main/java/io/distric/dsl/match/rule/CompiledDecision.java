@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Cell;
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.expand.ColumnScale;
+import io.distric.dsl.expand.DecisionCall;
 import io.distric.dsl.match.index.IndexScratch;
 import io.distric.dsl.match.index.RuleIndex;
 import io.distric.dsl.match.message.MessageSlots;
@@ -29,6 +30,7 @@ public final class CompiledDecision {
   private static final byte[] NO_MESSAGE = {};
 
   private final Decision decision;
+  private final DecisionCall call;
   private final RuleIndex index;
 
   @SuppressWarnings("ThreadLocalUsage") // its size depends on the table
@@ -50,7 +52,8 @@ public final class CompiledDecision {
   /** Builds the index of a checked decision. */
   public CompiledDecision(Decision decision) {
     this.decision = decision;
-    // All conditions are exact, so the index never needs the test.
+    this.call = new DecisionCall(decision);
+    // The index never needs the test, because expressions are compared after it.
     this.index =
         RuleIndex.of(
             decision.rows().stream().map(row -> condition(decision, row)).toList(), (_, _) -> true);
@@ -58,29 +61,37 @@ public final class CompiledDecision {
         ThreadLocal.withInitial(() -> new Memory(index, FIRST_SLOT + decision.when().size()));
   }
 
-  /** Returns the result for the values of the columns of {@code when}. */
+  /** Returns the result for the values of {@link DecisionCall#arguments}. */
   public Value decide(Value[] inputs) {
     Memory own = memory.get();
     if (Arrays.equals(inputs, own.inputs)) {
       return own.result;
     }
     own.slots.begin(NO_MESSAGE, 0);
-    for (int i = 0; i < inputs.length; i++) {
+    for (int i = 0; i < decision.when().size(); i++) {
       own.slots.set(FIRST_SLOT + i, ColumnScale.key(decision.when().get(i).tested(inputs[i])));
     }
     index.find(own.slots, own.scratch);
-    own.result = decision.result(hits(own.scratch));
+    own.result = call.result(hits(own.scratch, inputs), inputs);
     own.inputs = inputs;
     return own.result;
   }
 
-  private int[] hits(IndexScratch scratch) {
-    int first = scratch.candidates.next(0);
+  private int[] hits(IndexScratch scratch, Value[] inputs) {
+    int first = next(scratch, 0, inputs);
     if (first >= 0 && decision.hit() == Decision.Hit.FIRST) {
       return new int[] {first};
     }
-    return IntStream.iterate(first, row -> row >= 0, row -> scratch.candidates.next(row + 1))
+    return IntStream.iterate(first, row -> row >= 0, row -> next(scratch, row + 1, inputs))
         .toArray();
+  }
+
+  private int next(IndexScratch scratch, int from, Value[] inputs) {
+    int row = scratch.candidates.next(from);
+    while (row >= 0 && !call.holds(row, inputs)) {
+      row = scratch.candidates.next(row + 1);
+    }
+    return row;
   }
 
   private static IndexCondition condition(Decision decision, Decision.Row row) {

@@ -156,11 +156,20 @@ record DecisionBuilder(ClauseParts parts, ClauseComments comments) {
     }
     List<Cell> when = new ArrayList<>();
     List<Value> then = new ArrayList<>();
+    List<Decision.Result> computed = new ArrayList<>();
     for (int i = 0; i < cells.size(); i++) {
       CellValues values = new CellValues(columns.get(i), CellValues.Points.DECIMAL);
       try {
+        boolean computes = BlockExpressions.isIn(cells.get(i));
+        BlockExpressions expressions = new BlockExpressions(parts, values);
         if (i < conditions) {
-          when.add(condition(cells.get(i), values, row));
+          when.add(
+              computes
+                  ? expressions.condition(cells.get(i))
+                  : condition(cells.get(i), values, row));
+        } else if (computes) {
+          computed.add(new Decision.Result(then.size(), expressions.result(cells.get(i))));
+          then.add(Value.Missing.MISSING);
         } else {
           then.add(result(cells.get(i), values));
         }
@@ -171,7 +180,7 @@ record DecisionBuilder(ClauseParts parts, ClauseComments comments) {
         return Optional.empty();
       }
     }
-    return Optional.of(new Decision.Row(when, then, 0, parts.span(tree)));
+    return Optional.of(new Decision.Row(when, then, computed, 0, parts.span(tree)));
   }
 
   private Cell condition(CellContext cell, CellValues values, String row) throws BadCell {
@@ -227,8 +236,8 @@ record DecisionBuilder(ClauseParts parts, ClauseComments comments) {
   private static String text(Token token) throws BadCell {
     if (token.getType() == DistricLexer.NAME && !token.getText().equals("any")) {
       throw new BadCell(
-          "'" + token.getText() + "' is a name, but cells contain only values",
-          "put a text in quotes, or write any for all values");
+          "'" + token.getText() + "' is a name, but the cell needs a value",
+          "put a text in quotes and an expression in parentheses, or write any for all values");
     }
     return switch (token.getType()) {
       case DistricLexer.NOT, DistricLexer.AND, DistricLexer.COMMA -> " " + token.getText() + " ";

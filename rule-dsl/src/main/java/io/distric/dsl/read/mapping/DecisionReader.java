@@ -103,6 +103,7 @@ record DecisionReader(ReadContext context, ParameterReader parameters) {
   private Decision.Row row(Decision head, CheckedMap row, int number, int line) {
     List<Cell> when = new ArrayList<>();
     List<Value> then = new ArrayList<>();
+    List<Decision.Result> computed = new ArrayList<>();
     for (Column column : head.columns()) {
       boolean isCondition = when.size() < head.when().size();
       CellValues values = new CellValues(column, CellValues.Points.DECIMAL);
@@ -112,7 +113,13 @@ record DecisionReader(ReadContext context, ParameterReader parameters) {
       Value result = Value.Missing.MISSING;
       Node at = node.orElse(row.node());
       try {
-        if (!isCondition) {
+        if (node.orElse(null) instanceof Node.Fields fields) {
+          if (isCondition) {
+            cell = comparisons(fields, values);
+          } else {
+            computed.add(new Decision.Result(then.size(), expression(fields)));
+          }
+        } else if (!isCondition) {
           result = node.isEmpty() ? values.empty() : values.value(text(node.get(), column));
         } else if (node.isPresent()) {
           cell =
@@ -131,7 +138,22 @@ record DecisionReader(ReadContext context, ParameterReader parameters) {
       }
       var _ = isCondition ? when.add(cell) : then.add(result);
     }
-    return new Decision.Row(when, then, line, row.node().span());
+    return new Decision.Row(when, then, computed, line, row.node().span());
+  }
+
+  private Cell comparisons(Node.Fields fields, CellValues values) throws BadCell {
+    List<Cell.Computed> tests = new ArrayList<>();
+    for (Node.Member member : fields.members()) {
+      tests.add(ComputedCells.test(member.key(), parameters.expression(member.value())));
+    }
+    return new ComputedCells(values).cell(tests);
+  }
+
+  private Expr expression(Node.Fields fields) throws BadCell {
+    if (fields.members().size() != 1 || !fields.members().getFirst().key().equals("expr")) {
+      throw new BadCell("the cell is " + fields.kind(), "write a value, or {expr: amount * 2}");
+    }
+    return parameters.expression(fields.members().getFirst().value());
   }
 
   private static String message(Decision head, int row, Column column, BadCell fault) {

@@ -58,6 +58,11 @@ public record Construct(
               "the type ip",
               Decision.class,
               it -> it.when().stream().anyMatch(Decision.Column::ip)),
+          item(
+              EngineFeature.COMPUTED_CELLS,
+              "an expression in a cell",
+              Decision.class,
+              Decision::computes),
           kind(EngineFeature.CONNECTIONS, ItemKind.CONNECTION),
           setting(EngineFeature.CONNECTION_LIMITS, SettingWord.RATE),
           setting(EngineFeature.CONNECTION_LIMITS, SettingWord.RUNNING),
