@@ -99,6 +99,7 @@ SIGNAL: 'signal';
 CANCEL: 'cancel';
 REPLY: 'reply';
 ADD: 'add';
+UNCOUNT: 'uncount';
 REQUEST: 'request';
 ALLOW: 'allow';
 LABELS: 'labels';

@@ -73,6 +73,7 @@ ruleClause
   | CANCEL qualified with?                                                  # ruleCancel
   | REPLY map                                                               # ruleReply
   | ADD id expr                                                             # ruleAdd
+  | UNCOUNT id                                                              # ruleUncount
   | STOP                                                                    # ruleStop
   ;
 
@@ -245,7 +246,7 @@ name: reference | AND | OR | NOT | IN | IS | NULL | TRUE | FALSE;
 
 word
   : NAME | ENDPOINT | CONNECTION | DECISION | WINDOW | LIVE | SIGNAL | REPLY | ADD | REQUEST | ALLOW | LABELS
-  | CANCEL | WHILE | FAIL
+  | UNCOUNT | CANCEL | WHILE | FAIL
   ;
 
 declarationWord

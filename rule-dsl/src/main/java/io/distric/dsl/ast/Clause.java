@@ -74,6 +74,7 @@ public enum Clause {
           + " order_id }`."),
   ADD(Parent.RULE, "add", "actions", "Adds points to a score, which begins at 0: `add risk 50`."),
   REPLY(Parent.RULE, "reply", "actions", "Puts values into the field `reply` of the receipt."),
+  UNCOUNT(Parent.RULE, "uncount", "actions", "Takes the message out of a window: `uncount daily`."),
   STOP(Parent.RULE, "stop", "actions", "Skips all later rules, also with the same priority."),
   RUN_WITH(Parent.RUN, "with", "", "Options, such as `timeout` and `retry`."),
 
@@ -200,8 +201,8 @@ public enum Clause {
                   .filter(DeclarationKind::isAlsoName)
                   .map(DeclarationKind::keyword),
               Stream.of(
-                  "live", "signal", "cancel", "reply", "add", "request", "allow", "labels", "while",
-                  "fail"))
+                  "live", "signal", "cancel", "reply", "add", "uncount", "request", "allow",
+                  "labels", "while", "fail"))
           .collect(Collectors.toUnmodifiableSet());
 
   /** The clauses of a rule that are actions. Each has a record in {@link Effect}. */

@@ -121,6 +121,9 @@ public sealed interface Effect {
   /** Adds points to a score, which begins at 0 for each message: {@code add risk 50}. */
   record Add(String score, Expr points, Span span) implements Effect {}
 
+  /** Takes the message out of a window that has counted it: {@code uncount daily}. */
+  record Uncount(String window, Span span) implements Effect {}
+
   /** Ends the evaluation of the message. Later rules are skipped. */
   record Stop(Span span) implements Effect {}
 }

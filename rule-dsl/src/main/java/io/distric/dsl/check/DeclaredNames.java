@@ -127,6 +127,14 @@ final class DeclaredNames {
     return windows.containsKey(name);
   }
 
+  Optional<WindowDefinition> window(String name) {
+    return Optional.ofNullable(windows.get(name));
+  }
+
+  List<String> windowNames() {
+    return windows.keySet().stream().sorted().toList();
+  }
+
   /** The type of a window's value; any type if there is no such window or value. */
   Kind windowValue(String window, String label) {
     WindowDefinition found = windows.get(window);

@@ -29,6 +29,7 @@ record RuleChecker(DeclaredNames declared) {
     rule.excepts().forEach(e -> expressions.checkCondition(e.when()));
     ExpressionChecker options = new ExpressionChecker(scope.ofOptions(), diagnostics);
     rule.effects().forEach(e -> checkEffect(e, expressions, options, diagnostics));
+    UncountChecker.check(rule, declared, diagnostics);
     ListPaths.check(rule, rule.on().flatMap(declared::schema), declared, diagnostics);
   }
 
@@ -79,6 +80,9 @@ record RuleChecker(DeclaredNames declared) {
           new SignalChecker(declared, expressions, diagnostics).check(signal);
       case Effect.Cancel cancel ->
           new SignalChecker(declared, expressions, diagnostics).check(cancel);
+      case Effect.Uncount _ -> {
+        // The UncountChecker also needs the rule.
+      }
       case Effect.Reply reply -> expressions.entries(reply.fields());
       case Effect.Add add ->
           ScoreChecker.check(add, expressions.kind(add.points()), declared, diagnostics);

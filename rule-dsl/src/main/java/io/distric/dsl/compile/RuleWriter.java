@@ -173,6 +173,7 @@ final class RuleWriter {
               workflow,
               expression(key.orElse(new Expr.Literal(Value.Null.NULL, span))),
               labels(labels));
+      case Effect.Uncount(var window, _) -> new RuleEffect.Uncount(window);
       case Effect.Stop _ -> RuleEffect.Stop.STOP;
       case Effect.Reply(var fields, _) ->
           new RuleEffect.Reply(fields.stream().map(it -> Map.entry(it.key(), part(it))).toList());

@@ -155,6 +155,7 @@ public final class Completer {
     switch (context.clause()) {
       case "on", "given" -> proposals.definitions(Set.of(Symbol.Kind.SCHEMA), Kind.SCHEMA, 0);
       case "run", "workflow", "signal", "cancel" -> proposals.workflows();
+      case "uncount" -> proposals.definitions(Set.of(Symbol.Kind.WINDOW), Kind.CONSTANT, 0);
       case "mock" -> proposals.taskTypes();
       case "let" -> {
         // The author chooses this name.

@@ -33,6 +33,7 @@ record WordInterpreter(DocumentScanner scan) {
           "set",
           "expect",
           "add",
+          "uncount",
           "signal",
           "cancel",
           "id",

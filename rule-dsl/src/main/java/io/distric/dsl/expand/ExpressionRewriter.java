@@ -85,7 +85,7 @@ public record ExpressionRewriter(UnaryOperator<Expr> change) {
     return switch (effect) {
       case Effect.SetField(var path, var value, var span) ->
           new Effect.SetField(path, change.apply(value), span);
-      case Effect.RemoveField _, Effect.Stop _ -> effect;
+      case Effect.RemoveField _, Effect.Uncount _, Effect.Stop _ -> effect;
       case Effect.Run(var workflow, var params, var options, var span) ->
           new Effect.Run(workflow, entries(params), options(options), span);
       case Effect.Emit(var topic, var data, var span) ->

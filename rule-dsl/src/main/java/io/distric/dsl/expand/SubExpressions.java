@@ -25,7 +25,7 @@ public final class SubExpressions {
     for (Effect effect : rule.effects()) {
       switch (effect) {
         case Effect.SetField set -> all.add(set.value());
-        case Effect.RemoveField _, Effect.Stop _ -> {}
+        case Effect.RemoveField _, Effect.Uncount _, Effect.Stop _ -> {}
         case Effect.Emit emit -> all.addAll(values(emit.data()));
         case Effect.Signal signal -> {
           all.addAll(values(signal.payload()));

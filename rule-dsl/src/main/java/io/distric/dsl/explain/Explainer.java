@@ -312,6 +312,9 @@ public final class Explainer {
             .append(", because ")
             .append(new ReasonText(evaluator, rule.lets()).whyMissing(value));
       }
+      if (effect instanceof Effect.Uncount(String window, _) && !rule.shadow()) {
+        text.append("; uncounts ").append(window);
+      }
       text.append(new ReceiverText(evaluator, new ReasonText(evaluator, rule.lets())).of(effect));
       names = names.after(List.of(effect));
     }

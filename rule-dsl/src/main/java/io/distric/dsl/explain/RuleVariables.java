@@ -94,6 +94,7 @@ record RuleVariables(
                 Effect.Signal _,
                 Effect.Cancel _,
                 Effect.Reply _,
+                Effect.Uncount _,
                 Effect.Stop _ ->
                 names;
           };

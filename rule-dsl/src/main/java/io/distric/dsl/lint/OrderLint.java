@@ -281,6 +281,7 @@ final class OrderLint {
             Effect.Cancel _,
             Effect.Reply _,
             Effect.Add _,
+            Effect.Uncount _,
             Effect.Stop _ -> {}
       }
     }

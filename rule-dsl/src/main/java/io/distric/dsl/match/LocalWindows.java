@@ -25,6 +25,8 @@ public final class LocalWindows {
   private long evicted;
   private boolean late;
   private List<String> withoutKey = List.of();
+  private WindowRequest last = WindowRequest.NONE;
+  private long lastTime;
 
   /** Creates empty windows that may take 512 MiB, or a third of the heap if that is less. */
   public LocalWindows() {
@@ -48,6 +50,8 @@ public final class LocalWindows {
   public Value.Fields count(Matcher matcher, MessageView message, long timeMillis) {
     WindowRequest request = matcher.windows().request(message, hasher);
     withoutKey = matcher.windows().withoutKey(message, request);
+    last = request;
+    lastTime = timeMillis;
     late = false;
     for (WindowAccess access : request.accesses()) {
       if (access.counts()) {
@@ -64,6 +68,16 @@ public final class LocalWindows {
       }
     }
     return values;
+  }
+
+  /**
+   * Takes the last counted message out of windows. A second call has no effect.
+   *
+   * @param windows the result of {@link Matches#uncounts} for this message
+   */
+  public void uncount(List<String> windows) {
+    last.countingIn(windows).forEach(access -> state.uncount(access, lastTime));
+    last = WindowRequest.NONE;
   }
 
   /** Returns the same values as {@link #count}, but changes nothing. */

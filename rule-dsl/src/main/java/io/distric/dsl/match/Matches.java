@@ -55,6 +55,11 @@ public interface Matches {
     return List.of();
   }
 
+  /** Returns the names of the windows out of which the message must be taken, each once. */
+  default List<String> uncounts() {
+    return List.of();
+  }
+
   /** Returns the reply as a JSON object in UTF-8; null if no matching rule has replied. */
   default byte @Nullable [] reply() {
     return null;

@@ -3,6 +3,7 @@ package io.distric.dsl.match;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.WindowAccess;
 import io.distric.dsl.window.WindowCodec;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 
@@ -33,6 +34,15 @@ public record WindowRequest(List<WindowAccess> accesses, List<Named> names) {
   /** Whether the message enters a window. */
   public boolean counts() {
     return accesses.stream().anyMatch(WindowAccess::counts);
+  }
+
+  /** Returns the accesses by which the message enters one of the named windows. */
+  public List<WindowAccess> countingIn(Collection<String> windows) {
+    return windows.isEmpty()
+        ? List.of()
+        : accesses.stream()
+            .filter(it -> it.counts() && windows.contains(it.window().name()))
+            .toList();
   }
 
   /**

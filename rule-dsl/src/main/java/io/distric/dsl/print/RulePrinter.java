@@ -113,6 +113,7 @@ final class RulePrinter {
       case Effect.Reply reply -> MapBuilder.single("reply", Parameters.entries(reply.fields()));
       case Effect.Add(String score, Expr points, _) ->
           MapBuilder.single("add", MapBuilder.single(score, Parameters.value(points)));
+      case Effect.Uncount(String window, _) -> MapBuilder.single("uncount", new Value.Text(window));
       case Effect.Stop _ -> MapBuilder.single("stop", Value.Bool.TRUE);
     };
   }

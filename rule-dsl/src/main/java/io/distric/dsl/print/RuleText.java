@@ -123,6 +123,7 @@ final class RuleText {
           lines.clause("reply", List.of(MapText.map("", MapText.pairs(reply.fields()))));
       case Effect.Add(String score, Expr points, _) ->
           lines.line("add " + PrintedNames.id(score) + " " + ExpressionPrinter.print(points));
+      case Effect.Uncount(String window, _) -> lines.line("uncount " + PrintedNames.id(window));
       case Effect.Stop _ -> lines.line("stop");
     }
   }

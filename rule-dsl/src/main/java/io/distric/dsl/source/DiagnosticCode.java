@@ -101,6 +101,8 @@ public enum DiagnosticCode {
   BAD_WINDOW("R350", "invalid window"),
   UNKNOWN_WINDOW_VALUE("R351", "the window has no such value"),
   WRONG_WINDOW_KEY("R352", "the key does not fit the window"),
+  UNCOUNT_WITHOUT_WINDOW("R275", "uncount names no window that counts the message"),
+  CANNOT_UNCOUNT("R276", "a value of the window cannot be taken back"),
   NOT_AS_RECEIVED("R353", "a window uses something other than the received message"),
   FACT_NOT_HERE("R354", "a window or live table cannot be read here"),
   STORES_REMOVED_FIELD("R355", "a window stores a field that a rule removes"),

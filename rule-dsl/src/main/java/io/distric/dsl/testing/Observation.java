@@ -63,11 +63,23 @@ record Observation(
   static Observation of(
       Matcher matcher, byte[] message, Optional<String> type, Sender sender, long now, Facts facts)
       throws MalformedMessage {
+    return of(matcher, message, type, sender, now, facts, matcher.newMatches());
+  }
+
+  /** Evaluates the rules for a message, and leaves their results in {@code matches}. */
+  static Observation of(
+      Matcher matcher,
+      byte[] message,
+      Optional<String> type,
+      Sender sender,
+      long now,
+      Facts facts,
+      Matches matches)
+      throws MalformedMessage {
     MessageView view = matcher.newView();
     view.readJson(message, 0, message.length, now, type.orElse(null));
     view.setSender(sender);
     view.setFacts(facts);
-    Matches matches = matcher.newMatches();
     matcher.match(view, matches);
     List<Sent> runs = new ArrayList<>();
     for (int i = 0; i < matches.runs(); i++) {

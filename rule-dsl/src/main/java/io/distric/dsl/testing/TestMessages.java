@@ -11,6 +11,7 @@ import io.distric.dsl.expand.TableRows;
 import io.distric.dsl.match.LocalWindows;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
+import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
@@ -59,7 +60,10 @@ final class TestMessages {
           windows.count(matcher, read(matcher, message, type, sender, now), now).fields());
     }
     Facts facts = new Facts(new Value.Fields(values), this::row);
-    return Observation.of(matcher, message, type, sender, now, facts);
+    Matches matches = matcher.newMatches();
+    Observation seen = Observation.of(matcher, message, type, sender, now, facts, matches);
+    windows.uncount(matches.uncounts());
+    return seen;
   }
 
   /** Evaluates a request that passes no rule of the model, but the given ones. */

@@ -39,4 +39,12 @@ public enum Aggregate {
   public boolean isNumeric() {
     return this != DISTINCT && this != PREVIOUS;
   }
+
+  /** Whether a counted message can be taken out of the value. */
+  public boolean isReversible() {
+    return switch (this) {
+      case SUM, AVG -> true;
+      case MIN, MAX, DISTINCT, PREVIOUS -> false;
+    };
+  }
 }

@@ -68,7 +68,7 @@ final class KeyUpdate {
         written++;
       }
       if (number != step) {
-        skipStep(in);
+        skipStep(in, aggregates);
         if (number >= oldestKept) {
           out.raw(old, from, in.position());
           written++;
@@ -82,7 +82,8 @@ final class KeyUpdate {
     return written;
   }
 
-  private void skipStep(ByteReader reader) {
+  /** Skips the rest of a step after its number. */
+  static void skipStep(ByteReader reader, List<Aggregate> aggregates) {
     reader.number();
     for (int i = 0; i < aggregates.size(); i++) {
       Aggregate aggregate = aggregates.get(i);

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Confined to one thread. The state of all windows. Equal calls in equal order give equal results
@@ -75,6 +76,22 @@ public final class WindowState {
   /** Does the same as {@link #peek(WindowAccess, long)} for times that can be wrong. */
   public byte[] peek(WindowAccess access, long timeMillis, TimeBounds bounds) {
     return apply(access, timeMillis, bounds, false);
+  }
+
+  /**
+   * Takes a counted message out of its step. Does nothing if the key has lost this step. The caller
+   * must do this at most once for each time that the message was counted.
+   *
+   * @param access the access that has counted; its aggregates must be {@link Aggregate#isReversible
+   *     reversible}
+   * @param timeMillis the time with which the message was counted
+   */
+  public void uncount(WindowAccess access, long timeMillis) {
+    KeyTable table = windows.get(access.window().id());
+    byte[] stored = table == null ? null : table.get(access.keyHigh(), access.keyLow());
+    if (table != null && stored != null) {
+      table.put(KeyRemoval.uncounted(stored, access, access.window().step(timeMillis), buffer));
+    }
   }
 
   /** Whether a message of this time is older than the whole window of its key. */
@@ -162,6 +179,12 @@ public final class WindowState {
   /** Removes all windows except those with the given {@link WindowShape#id ids}. */
   public void retain(Set<Long> windowIds) {
     windows.keySet().retainAll(windowIds);
+  }
+
+  /** Returns the window with an id; null if it has counted nothing, or was removed. */
+  public @Nullable WindowShape shape(long windowId) {
+    KeyTable table = windows.get(windowId);
+    return table == null ? null : table.usage().window();
   }
 
   /** Returns the estimated memory of all windows. */

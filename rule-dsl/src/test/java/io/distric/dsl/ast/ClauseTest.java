@@ -30,6 +30,7 @@ final class ClauseTest {
           cancel w with { labels: { customer: c } }
           add risk 5
           reply { a: a }
+          uncount daily
           stop
         }
         """;

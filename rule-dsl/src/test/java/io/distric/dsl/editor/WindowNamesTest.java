@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,12 +36,13 @@ final class WindowNamesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"per_card {, 4", "spent:, 3", "blocked key, 3", "amount:, 2"})
+  @CsvSource({"per_card {, 5", "spent:, 3", "blocked key, 3", "amount:, 2"})
   void shouldRenameEveryUse(String declaration, int places) {
     String text =
         DECLARED
             + """
             rule r { on Pay  when per_card.spent > per_card[card].spent or blocked[card] is present }
+            rule u { when true  uncount per_card  stop }
             test "t" {
               rows blocked [{ card: "1" }]
               expect per_card.count == 1
@@ -49,6 +51,14 @@ final class WindowNamesTest {
     assertEquals(
         places,
         Renames.rename(workspace(text), URI, text.indexOf(declaration), "other").changes().size());
+  }
+
+  @Test
+  void shouldProposeWindowsAfterUncount() {
+    String whole = DECLARED + "rule r { on Pay  uncount ";
+    List<Proposal> proposals =
+        Completer.complete(workspace(whole), URI, whole.length(), Set.of()).proposals();
+    assertEquals(List.of("per_card"), proposals.stream().map(Proposal::label).toList());
   }
 
   private static Workspace workspace(String text) {

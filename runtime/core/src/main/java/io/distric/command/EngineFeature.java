@@ -303,6 +303,9 @@ public enum EngineFeature {
   /** The log {@code facts} recovers from a wall clock that was wrong for a short time. */
   FACTS_SURVIVE_WRONG_CLOCKS(7),
 
+  /** Rules can have {@code uncount}, and the log {@code facts} takes messages out of windows. */
+  UNCOUNT(7),
+
   /** The log {@code facts} checks the condition of a change of a row. */
   CONDITIONAL_ROWS(7),
 

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -77,11 +78,11 @@ final class CountedIds {
     return own == null ? find(GENERATED, message.id()) : own;
   }
 
-  private static String owner(WindowedMessage message) {
+  static String owner(WindowedMessage message) {
     return message.origin() == WindowedMessage.Origin.GENERATED ? GENERATED : message.client();
   }
 
-  private @Nullable Counted find(String client, String id) {
+  @Nullable Counted find(String client, String id) {
     Client known = clients.get(client);
     return known == null ? null : known.ids.get(id);
   }
@@ -98,6 +99,13 @@ final class CountedIds {
     client.ids.put(counted.id(), counted);
     client.bytes += counted.bytes();
     bytes += counted.bytes();
+  }
+
+  /** Gives a remembered message other values of the same size. It keeps its position. */
+  void replace(String owner, Counted old, byte[] values) {
+    Objects.requireNonNull(clients.get(owner), "the message is remembered")
+        .ids
+        .put(old.id(), new Counted(old.id(), old.bodyHash(), old.at(), old.sequence(), values));
   }
 
   /** Forgets the oldest ids of the clients that use the most memory, until the rest fits. */

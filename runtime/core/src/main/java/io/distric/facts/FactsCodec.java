@@ -19,6 +19,11 @@ public final class FactsCodec {
   private static final int COUNT = 2;
   private static final int KEEP = 3;
   private static final int TABLE = 4;
+  private static final int UNCOUNT = 8;
+
+  /** Precedes a command that counts, with the ids of its reversible windows. */
+  private static final int REVERSIBLE = 9;
+
   private static final int MAINTAIN_WITH_LEVEL = 106;
 
   /** Bytes of a message, and of an access, without their texts and inputs. */
@@ -37,6 +42,10 @@ public final class FactsCodec {
         case Maintain maintain -> write(out, maintain);
         case Count count -> write(out, count);
         case Keep keep -> write(out, keep);
+        case Uncount uncount -> {
+          out.u8(UNCOUNT);
+          uncount.write(out);
+        }
         case TableCommand change -> {
           out.u8(TABLE);
           change.write(out);
@@ -79,6 +88,11 @@ public final class FactsCodec {
   }
 
   private static void write(WireWriter out, Count count) {
+    if (!count.reversible().isEmpty()) {
+      out.u8(REVERSIBLE);
+      out.varint(count.reversible().size());
+      count.reversible().forEach(out::i64);
+    }
     out.u8(COUNT);
     out.varint(count.catalogVersion());
     out.varint(count.messages().size());
@@ -143,10 +157,20 @@ public final class FactsCodec {
         List<WindowShape> shapes = new ArrayList<>();
         yield new Count(in.varint(), in.list(1, () -> message(in, shapes)));
       }
+      case REVERSIBLE -> reversible(in);
+      case UNCOUNT -> Uncount.read(in);
       case KEEP -> new Keep(in.i64(), in.signed(), in.bytes());
       case TABLE -> TableCommand.read(in);
       default -> throw in.unknown("command " + tag);
     };
+  }
+
+  private static Count reversible(WireReader in) {
+    List<Long> windows = in.list(Long.BYTES, in::i64);
+    if (command(in) instanceof Count count) {
+      return new Count(count.catalogVersion(), count.messages(), windows);
+    }
+    throw in.damaged("reversible windows precede a command that does not count");
   }
 
   private static WindowedMessage message(WireReader in, List<WindowShape> shapes) {

@@ -5,7 +5,7 @@ import java.util.List;
 /** A command of the log {@code facts}. An entry has one or more. */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public sealed interface FactsCommand
-    permits FactsCommand.Maintain, FactsCommand.Count, FactsCommand.Keep, TableCommand {
+    permits FactsCommand.Maintain, FactsCommand.Count, FactsCommand.Keep, Uncount, TableCommand {
 
   /**
    * The regular command of the leader: sets the limits, and frees expired data. Only this command
@@ -39,8 +39,16 @@ public sealed interface FactsCommand
    * Counts messages in their order, and returns the values of their windows.
    *
    * @param catalogVersion the highest version by which one of the messages was prepared
+   * @param reversible ids of the windows for which an {@link Uncount} can follow
    */
-  record Count(long catalogVersion, List<WindowedMessage> messages) implements FactsCommand {}
+  record Count(long catalogVersion, List<WindowedMessage> messages, List<Long> reversible)
+      implements FactsCommand {
+
+    /** Creates a command whose messages stay counted. */
+    public Count(long catalogVersion, List<WindowedMessage> messages) {
+      this(catalogVersion, messages, List.of());
+    }
+  }
 
   /**
    * Keeps evaluated messages.

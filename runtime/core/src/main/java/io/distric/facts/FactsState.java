@@ -51,6 +51,10 @@ final class FactsState {
     return switch (command) {
       case FactsCommand.Maintain maintain -> maintain(maintain);
       case FactsCommand.Count count -> windows.apply(count, limits, moment());
+      case Uncount uncount -> {
+        uncount.messages().forEach(windows::uncount);
+        yield DONE;
+      }
       case TableCommand change -> tables.apply(change, limits.tableBytes(), level);
       case FactsCommand.Keep keep -> {
         kept.apply(keep, windows.sequence(), limits);

@@ -76,14 +76,14 @@ final class Windows {
               : ids.findAlsoGenerated(message);
       TimeBounds bounds = moment.bounds(message.receivedAt());
       boolean isNew = first == null && message.origin() != WindowedMessage.Origin.ACCEPTED;
-      values.add(isNew ? count(message, bounds) : read(message, first, bounds));
+      values.add(isNew ? count(message, bounds, count.reversible()) : read(message, first, bounds));
     }
     shrink(
         limits, count.messages().isEmpty() ? evictedAt : count.messages().getLast().receivedAt());
     return new FactsOutcome.Counted(values);
   }
 
-  private WindowValues count(WindowedMessage message, TimeBounds bounds) {
+  private WindowValues count(WindowedMessage message, TimeBounds bounds, List<Long> reversible) {
     List<byte[]> results = new ArrayList<>(message.accesses().size());
     buffer.clear();
     for (WindowAccess access : message.accesses()) {
@@ -92,11 +92,25 @@ final class Windows {
       buffer.i64(access.window().id());
       buffer.flag(access.counts());
       buffer.bytes(values);
+      if (reversible.contains(access.window().id())) {
+        Contributions.write(access, message.time(), buffer);
+      }
     }
     sequence++;
     hash = 31 * hash + Xxh64.hash(buffer.buffer(), 0, buffer.size());
     ids.add(message, sequence, buffer.toByteArray());
     return new WindowValues(sequence, results, false);
+  }
+
+  /** A message whose id is forgotten stays counted. */
+  void uncount(Uncount.Message message) {
+    CountedIds.Counted counted = ids.find(message.owner(), message.id());
+    if (counted != null && counted.sequence() == message.sequence()) {
+      ids.replace(
+          message.owner(),
+          counted,
+          Contributions.settle(counted.values(), message.windows(), state));
+    }
   }
 
   /**
@@ -128,7 +142,8 @@ final class Windows {
     }
     return first == null
         ? new WindowValues(0, results, false)
-        : new WindowValues(first.sequence(), results, false, first.at());
+        : new WindowValues(
+            first.sequence(), results, false, first.at(), Contributions.uncounted(first.values()));
   }
 
   /** Keys are not compared, because the key of a calendar window changes with the time. */

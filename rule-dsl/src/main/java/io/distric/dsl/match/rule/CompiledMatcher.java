@@ -345,6 +345,7 @@ public final class CompiledMatcher implements Matcher {
           RuleEffect.Reply _,
           RuleEffect.Emit _,
           RuleEffect.Signal _,
+          RuleEffect.Uncount _,
           RuleEffect.Cancel _ ->
           found.computeBodies(effect, rule, view.slots());
       case RuleEffect.Stop _ -> {

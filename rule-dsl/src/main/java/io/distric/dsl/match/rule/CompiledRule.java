@@ -66,6 +66,7 @@ public final class CompiledRule implements Comparable<CompiledRule> {
                         || e instanceof RuleEffect.Emit
                         || e instanceof RuleEffect.Signal
                         || e instanceof RuleEffect.Cancel
+                        || e instanceof RuleEffect.Uncount
                         || e instanceof RuleEffect.Reply);
   }
 

@@ -30,6 +30,7 @@ final class MatchBuffer implements Matches {
   private final List<Emit> emits = new ArrayList<>();
   private final List<Signal> signals = new ArrayList<>();
   private final List<Cancel> cancels = new ArrayList<>();
+  private final List<String> uncounts = new ArrayList<>();
   private final JsonWriter writer = new JsonWriter();
   private final JsonWriter reply = new JsonWriter();
 
@@ -63,6 +64,7 @@ final class MatchBuffer implements Matches {
     emits.clear();
     signals.clear();
     cancels.clear();
+    uncounts.clear();
     shadows.clear();
     hasReply = false;
   }
@@ -129,6 +131,7 @@ final class MatchBuffer implements Matches {
               new Cancel(rule.id(), workflow, rule.value(key, slots), values(labels, rule, slots)));
       case RuleEffect.Emit(var topic, var data) ->
           emits.add(new Emit(rule.id(), topic, json(data, rule, slots)));
+      case RuleEffect.Uncount(var window) -> uncounts.add(window);
       case RuleEffect.Reply(var fields) -> addToReply(fields, rule, slots);
       case RuleEffect.Set _, RuleEffect.Remove _, RuleEffect.Add _, RuleEffect.Stop _ -> {
         // The matcher applies these.
@@ -312,6 +315,12 @@ final class MatchBuffer implements Matches {
   public List<Cancel> cancels() {
     computeBodies();
     return cancels.isEmpty() ? List.of() : List.copyOf(cancels);
+  }
+
+  @Override
+  public List<String> uncounts() {
+    computeBodies();
+    return uncounts.isEmpty() ? List.of() : uncounts.stream().distinct().toList();
   }
 
   @Override

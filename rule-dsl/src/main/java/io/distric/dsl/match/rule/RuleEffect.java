@@ -100,6 +100,9 @@ public sealed interface RuleEffect {
    */
   record Cancel(String workflow, int key, List<ComputedOption> labels) implements RuleEffect {}
 
+  /** Takes the message out of a window. */
+  record Uncount(String window) implements RuleEffect {}
+
   /** Skips all later rules. */
   enum Stop implements RuleEffect {
     STOP

@@ -117,6 +117,8 @@ final class ClauseErrors implements SyntaxErrors.Phrases {
           sentence(
               "'cancel' needs the id of a workflow", "write cancel order with { key: order_id }");
       case DistricLexer.ADD -> sentence("'add' needs the name of a score", "write add risk 50");
+      case DistricLexer.UNCOUNT ->
+          sentence("'uncount' needs the name of a window", "write uncount daily");
       case DistricLexer.AFTER ->
           sentence("'after' needs the id of a step", "write after first, second");
       default ->

@@ -129,6 +129,8 @@ final class RuleBuilder {
           new Effect.Reply(parts.entries(it.map()), parts.span(it));
       case DistricParser.RuleAddContext it ->
           new Effect.Add(parts.name(it.id()), parts.expr(it.expr()), parts.span(it));
+      case DistricParser.RuleUncountContext it ->
+          new Effect.Uncount(parts.name(it.id()), parts.span(it));
       case DistricParser.RuleStopContext it -> new Effect.Stop(parts.span(it));
       default -> throw ExpressionBuilder.unknown("clause", tree);
     };

@@ -105,6 +105,9 @@ public record EffectReader(ReadContext context, ParameterReader parameters, Opti
       case "reply" ->
           List.of(
               new Effect.Reply(parameters.entries(only(fields, "reply"), "reply"), fields.span()));
+      case "uncount" ->
+          List.of(
+              new Effect.Uncount(context.name(only(fields, "uncount"), "uncount"), fields.span()));
       case "stop" -> stop(only(fields, "stop"));
       default -> throw new IllegalStateException("EffectReader has no case for " + kind.get());
     };

@@ -151,6 +151,7 @@ public record Construct(
           step(EngineFeature.OPTIONAL_STEPS, "the option 'optional'", Step::optional),
           action(EngineFeature.REPLIES, "reply", Effect.Reply.class),
           action(EngineFeature.REPLIES, "add", Effect.Add.class),
+          action(EngineFeature.UNCOUNT, "uncount", Effect.Uncount.class),
           item(EngineFeature.WORKFLOW_KEYS, "key", Workflow.class, it -> it.key().isPresent()),
           step(
               EngineFeature.SIGNAL_CHOICE,

@@ -19,11 +19,13 @@ import io.distric.dsl.window.WindowShape;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -45,6 +47,9 @@ public final class Replay {
 
   /** The names of the windows that are the same in both catalogs. */
   private final Set<String> unchanged;
+
+  /** The unchanged windows whose stored values are not used, see {@link #compareUncounts}. */
+  private final Set<String> diverged = new TreeSet<>();
 
   private final Map<String, Long> changes = new LinkedHashMap<>();
   private final Map<String, Long> lost = new TreeMap<>();
@@ -104,7 +109,7 @@ public final class Replay {
         after.matcher().windows().shapes().stream()
             .filter(it -> ids.contains(it.id()))
             .map(WindowShape::name)
-            .collect(Collectors.toSet());
+            .collect(Collectors.toCollection(HashSet::new));
     this.examplesMax = examplesMax;
     PARTS.forEach(part -> changes.put(part, 0L));
   }
@@ -126,6 +131,7 @@ public final class Replay {
     seen.keySet().removeIf(read -> !unchanged.contains(read.replaceFirst("(?s)\\[.*", "")));
     Value.Fields old = before.decide(input, seen, rows);
     Value.Fields fresh = after.decide(input, seen, rows);
+    compareUncounts();
     if (input.matched() != null && !input.matched().equals(before.matched())) {
       disagreeing.add(input.name());
     }
@@ -140,6 +146,20 @@ public final class Replay {
         examples.add(new ReplayReport.Example(input.name(), input.now(), parts, old, fresh));
       }
     }
+  }
+
+  /** Stored values do not show what a window holds after the catalogs uncount differently. */
+  private void compareUncounts() {
+    List<String> old = before.matches.uncounts();
+    List<String> fresh = after.matches.uncounts();
+    Stream.concat(old.stream(), fresh.stream())
+        .filter(window -> old.contains(window) != fresh.contains(window))
+        .forEach(
+            window -> {
+              if (unchanged.remove(window)) {
+                diverged.add(window);
+              }
+            });
   }
 
   /** Counts a message that cannot be evaluated. */
@@ -180,6 +200,12 @@ public final class Replay {
         .flatMap(side -> Stream.concat(side.gaps.notes().stream(), side.gaps.unused().stream()))
         .distinct()
         .forEach(notes::add);
+    for (String window : diverged) {
+      notes.add(
+          "the catalogs uncount different messages in window '"
+              + window
+              + "', so from the first of them on it holds only the replayed messages");
+    }
     if (messages == 0) {
       notes.add("no message was compared");
     } else if (before.counts.isEmpty() && after.counts.isEmpty()) {
@@ -269,6 +295,7 @@ public final class Replay {
       all.putAll(seen);
       view.setFacts(new Facts(new Value.Fields(all), rows));
       matcher.match(view, matches);
+      windows.uncount(matches.uncounts());
       List<String> matched = matched();
       Stream.concat(
               matched.stream(), IntStream.range(0, matches.shadows()).mapToObj(matches::shadowId))

@@ -2,13 +2,17 @@ package io.distric.verticle.evaluate;
 
 import io.distric.api.Reply;
 import io.distric.command.Command;
+import io.distric.facts.Uncount;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
 import io.distric.protocol.ReplyBatch;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the replies and the commands for the messages of one batch after the other. Confined to
@@ -20,6 +24,7 @@ final class BatchResults {
   private long[] correlations = new long[64];
   private List<Reply> replies = List.of();
   private boolean keepsAny;
+  private final Map<Long, Uncount.Message> uncounts = new LinkedHashMap<>();
   private long expanded;
 
   BatchResults(int partitions) {
@@ -30,6 +35,7 @@ final class BatchResults {
   void begin(int messages) {
     expanded = 0;
     keepsAny = false;
+    uncounts.clear();
     replies = new ArrayList<>();
     if (correlations.length < messages) {
       correlations = new long[2 * messages];
@@ -51,6 +57,18 @@ final class BatchResults {
     kept[partition].add(sent, command);
     keepsAny = true;
     expanded += Expansions.of(sent, command);
+  }
+
+  /** Notes a change of windows that must precede the result of a message, if there is one. */
+  void uncount(InboundMessage message, Uncount.@Nullable Message change) {
+    if (change != null) {
+      uncounts.put(message.correlation(), change);
+    }
+  }
+
+  /** Returns these changes by the correlations of their messages; valid until the next batch. */
+  Map<Long, Uncount.Message> uncounts() {
+    return uncounts;
   }
 
   /** Returns the bytes of the commands that their servers have not counted. */

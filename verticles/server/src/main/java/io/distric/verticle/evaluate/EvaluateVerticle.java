@@ -26,9 +26,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves batches of messages through the {@link AdmitStage}, the {@link CountStage} and the {@link
- * MatchStage}, in the order of their arrival. A batch that needs no windows skips the second stage.
- * Long work is split into time slices, so that other tasks of the event loop can run in between.
+ * Moves batches of messages through the {@link AdmitStage}, the {@link CountStage}, the {@link
+ * MatchStage} and the {@link UncountStage}, in the order of their arrival. A batch that needs no
+ * windows skips the second stage. Long work is split into time slices, so that other tasks of the
+ * event loop can run in between.
  *
  * <p>The queues have no limit of their own: the HTTP and gRPC servers limit the messages in flight.
  */
@@ -57,6 +58,7 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
   private AdmitStage admit;
   private CountStage count;
   private MatchStage match;
+  private UncountStage uncount;
 
   /** Whether {@link #run} is running or scheduled. */
   private boolean running;
@@ -130,7 +132,8 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
     long lateness = config.facts().latenessMax().toMillis();
     Counter late = registry.counter(Metrics.WINDOW_LATE);
     count = new CountStage(new CountStage.Parts(facts, settings, timeout, lateness, late), sender);
-    match = new MatchStage(catalogs::get, settings, sender, expansions, outbox, registry);
+    uncount = new UncountStage(sender.uncounts(), sender::send, outbox, timeout);
+    match = new MatchStage(catalogs::get, settings, sender, expansions, uncount, registry);
   }
 
   @Override
@@ -198,6 +201,7 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
   }
 
   private void afterCount() {
+    uncount.release();
     count.removeComplete().forEach(match::add);
     wake();
   }

@@ -289,6 +289,9 @@ final class Evaluation {
     String id = id(sentId);
     long receivedAt = known == null ? now : known.windowed.receivedAt();
     settings.counts().add(matches, id, receivedAt);
+    if (known != null) {
+      output.uncount(sent, known.uncount(matches.uncounts()));
+    }
     if (sender.keeps()) {
       keepForReplay(message, id, now, windows, rows);
     }

@@ -10,6 +10,7 @@ import io.distric.facts.FactsLog;
 import io.distric.facts.FactsMachine;
 import io.distric.facts.FactsOutcome;
 import io.distric.facts.KeptMessage;
+import io.distric.facts.Uncount;
 import io.distric.facts.WindowValues;
 import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Metrics;
@@ -51,6 +52,7 @@ final class FactsSender implements CountStage.Log {
   private final boolean keeps;
   private final KeptBuffer kept;
   private final Deque<MessageFacts> waiting = new ArrayDeque<>();
+  private final UncountQueue uncounts = new UncountQueue();
   private Runnable onAnswers = () -> {};
   private @Nullable Promise<Void> stopped;
   private long keepTimer = -1;
@@ -66,7 +68,8 @@ final class FactsSender implements CountStage.Log {
     this.access = access;
     this.log = access.log();
     this.tables = new TableFreshness(log);
-    // An entry has one part that counts, and up to two parts of kept messages.
+    // An entry has one part that counts, a smaller one that uncounts, and up to two parts of kept
+    // messages.
     this.partBytes = Math.min(PART_BYTES_MAX, config.replica().entryBytesMax() / 4);
     this.keeps = FactsLimits.of(config).keptBytes() > 0;
     this.kept = new KeptBuffer(partBytes, registry.counter(Metrics.KEPT_LOST));
@@ -91,6 +94,11 @@ final class FactsSender implements CountStage.Log {
   @Override
   public boolean hasCurrentRows() {
     return tables.isCurrent();
+  }
+
+  /** The messages for the next entries to take out of windows. {@link #send} must follow. */
+  UncountQueue uncounts() {
+    return uncounts;
   }
 
   /** The state of the log on this node. */
@@ -140,7 +148,7 @@ final class FactsSender implements CountStage.Log {
   /** Writes the next entry, unless one is in flight or none is due. */
   void send() {
     boolean mustKeep = keepIsDue || stopped != null || kept.fullCommands() > 0;
-    if (busy || (waiting.isEmpty() && !mustKeep)) {
+    if (busy || (waiting.isEmpty() && uncounts.isEmpty() && !mustKeep)) {
       return;
     }
     // Without the secret, the state has no limits yet, and would drop the messages.
@@ -151,11 +159,17 @@ final class FactsSender implements CountStage.Log {
         keep != null && kept.fullCommands() > 2 ? List.of() : takeWaiting();
     restartKeepTimer();
     List<FactsCommand> commands = new ArrayList<>();
+    // This command comes first, so that the messages of the entry are not denied too early.
+    Uncount uncount = uncounts.next(partBytes / 4);
+    if (uncount != null) {
+      commands.add(uncount);
+    }
     if (!messages.isEmpty()) {
       commands.add(
           new FactsCommand.Count(
               messages.getLast().catalogVersion,
-              messages.stream().map(it -> it.windowed).toList()));
+              messages.stream().map(it -> it.windowed).toList(),
+              messages.stream().flatMap(it -> it.reversible.stream()).distinct().toList()));
     }
     if (keep != null) {
       commands.add(keep);
@@ -199,11 +213,14 @@ final class FactsSender implements CountStage.Log {
 
   private void onApplied(
       List<MessageFacts> messages, boolean withKept, List<FactsOutcome> outcomes) {
-    if (outcomes.getFirst() instanceof FactsOutcome.Counted(List<WindowValues> values)) {
-      for (int i = 0; i < values.size(); i++) {
-        messages.get(i).complete(values.get(i));
+    for (FactsOutcome outcome : outcomes) {
+      if (outcome instanceof FactsOutcome.Counted(List<WindowValues> values)) {
+        for (int i = 0; i < values.size(); i++) {
+          messages.get(i).complete(values.get(i));
+        }
       }
     }
+    uncounts.onApplied();
     if (withKept) {
       kept.removeFirst();
     }
@@ -252,6 +269,7 @@ final class FactsSender implements CountStage.Log {
 
   /** Refuses the messages whose time is over, or all. */
   private void refuseWaiting(boolean all) {
+    uncounts.expire(all);
     long now = System.nanoTime();
     while (!waiting.isEmpty() && (all || now - waiting.element().deadline > 0)) {
       MessageFacts message = waiting.remove();

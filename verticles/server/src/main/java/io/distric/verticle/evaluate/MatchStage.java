@@ -15,9 +15,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last stage: matches batches against their rules, and passes the results to the {@link
- * Outbox}. If messages take much more memory after their evaluation, a batch is evaluated in parts,
- * see {@link Expansions}. Confined to the evaluator's context.
+ * The third stage: matches batches against their rules, and passes the results to the {@link
+ * UncountStage}. If messages take much more memory after their evaluation, a batch is evaluated in
+ * parts, see {@link Expansions}. Confined to the evaluator's context.
  */
 final class MatchStage {
 
@@ -26,7 +26,7 @@ final class MatchStage {
   private final EvaluationSettings settings;
   private final FactsSender sender;
   private final Expansions expansions;
-  private final Outbox outbox;
+  private final UncountStage next;
   private final Timer batchTime;
   private final Timer messageTime;
   private final Counter matches;
@@ -41,13 +41,13 @@ final class MatchStage {
       EvaluationSettings settings,
       FactsSender sender,
       Expansions expansions,
-      Outbox outbox,
+      UncountStage next,
       MeterRegistry registry) {
     this.catalogs = catalogs;
     this.settings = settings;
     this.sender = sender;
     this.expansions = expansions;
-    this.outbox = outbox;
+    this.next = next;
     this.batchTime = registry.timer(Metrics.EVALUATE_BATCH);
     this.messageTime = registry.timer(Metrics.RULE_LATENCY);
     this.matches = registry.counter(Metrics.RULE_MATCHES);
@@ -126,7 +126,7 @@ final class MatchStage {
     // End the batch before replying, because the reply can cause a call with the next batch.
     done.end();
     current = null;
-    outbox.send(batch, messages, evaluated, replies);
+    next.add(new UncountStage.Results(batch, messages, evaluated, replies), results.uncounts());
   }
 
   private void measure(Evaluation done, int messages, long catalogVersion) {

@@ -4,9 +4,11 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.dsl.match.WindowRequest;
 import io.distric.dsl.value.Value;
+import io.distric.facts.Uncount;
 import io.distric.facts.WindowValues;
 import io.distric.facts.WindowedMessage;
 import io.distric.protocol.InboundMessage;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,9 @@ final class MessageFacts {
 
   /** The decoded message; null if it takes too much memory to wait in this form. */
   MessageReader.@Nullable Decoded decoded;
+
+  /** The ids of the windows out of which the rules can take messages. */
+  List<Long> reversible = List.of();
 
   /** Whether an entry with the message has an unknown outcome. */
   boolean maybeCounted;
@@ -87,5 +92,24 @@ final class MessageFacts {
 
   long sequence() {
     return values == null ? 0 : values.sequence();
+  }
+
+  /**
+   * Returns how the windows must change after the rules; null if they are right. A message that a
+   * partition has accepted gets its first receipt, so the rules do not decide about it again.
+   *
+   * @param windows the names in the actions {@code uncount} of the matching rules
+   */
+  Uncount.@Nullable Message uncount(List<String> windows) {
+    if (values == null
+        || values.sequence() == 0
+        || (windows.isEmpty() && values.uncounted().isEmpty())
+        || windowed.origin() == WindowedMessage.Origin.ACCEPTED) {
+      return null;
+    }
+    List<Long> ids = request.countingIn(windows).stream().map(it -> it.window().id()).toList();
+    return ids.equals(values.uncounted())
+        ? null
+        : Uncount.Message.of(windowed, values.sequence(), ids);
   }
 }

@@ -46,6 +46,14 @@ final class Outbox {
     send(batch, messages.size(), List.of(), replies);
   }
 
+  /** Answers an evaluated message in place of its partition. */
+  void refuse(EvaluatedBatch batch, long correlation, Problem problem) {
+    bus.send(
+        batch.replyTo(),
+        new ReplyBatch(new long[] {correlation}, List.of(problem)),
+        Delivery.LOCAL);
+  }
+
   /**
    * Sends the results for some messages of a batch. A server can add its next batch in this call.
    *

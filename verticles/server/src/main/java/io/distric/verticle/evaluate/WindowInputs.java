@@ -3,12 +3,14 @@ package io.distric.verticle.evaluate;
 import io.distric.api.Problem;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.command.SourceOffset;
+import io.distric.dsl.ast.Uncounts;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.match.WindowRequest;
 import io.distric.dsl.window.Facts;
 import io.distric.dsl.window.WindowHasher;
+import io.distric.dsl.window.WindowShape;
 import io.distric.dsl.window.WindowState;
 import io.distric.facts.WindowValues;
 import io.distric.facts.WindowedMessage;
@@ -19,6 +21,7 @@ import io.distric.protocol.Refusals;
 import io.distric.verticle.StorageLimits;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +39,7 @@ final class WindowInputs {
   private final MessageView view;
   private final MessageReader reader;
   private final JsonHash hash = new JsonHash();
+  private final List<Long> reversible;
   private @Nullable Matches matches;
 
   /**
@@ -53,6 +57,12 @@ final class WindowInputs {
     this.parts = parts;
     this.settings = parts.settings();
     this.hasher = new WindowHasher(secret);
+    Set<String> uncounted = Uncounts.windows(catalog.model());
+    this.reversible =
+        catalog.matcher().windows().shapes().stream()
+            .filter(it -> uncounted.contains(it.name()))
+            .map(WindowShape::id)
+            .toList();
     this.view = catalog.matcher().newView(previous == null ? null : previous.view);
     this.reader =
         new MessageReader(catalog.decoder(settings.config()), settings.config().messageBytesMax());
@@ -106,6 +116,7 @@ final class WindowInputs {
             : withSentId(message, id, partition, receivedAt, time, request);
     MessageFacts facts = new MessageFacts(id, request, windowed, catalog.version(), deadline);
     facts.decoded = decoded;
+    facts.reversible = reversible;
     completeWithoutLog(facts, partition);
     batch.add(sent, facts);
     return facts;

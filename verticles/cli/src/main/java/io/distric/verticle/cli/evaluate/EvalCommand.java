@@ -107,7 +107,7 @@ public final class EvalCommand implements CliCommand {
       try {
         MessageFormat.Message message = sequence.next(lines.number(), lines.bytes());
         MessageView view = sequence.view();
-        matcher.match(view, matches);
+        sequence.match(matches);
         String id = message.exported() ? message.input().name() : view.messageId();
         results.add(
             lines.number(), text.matched(lines.number(), id, matches, sequence.facts().windows()));

@@ -48,6 +48,9 @@ final class EvalLine {
     if (!windows.fields().isEmpty()) {
       json.name("windows").raw(Json.write(windows));
     }
+    if (!matches.uncounts().isEmpty()) {
+      json.name("uncounts").texts(matches.uncounts());
+    }
     edits(matches);
     json.name("runs").list();
     for (int i = 0; i < matches.runs(); i++) {

@@ -7,6 +7,7 @@ import io.distric.dsl.explain.Explainer;
 import io.distric.dsl.explain.Explanation;
 import io.distric.dsl.explain.ExplanationJson;
 import io.distric.dsl.match.MalformedMessage;
+import io.distric.dsl.match.Matches;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.source.TextFiles;
 import io.distric.protocol.Refusals;
@@ -145,9 +146,11 @@ public final class ExplainCommand implements CliCommand {
     try (InputStream in = Files.newInputStream(file);
         OrderedLines lines = new OrderedLines(new MessageLines(in))) {
       sequence.sort(lines);
+      Matches matches = sequence.matcher().newMatches();
       while (lines.next()) {
         try {
           sequence.next(lines.number(), lines.bytes());
+          sequence.match(matches);
         } catch (MalformedMessage e) {
           throw new IOException(file + ":" + lines.number() + ": " + e.getMessage(), e);
         }

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Sender;
 import io.distric.dsl.match.LocalWindows;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
+import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.window.Facts;
 import io.distric.dsl.window.LiveRows;
@@ -69,6 +70,12 @@ final class MessageSequence {
     }
     view.setFacts(facts);
     return message;
+  }
+
+  /** Evaluates the rules for the last message, and takes it out of the windows that they name. */
+  void match(Matches matches) {
+    matcher.match(view, matches);
+    windows.uncount(matches.uncounts());
   }
 
   /** Returns the sender that the rules see for a message. */

@@ -1,0 +1,172 @@
+package io.distric.qa.decisions;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.qa.fixtures.LocalCluster;
+import io.distric.qa.fixtures.LocalNode;
+import io.distric.verticle.cli.Console;
+import io.vertx.core.json.JsonObject;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests a limit that denied payments do not use up, at three coordinators. */
+@Tag("all")
+final class UncountClusterTest {
+
+  private static final String FIRST_RULES =
+      "rules: [{id: other, when: other is present, actions: [{emit: seen}]}]";
+  private static final int LIMIT = 1000;
+  private static final String RULES =
+      """
+      window w { key card  where amount > 0  over 1d  sum spent: amount }
+      table blocked key card live
+      rule show { priority 3  when amount == 0  reply { count: w.count, spent: w.spent }  stop }
+      rule stolen { priority 2  when blocked[card] is present  reply { ok: false }  uncount w  stop }
+      rule limit { priority 1  when w.spent > limit  reply { ok: false }  uncount w  stop }
+      rule allow { when amount > 0  reply { ok: true } }
+      rule event { priority 4  when amount % 3 == 1  emit "paid" }
+      """;
+
+  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  @TempDir private Path dir;
+
+  @Test
+  void shouldHoldExactlyTheAllowedPayments() throws Exception {
+    System.out.println("distric.seed = " + seed);
+    try (LocalCluster cluster = new LocalCluster(dir, FIRST_RULES);
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      cluster.start(0, 1, 2);
+      cluster.awaitMembers(0, 3);
+      run(cluster, "apply -f " + Files.writeString(dir.resolve("limit.distric"), RULES));
+      for (int i = 0; i < 3; i++) {
+        LocalNode node = cluster.node(i);
+        LocalCluster.await("the rules", () -> held(node, "none") != null);
+      }
+      neverPassTheLimit(cluster, threads);
+      followTheLastReplyOfARepeatedPayment(cluster);
+      uncountOnceWhileTheLeaderFails(cluster, threads);
+    }
+  }
+
+  private void neverPassTheLimit(LocalCluster cluster, ExecutorService threads) throws Exception {
+    Random random = new Random(seed);
+    List<Future<List<Integer>>> allowed = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      LocalNode node = cluster.node(i % 3);
+      JsonObject payment = payment("hot" + i, "hot", 1 + random.nextInt(100), LIMIT);
+      if (i % 2 == 0) {
+        payment.remove("message_id");
+      }
+      allowed.add(
+          threads.submit(
+              () -> isAllowed(node, payment) ? List.of(payment.getInteger("amount")) : List.of()));
+    }
+    int spent = assertHeld(cluster.node(0), "hot", allowed);
+    assertTrue(spent > LIMIT - 100 && spent <= LIMIT, () -> "spent " + spent);
+  }
+
+  private static void followTheLastReplyOfARepeatedPayment(LocalCluster cluster) throws Exception {
+    LocalNode node = cluster.node(0);
+    JsonObject payment = payment("again", "lost", 30, LIMIT);
+    run(cluster, "table put blocked lost --row {}");
+    assertFalse(isAllowed(node, payment));
+    assertFalse(isAllowed(node, payment));
+    assertEquals(JsonObject.of("count", 0, "spent", 0), held(node, "lost"));
+    run(cluster, "table delete blocked lost");
+    assertTrue(isAllowed(node, payment));
+    assertEquals(JsonObject.of("count", 1, "spent", 30), held(node, "lost"));
+  }
+
+  private void uncountOnceWhileTheLeaderFails(LocalCluster cluster, ExecutorService threads)
+      throws Exception {
+    int leader = Integer.parseInt(cluster.leaders(0).getLast().substring(1));
+    AtomicInteger answers = new AtomicInteger();
+    AtomicBoolean done = new AtomicBoolean();
+    List<Future<List<Integer>>> allowed = new ArrayList<>();
+    for (int i = 0; i < 6; i++) {
+      LocalNode node = cluster.node((leader + 1 + i % 2) % 3);
+      int sender = i;
+      allowed.add(threads.submit(() -> send(node, sender, answers, done)));
+    }
+    try {
+      LocalCluster.await("answers", () -> answers.get() > 50);
+      cluster.node(leader).node().stopWithoutHandOver();
+      cluster.stop(leader);
+      int before = answers.get();
+      LocalCluster.await("answers of the next leader", () -> answers.get() > before + 50);
+    } finally {
+      done.set(true);
+    }
+    assertHeld(cluster.node((leader + 1) % 3), "busy", allowed);
+  }
+
+  /** Returns the allowed amounts. Half of the payments are denied, and some are repeated. */
+  private List<Integer> send(LocalNode node, int sender, AtomicInteger answers, AtomicBoolean done)
+      throws Exception {
+    Random random = new Random(seed + sender);
+    List<Integer> allowed = new ArrayList<>();
+    for (int i = 0; !done.get(); i++) {
+      int amount = 1 + random.nextInt(100);
+      boolean allows = random.nextBoolean();
+      JsonObject payment =
+          payment(sender + "-" + i, "busy", amount, allows ? Integer.MAX_VALUE : 0);
+      do {
+        assertEquals(allows, isAllowed(node, payment));
+      } while (random.nextInt(4) == 0);
+      if (allows) {
+        allowed.add(amount);
+      }
+      answers.incrementAndGet();
+    }
+    return allowed;
+  }
+
+  /** Returns the sum of the allowed amounts. */
+  private static int assertHeld(LocalNode node, String card, List<Future<List<Integer>>> allowed)
+      throws Exception {
+    List<Integer> amounts = new ArrayList<>();
+    for (Future<List<Integer>> some : allowed) {
+      amounts.addAll(some.get());
+    }
+    int spent = amounts.stream().mapToInt(Integer::intValue).sum();
+    assertEquals(JsonObject.of("count", amounts.size(), "spent", spent), held(node, card));
+    return spent;
+  }
+
+  private static void run(LocalCluster cluster, String command) {
+    Console console = new Console();
+    assertEquals(0, console.run(command + " --url " + cluster.urls().getFirst()), console::err);
+  }
+
+  private static JsonObject payment(String id, String card, int amount, int limit) {
+    return JsonObject.of("message_id", id, "card", card, "amount", amount, "limit", limit);
+  }
+
+  private static boolean isAllowed(LocalNode node, JsonObject payment) throws Exception {
+    return reply(node, payment).getBoolean("ok");
+  }
+
+  private static JsonObject held(LocalNode node, String card) throws Exception {
+    return reply(node, JsonObject.of("card", card, "amount", 0));
+  }
+
+  private static JsonObject reply(LocalNode node, JsonObject payment) throws Exception {
+    HttpResponse<String> response = node.send(payment.encode());
+    assertEquals(202, response.statusCode(), response::body);
+    return LocalNode.object(response).getJsonObject("reply");
+  }
+}

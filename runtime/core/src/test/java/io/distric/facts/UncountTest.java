@@ -1,0 +1,182 @@
+package io.distric.facts;
+
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.distric.dsl.value.Value;
+import io.distric.dsl.window.Aggregate;
+import io.distric.dsl.window.WindowAccess;
+import io.distric.dsl.window.WindowCodec;
+import io.distric.dsl.window.WindowHasher;
+import io.distric.dsl.window.WindowPeriod;
+import io.distric.dsl.window.WindowShape;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.nio.ByteBuffer;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class UncountTest {
+
+  private static final long HOUR = 3_600_000;
+  private static final long NOW = 480_000 * HOUR;
+  private static final byte[] SECRET = {1, 2, 3};
+  private static final List<Aggregate> FUNCTIONS = List.of(Aggregate.AVG, Aggregate.SUM);
+  private static final List<String> LABELS = List.of("avg", "sum");
+  private static final WindowCodec SLIDING =
+      new WindowCodec(
+          new WindowShape(1, "w", HOUR, FUNCTIONS), new WindowPeriod.Sliding(HOUR), LABELS);
+  private static final WindowCodec DAILY =
+      new WindowCodec(
+          new WindowShape(2, "d", 0, FUNCTIONS),
+          new WindowPeriod.Calendar(WindowPeriod.Unit.DAY, ZoneOffset.UTC),
+          LABELS);
+
+  private final FactsMachine machine = new FactsMachine();
+  private long index;
+
+  /** A message that the naive evaluator keeps. */
+  private static final class Kept {
+    private final WindowedMessage message;
+    private final Value amount;
+    private long sequence;
+    private boolean held = true;
+
+    Kept(WindowedMessage message, Value amount) {
+      this.message = message;
+      this.amount = amount;
+    }
+  }
+
+  @BeforeEach
+  void setLimits() {
+    FactsLimits limits = new FactsLimits(1 << 20, 1 << 20, 0, 0, 24 * HOUR, 48 * HOUR, 0);
+    apply(new FactsCommand.Maintain(NOW, SECRET, limits, 1, List.of(1L, 2L)));
+  }
+
+  @Test
+  void shouldAgreeWithAnEvaluatorThatKeepsAllMessages() throws IOException {
+    long seed = Long.getLong("distric.seed", System.nanoTime());
+    System.out.println("distric.seed = " + seed);
+    Random random = new Random(seed);
+    List<Kept> all = new ArrayList<>();
+    long clock = NOW;
+    for (int i = 0; i < 2000; i++) {
+      // when
+      clock += random.nextInt(30_000);
+      if (all.isEmpty() || random.nextBoolean()) {
+        Value amount =
+            random.nextInt(5) == 0
+                ? Value.Null.NULL
+                : new Value.Num(BigDecimal.valueOf(random.nextInt(9000) - 900, random.nextInt(3)));
+        Kept kept =
+            new Kept(message("m" + i, SLIDING, clock - random.nextLong(HOUR / 2), amount), amount);
+        kept.sequence = count(kept.message).sequence();
+        all.add(kept);
+      } else {
+        Kept kept = all.get(Math.max(0, all.size() - 1 - random.nextInt(150)));
+        assertEquals(kept.held, count(kept.message).uncounted().isEmpty());
+        kept.held = random.nextInt(4) == 0;
+        uncount(kept.message, kept.sequence, kept.held ? List.of() : List.of(1L));
+      }
+      if (random.nextInt(100) == 0) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        machine.snapshot().writeTo(out);
+        machine.restore(index, new ByteArrayInputStream(out.toByteArray()));
+      }
+
+      // then
+      assertEquals(naive(all, clock), values(SLIDING, clock), "seed " + seed + ", step " + i);
+    }
+  }
+
+  @Test
+  void shouldTakeBackTheFirstCopyOfAMessageThatIsRepeatedOnTheNextDay() {
+    // given
+    count(message("a", DAILY, NOW - 1, Value.Num.of(5)));
+    count(message("b", DAILY, NOW, Value.Num.of(7)));
+    WindowedMessage repeated = message("a", DAILY, NOW, Value.Num.of(6));
+
+    // when
+    uncount(repeated, count(repeated).sequence(), List.of(2L));
+
+    // then
+    assertEquals(naive(List.of()), values(DAILY, NOW - 1));
+    assertEquals(naive(List.of(Value.Num.of(7))), values(DAILY, NOW));
+  }
+
+  @Test
+  void shouldNotTakeBackAnotherMessageWithTheSameId() {
+    // given
+    WindowedMessage message = message("a", DAILY, NOW, Value.Num.of(5));
+    long sequence = count(message).sequence();
+
+    // when
+    uncount(message, sequence + 1, List.of(2L));
+
+    // then
+    assertEquals(naive(List.of(Value.Num.of(5))), values(DAILY, NOW));
+  }
+
+  private static Value.Fields naive(List<Kept> all, long now) {
+    return naive(
+        all.stream()
+            .filter(it -> it.held && it.message.time() / 60_000 > now / 60_000 - 60)
+            .map(it -> it.amount)
+            .toList());
+  }
+
+  private static Value.Fields naive(List<Value> amounts) {
+    List<BigDecimal> numbers =
+        amounts.stream()
+            .filter(Value.Num.class::isInstance)
+            .map(it -> ((Value.Num) it).value())
+            .toList();
+    BigDecimal sum = numbers.stream().reduce(BigDecimal.ZERO, BigDecimal::add);
+    LinkedHashMap<String, Value> values = new LinkedHashMap<>();
+    values.put("count", Value.Num.of(amounts.size()));
+    values.put("sum", new Value.Num(sum));
+    if (!numbers.isEmpty()) {
+      BigDecimal size = BigDecimal.valueOf(numbers.size());
+      values.put("avg", new Value.Num(sum.divide(size, MathContext.DECIMAL128)));
+    }
+    return new Value.Fields(values);
+  }
+
+  private Value.Fields values(WindowCodec window, long time) {
+    return window.values(machine.preview(message("", window, time, null)).results().getFirst());
+  }
+
+  private WindowValues count(WindowedMessage message) {
+    FactsOutcome outcome = apply(new FactsCommand.Count(1, List.of(message), List.of(1L, 2L)));
+    return ((FactsOutcome.Counted) outcome).messages().getFirst();
+  }
+
+  private void uncount(WindowedMessage message, long sequence, List<Long> windows) {
+    apply(new Uncount(List.of(Uncount.Message.of(message, sequence, windows))));
+  }
+
+  private FactsOutcome apply(FactsCommand command) {
+    Object applied = machine.apply(++index, ByteBuffer.wrap(FactsCodec.encode(List.of(command))));
+    return ((FactsMachine.Applied) applied).outcomes().getFirst();
+  }
+
+  private static WindowedMessage message(
+      String id, WindowCodec window, long time, @Nullable Value amount) {
+    List<Value> inputs = amount == null ? null : Collections.nCopies(FUNCTIONS.size(), amount);
+    WindowAccess access =
+        requireNonNull(window.access(List.of(), inputs, time, new WindowHasher(SECRET)));
+    return new WindowedMessage(
+        "shop", id, WindowedMessage.Origin.SENT, 7, time, time, List.of(access));
+  }
+}

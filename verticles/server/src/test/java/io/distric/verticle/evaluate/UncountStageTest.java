@@ -1,0 +1,96 @@
+package io.distric.verticle.evaluate;
+
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.catalog.ActiveCatalog;
+import io.distric.protocol.Addresses;
+import io.distric.protocol.EvaluatedBatch;
+import io.distric.protocol.ReplyBatch;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+final class UncountStageTest {
+
+  private static final String RULES =
+      """
+      window w { over 1h }
+      rule deny { when deny is present  reply { denied: w.count }  uncount w }
+      rule event { when event is present  emit "e" }
+      rule trial { shadow true  uncount w }
+      """;
+  private static final Duration HOUR = Duration.ofHours(1);
+
+  @RegisterExtension private final Stages stages = new Stages();
+  private final ActiveCatalog catalog = Stages.catalog(1, RULES);
+  private final UncountQueue queue = new UncountQueue();
+  private final UncountStage stage = new UncountStage(queue, () -> {}, stages.outbox, HOUR);
+
+  @Test
+  void shouldHoldRepliesInTheirOrderUntilTheLogHasUncounted() {
+    // given
+    evaluate("{}");
+    evaluate("{'deny':1}");
+    evaluate("{}");
+    assertEquals(1, requireNonNull(queue.next(1000)).messages().size());
+    stage.release();
+    assertEquals(List.of("1: v1 null"), stages.replies);
+
+    // when
+    queue.onApplied();
+    stage.release();
+
+    // then
+    assertEquals(List.of("1: v1 null", "2: v1 {'denied':2}", "3: v1 null"), stages.replies);
+    assertTrue(queue.isEmpty());
+  }
+
+  @Test
+  void shouldRefuseOnlyTheMessagesWhoseUncountIsNotConfirmed() throws Exception {
+    // given
+    CompletableFuture<EvaluatedBatch> stored = next(Addresses.coordinate(0));
+    CompletableFuture<ReplyBatch> refused = next("server");
+    evaluate("{'deny':1}", "{}", "{'deny':1,'event':1}", "{'event':1}");
+
+    // when
+    queue.expire(true);
+    stage.release();
+
+    // then
+    assertEquals(List.of("1: 503", "2: v1 null"), stages.replies);
+    assertArrayEquals(new long[] {3}, refused.get(1, TimeUnit.MINUTES).correlations());
+    assertEquals(List.of(UncountStage.NOT_CONFIRMED), refused.get().replies());
+    assertArrayEquals(new long[] {4}, stored.get(1, TimeUnit.MINUTES).correlations());
+    assertEquals(0, stages.outbox.expected());
+  }
+
+  private <T> CompletableFuture<T> next(String address) {
+    CompletableFuture<T> body = new CompletableFuture<>();
+    stages.vertx.eventBus().<T>localConsumer(address, it -> body.complete(it.body()));
+    return body;
+  }
+
+  private void evaluate(String... messages) {
+    CountStage count = stages.countStage(HOUR);
+    count.add(stages.batch(catalog, messages));
+    count.prepare(Stages.noDeadline());
+    stages.commit();
+    MatchStage match =
+        new MatchStage(
+            () -> catalog,
+            stages.settings,
+            new FactsSender(
+                stages.vertx.getOrCreateContext(), stages.access, stages.config, stages.registry),
+            new Expansions(stages.vertx, 0, 1 << 20, HOUR, _ -> {}),
+            stage,
+            stages.registry);
+    count.removeComplete().forEach(match::add);
+    assertTrue(match.advance(Stages.noDeadline()));
+  }
+}
