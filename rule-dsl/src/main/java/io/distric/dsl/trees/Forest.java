@@ -2,121 +2,114 @@ package io.distric.dsl.trees;
 
 import io.distric.dsl.trees.TreeNode.Choice;
 import io.distric.dsl.trees.TreeNode.Leaf;
-import io.distric.dsl.trees.TreeNode.Missing;
 import io.distric.dsl.trees.TreeNode.Split;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
 /**
- * Trees in flat arrays. A split needs no branch: each input has one slot for each way to treat a
- * missing value, and a missing value is an infinity there.
+ * Trees in flat arrays. All trees descend one level at a time, and a step has no branch. So the
+ * processor works on many trees at once.
  */
 final class Forest {
 
-  private static final int SLOTS = Missing.values().length;
-
-  /** LightGBM treats numbers up to this size as zero. */
-  private static final double ZERO = 1e-35f;
+  private static final int GROUP = 64;
 
   private final boolean floats;
-  private final int[] roots;
+  private final Conditions conditions;
 
-  /** The slot of a split, or the complement of the input of a choice. */
-  private final int[] slots;
+  /** The roots are the first nodes. */
+  private final int treeCount;
 
-  /** The threshold of a split, or the value of a leaf. */
-  private final double[] numbers;
+  /**
+   * For each node, the bit of its condition in the upper half, and its first child in the lower.
+   * The child for a set bit follows the first. A leaf is its own child.
+   */
+  private final long[] nodes;
 
-  /** Two for each node. A leaf is the complement of its position. */
-  private final int[] children;
+  private final double[] leafValues;
 
-  private final int[][] categories;
-  private final BitSet missingListed = new BitSet();
+  private record Placed(List<TreeNode> tree, int position) {}
 
   /** With {@code floats}, inputs and sums have 32 bits, as in XGBoost. */
   Forest(List<List<TreeNode>> trees, int inputCount, boolean floats) {
     this.floats = floats;
-    int size = trees.stream().mapToInt(List::size).sum();
-    roots = new int[trees.size()];
-    slots = new int[size];
-    numbers = new double[size];
-    children = new int[2 * size];
-    categories = new int[size][];
-    int first = 0;
-    for (int i = 0; i < roots.length; i++) {
-      List<TreeNode> tree = trees.get(i);
-      check(tree, i, inputCount);
-      roots[i] = reference(tree, first, 0);
-      add(tree, first);
-      first += tree.size();
+    treeCount = trees.size();
+    List<Placed> order = new ArrayList<>();
+    for (List<TreeNode> tree : trees) {
+      check(tree, order.size(), inputCount);
+      order.add(new Placed(tree, 0));
+    }
+    List<TreeNode> all = trees.stream().flatMap(List::stream).toList();
+    conditions = new Conditions(all, floats);
+    nodes = new long[all.size()];
+    leafValues = new double[all.size()];
+    for (int node = 0; node < order.size(); node++) {
+      place(node, order);
     }
   }
 
   /** Adds the leaves that the inputs reach to {@code start}, in the order of the trees. */
   double sum(double start, double[] inputs) {
-    double[] values = slotValues(inputs);
-    double sum = start;
-    for (int root : roots) {
-      int node = root;
-      while (node >= 0) {
-        int slot = slots[node];
-        int side =
-            slot >= 0
-                ? (int) (Double.doubleToRawLongBits(numbers[node] - values[slot]) >>> 63)
-                : sideOfChoice(node, inputs[~slot]);
-        node = children[2 * node + side];
+    int[] leaves = leaves(conditions.answer(inputs));
+    if (floats) {
+      float sum = (float) start;
+      for (int leaf : leaves) {
+        sum += (float) leafValues[leaf];
       }
-      sum = floats ? (float) sum + (float) numbers[~node] : sum + numbers[~node];
+      return sum;
+    }
+    double sum = start;
+    for (int leaf : leaves) {
+      sum += leafValues[leaf];
     }
     return sum;
   }
 
-  private int sideOfChoice(int node, double value) {
-    if (Double.isNaN(value)) {
-      return missingListed.get(node) ? 0 : 1;
+  private int[] leaves(long[] answers) {
+    int[] reached = new int[treeCount];
+    for (int tree = 0; tree < treeCount; tree++) {
+      reached[tree] = tree;
     }
-    return value >= 0 && Arrays.binarySearch(categories[node], (int) value) >= 0 ? 0 : 1;
+    // A group ends when none of its trees has moved, so a deep tree delays only a few others.
+    for (int first = 0; first < treeCount; first += GROUP) {
+      int end = Math.min(first + GROUP, treeCount);
+      int moved;
+      do {
+        moved = 0;
+        for (int tree = first; tree < end; tree++) {
+          long node = nodes[reached[tree]];
+          int bit = (int) (node >>> Integer.SIZE);
+          reached[tree] = (int) node + (int) ((answers[bit >>> 6] >>> bit) & 1);
+          moved |= bit;
+        }
+      } while (moved != Conditions.NEVER);
+    }
+    return reached;
   }
 
-  private double[] slotValues(double[] inputs) {
-    double[] values = new double[inputs.length * SLOTS];
-    for (int i = 0; i < inputs.length; i++) {
-      double value = finite(floats ? (float) inputs[i] : inputs[i]);
-      boolean missing = Double.isNaN(value);
-      boolean zero = missing || Math.abs(value) <= ZERO;
-      if (zero && !floats) {
-        value = 0;
+  private void place(int node, List<Placed> order) {
+    List<TreeNode> tree = order.get(node).tree();
+    switch (tree.get(order.get(node).position())) {
+      case Leaf leaf -> {
+        nodes[node] = pack(Conditions.NEVER, node);
+        leafValues[node] = leaf.value();
       }
-      values[slot(i, Missing.LEFT)] = missing ? Double.NEGATIVE_INFINITY : value;
-      values[slot(i, Missing.RIGHT)] = missing ? Double.POSITIVE_INFINITY : value;
-      values[slot(i, Missing.LEFT_WITH_ZERO)] = zero ? Double.NEGATIVE_INFINITY : value;
-      values[slot(i, Missing.RIGHT_WITH_ZERO)] = zero ? Double.POSITIVE_INFINITY : value;
+      case Split split -> {
+        nodes[node] = pack(conditions.bitOf(split), order.size());
+        order.add(new Placed(tree, split.left()));
+        order.add(new Placed(tree, split.right()));
+      }
+      case Choice choice -> {
+        nodes[node] = pack(conditions.bitOf(choice), order.size());
+        order.add(new Placed(tree, choice.other()));
+        order.add(new Placed(tree, choice.listed()));
+      }
     }
-    return values;
   }
 
-  private void add(List<TreeNode> tree, int first) {
-    for (int i = 0; i < tree.size(); i++) {
-      int node = first + i;
-      switch (tree.get(i)) {
-        case Leaf leaf -> numbers[node] = leaf.value();
-        case Split split -> {
-          slots[node] = slot(split.input(), split.missing());
-          // Adding zero turns -0.0 into 0.0, whose difference to 0.0 has no sign.
-          numbers[node] = finite(split.atMost()) + 0.0;
-          children[2 * node] = reference(tree, first, split.left());
-          children[2 * node + 1] = reference(tree, first, split.right());
-        }
-        case Choice choice -> {
-          slots[node] = ~choice.input();
-          categories[node] = choice.categories().stream().mapToInt(c -> c).sorted().toArray();
-          missingListed.set(node, choice.missingListed());
-          children[2 * node] = reference(tree, first, choice.listed());
-          children[2 * node + 1] = reference(tree, first, choice.other());
-        }
-      }
-    }
+  private static long pack(int bit, int child) {
+    return ((long) bit << Integer.SIZE) | child;
   }
 
   /** No node may have two parents, and the root none. Then each way ends at a leaf. */
@@ -154,23 +147,5 @@ final class Forest {
 
   private static boolean isBelow(int position, int size) {
     return position >= 0 && position < size;
-  }
-
-  private static int reference(List<TreeNode> tree, int first, int child) {
-    return tree.get(child) instanceof Leaf ? ~(first + child) : first + child;
-  }
-
-  private static double finite(double value) {
-    return Math.clamp(value, -Double.MAX_VALUE, Double.MAX_VALUE);
-  }
-
-  private static int slot(int input, Missing missing) {
-    return input * SLOTS
-        + switch (missing) {
-          case LEFT -> 0;
-          case RIGHT -> 1;
-          case LEFT_WITH_ZERO -> 2;
-          case RIGHT_WITH_ZERO -> 3;
-        };
   }
 }

@@ -25,8 +25,11 @@ final class XgBoostFile {
     JsonPart learner = file.get("learner");
     JsonPart booster = learner.get("gradient_booster");
     String kind = booster.get("name").text();
-    if (!kind.equals("gbtree") || booster.has("weight_drop")) {
-      throw ModelException.unsupported("the booster " + (kind.equals("gbtree") ? "dart" : kind));
+    if (!kind.equals("gbtree")) {
+      throw ModelException.unsupported("the booster " + kind);
+    }
+    if (booster.has("weight_drop") || booster.get("model").has("weight_drop")) {
+      throw ModelException.unsupported("the booster dart (rate_drop)");
     }
     JsonPart parameters = learner.get("learner_model_param");
     String objective = learner.get("objective").get("name").text();
@@ -108,18 +111,12 @@ final class XgBoostFile {
     byte[] bytes = new byte[values.items().size()];
     for (int i = 0; i < bytes.length; i++) {
       bytes[i] = (byte) values.integerAt(i);
-      if (bytes[i] < 0) {
-        // The offsets count characters, so XGBoost has cut and shifted the names.
-        throw ModelException.of(
-            "XGBoost does not save names of categories outside of ASCII reliably; train with"
-                + " codes or with ASCII names");
-      }
     }
     JsonPart offsets = encoding.get("offsets");
     List<String> names = new ArrayList<>();
     for (int i = 1; i < offsets.items().size(); i++) {
       int from = offsets.integerAt(i - 1);
-      names.add(new String(bytes, from, offsets.integerAt(i) - from, StandardCharsets.US_ASCII));
+      names.add(new String(bytes, from, offsets.integerAt(i) - from, StandardCharsets.UTF_8));
     }
     return names;
   }

@@ -20,7 +20,7 @@ class TreeModelTest {
         "objective": {"name": "reg:squarederror"},
         "gradient_booster": {"name": "gbtree", "model": {"gbtree_model_param": {},
           "cats": {"enc": [{"offsets": [], "values": []},
-            {"offsets": [0, 2, 4], "values": [68, 69, 85, 83]}]},
+            {"offsets": [0, 2, 4], "values": [-61, -106, 85, 83]}]},
           "trees": [
             {"left_children": [1, -1, -1], "right_children": [2, -1, -1],
              "split_indices": [0, 0, 0], "split_conditions": [1E-1, 1, 2],
@@ -72,7 +72,7 @@ class TreeModelTest {
     assertFalse(model.isCategory(0));
     assertTrue(model.hasCategoryNames(1));
     assertEquals(21.5, predict(XGBOOST, 0, model.category(1, "US")));
-    assertEquals(11.5, predict(XGBOOST, 0, model.category(1, "DE")));
+    assertEquals(11.5, predict(XGBOOST, 0, model.category(1, "Ö")));
     assertEquals(NaN, model.category(1, "FR"));
     assertEquals(21.5, predict(XGBOOST, 0, NaN));
   }
@@ -121,6 +121,7 @@ class TreeModelTest {
   @Test
   void shouldRefuseOtherModelsByName() {
     assertRefused("gblinear", XGBOOST.replace("\"gbtree\"", "\"gblinear\""));
+    assertRefused("dart", XGBOOST.replace("\"cats\"", "\"weight_drop\": [1, 0.5], \"cats\""));
     assertRefused("rank:ndcg", XGBOOST.replace("reg:squarederror", "rank:ndcg"));
     assertRefused("multiclass", LIGHTGBM.replace("regression", "multiclass num_class:3"));
     assertRefused("linear_tree", LIGHTGBM.replace("is_linear=0", "is_linear=1"));
