@@ -248,8 +248,9 @@ replica:
   # Maximum time without a message from the leader after which a follower starts an election.
   electionTimeoutMax: 2s
   # Maximum size of the log entries between two snapshots. If the last snapshot was small, the next
-  # one is written sooner, but not before 16 MiB. Two snapshots are stored with all later log
-  # entries, so that a log needs up to twice this disk space.
+  # one is written sooner, but not before 16 MiB. After a snapshot of 256 MiB or more, the limit is
+  # at least the size of that snapshot. Two snapshots are stored with all later log entries, so
+  # that a log needs up to twice this disk space.
   snapshotLogBytes: 256Mi
   # Maximum time between two snapshots if entries were applied.
   snapshotInterval: 10m

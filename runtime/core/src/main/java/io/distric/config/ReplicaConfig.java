@@ -16,8 +16,9 @@ import java.util.stream.Collectors;
  * @param electionTimeoutMax maximum time without a message from the leader after which a follower
  *     starts an election
  * @param snapshotLogBytes maximum size of the log entries between two snapshots. If the last
- *     snapshot was small, the next one is written sooner, but not before 16 MiB. Two snapshots are
- *     stored with all later log entries, so that a log needs up to twice this disk space
+ *     snapshot was small, the next one is written sooner, but not before 16 MiB. After a snapshot
+ *     of 256 MiB or more, the limit is at least the size of that snapshot. Two snapshots are stored
+ *     with all later log entries, so that a log needs up to twice this disk space
  * @param snapshotInterval maximum time between two snapshots if entries were applied
  * @param segmentBytes size of a log file, at most a sixteenth of the heap. Each log keeps the
  *     entries of its two newest files in memory

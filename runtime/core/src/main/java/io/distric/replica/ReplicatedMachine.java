@@ -82,7 +82,7 @@ final class ReplicatedMachine extends BaseStateMachine {
     this.client = client;
     this.policy = policy;
     this.skipped = skipped;
-    this.recovery = new SnapshotRecovery(group, files, machine);
+    this.recovery = new SnapshotRecovery(group, files, machine, policy);
   }
 
   /**

@@ -22,6 +22,12 @@ final class SnapshotPolicy {
    */
   private static final int LOG_FACTOR = 4;
 
+  /** After a snapshot of this size or more, the log may always grow as large as the snapshot. */
+  private static final long LARGE_BYTES = 256 << 20;
+
+  /** Estimated CPU time for writing one byte of a snapshot, until one was measured. */
+  private static final long NANOS_PER_BYTE = 10;
+
   /** A snapshot is also due when applying the entries since the last one took this CPU time. */
   private static final long WORK_NANOS_MIN = Duration.ofSeconds(5).toNanos();
 
@@ -107,8 +113,20 @@ final class SnapshotPolicy {
 
   void written(long snapshotBytes) {
     workMax = Math.max(WORK_NANOS_MIN, WORK_FACTOR * (System.nanoTime() - last));
-    logBytes =
-        Math.clamp(LOG_FACTOR * snapshotBytes, Math.min(logBytesMax, LOG_BYTES_MIN), logBytesMax);
+    logBytes = logBytesAfter(snapshotBytes);
+  }
+
+  /** The state was read from a snapshot. The next one will cost about as much as that one did. */
+  void restored(long snapshotBytes) {
+    long nanos = NANOS_PER_BYTE * snapshotBytes;
+    workMax = Math.max(WORK_NANOS_MIN, WORK_FACTOR * nanos);
+    logBytes = logBytesAfter(snapshotBytes);
+    cost(nanos);
+  }
+
+  private long logBytesAfter(long snapshotBytes) {
+    long most = snapshotBytes < LARGE_BYTES ? logBytesMax : Math.max(logBytesMax, snapshotBytes);
+    return Math.clamp(LOG_FACTOR * snapshotBytes, Math.min(logBytesMax, LOG_BYTES_MIN), most);
   }
 
   /** Notes the CPU time that writing the last snapshot took. */

@@ -2,6 +2,7 @@ package io.distric.replica;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,11 +23,13 @@ final class SnapshotRecovery {
   private final String group;
   private final SnapshotFiles files;
   private final LogMachine machine;
+  private final SnapshotPolicy policy;
 
-  SnapshotRecovery(String group, SnapshotFiles files, LogMachine machine) {
+  SnapshotRecovery(String group, SnapshotFiles files, LogMachine machine, SnapshotPolicy policy) {
     this.group = group;
     this.files = files;
     this.machine = machine;
+    this.policy = policy;
   }
 
   /**
@@ -54,6 +57,7 @@ final class SnapshotRecovery {
         try (InputStream in = SealedFile.read(file)) {
           machine.restore(candidate.getIndex(), in);
         }
+        policy.restored(Files.size(file));
         LOG.info("The state of replicated log '{}' was restored from {}", group, file);
         return candidate.getTermIndex();
       }
@@ -78,9 +82,9 @@ final class SnapshotRecovery {
     if (!reaches) {
       throw new IOException(
           ("replicated log '%s' cannot be opened, because entries are missing: %s, but %s needs the"
-               + " entries from index %d on. A single node needs a backup of its data folder. A"
-               + " member of a cluster needs a new, empty data folder: it then copies the data from"
-               + " the others")
+                  + " entries from index %d on. A single node needs a backup of its data folder. A"
+                  + " member of a cluster needs a new, empty data folder: it then copies the data from"
+                  + " the others")
               .formatted(
                   group,
                   logFrom < 0 ? "the log is empty" : "the log begins at index " + logFrom,

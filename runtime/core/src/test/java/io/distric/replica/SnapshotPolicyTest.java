@@ -63,6 +63,23 @@ class SnapshotPolicyTest {
   }
 
   @Test
+  void shouldLetTheLogGrowWithALargeSnapshotRightAfterAStart() {
+    // given
+    SnapshotPolicy large = new SnapshotPolicy(TestReplicas.config(256 << 20, 1 << 20, 0));
+
+    // when
+    large.restored(1 << 30);
+    large.applied(1000 << 20);
+    large.worked(TimeUnit.SECONDS.toNanos(10));
+    boolean early = large.due();
+    large.applied(24 << 20);
+
+    // then
+    assertFalse(early);
+    assertTrue(large.due());
+  }
+
+  @Test
   void shouldWriteASnapshotWhenFewEntriesTookLongToApply() {
     // given
     policy.cost(TimeUnit.MINUTES.toNanos(1));

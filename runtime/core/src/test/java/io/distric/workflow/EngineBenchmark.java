@@ -110,7 +110,7 @@ final class EngineBenchmark {
       int running = rig.engine.gauges().runningTasks();
       apply(List.of(new Command.LoseWorkers(List.of("boot-1"), 0)));
       System.out.printf(
-          "loss of the worker of %d tasks: %.0f ms of CPU%n", running, (cpu() - cpu) / 1e6);
+          "loss of the worker of %d tasks: %.1f ms of CPU%n", running, (cpu() - cpu) / 1e6);
     }
   }
 

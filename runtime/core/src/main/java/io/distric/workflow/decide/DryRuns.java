@@ -39,7 +39,7 @@ public final class DryRuns {
   /** Returns the assignments of the tasks that run in some worker sessions. */
   public List<Assignment> assignments(Set<String> sessions) {
     List<Assignment> running = new ArrayList<>();
-    for (InstanceState instance : state.instances.all()) {
+    for (InstanceState instance : state.sessions.instancesAt(sessions, state.instances)) {
       for (int ordinal = 0; ordinal < instance.tasks.length; ordinal++) {
         TaskState task = instance.tasks[ordinal];
         WorkerRef worker = task == null ? null : task.worker();

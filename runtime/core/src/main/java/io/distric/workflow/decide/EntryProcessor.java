@@ -18,9 +18,7 @@ import io.distric.workflow.state.ReadyQueue;
 import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.WorkerRef;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -232,15 +230,7 @@ public final class EntryProcessor {
   }
 
   private Outcome loseWorkers(List<String> sessions, long leaseMillis) {
-    List<InstanceState> affected = new ArrayList<>();
-    for (InstanceState instance : state.instances.all()) {
-      if (runsAt(instance, sessions)) {
-        affected.add(instance);
-      }
-    }
-    // The order of the table can differ between replicas; the order of creation cannot.
-    affected.sort(Comparator.comparingLong(instance -> instance.header.sequence));
-    for (InstanceState instance : affected) {
+    for (InstanceState instance : state.sessions.instancesAt(sessions, state.instances)) {
       // The loss of a task can end other instances, such as the other elements of a loop.
       InstanceState next = state.instances.get(instance.high, instance.low);
       // An internal error fails only the current task. Repeat this for the other lost tasks.

@@ -167,7 +167,7 @@ public final class EngineState {
                 connection(instance, ordinal, old),
                 client(instance));
         case RUNNING -> {
-          sessions.ended(worker(old));
+          sessions.ended(worker(old), instance);
           ready.connections.countRunning(connection(instance, ordinal, old), -1);
           ready.clients.apply(
               new ClientUses.AttemptEnded(
@@ -191,7 +191,7 @@ public final class EngineState {
       switch (task.stage()) {
         case READY -> enqueue(instance, ordinal, task);
         case RUNNING -> {
-          sessions.started(worker(task));
+          sessions.started(worker(task), instance);
           ready.connections.countRunning(connection(instance, ordinal, task), 1);
           ready.clients.started(type(instance, ordinal), client(instance));
         }

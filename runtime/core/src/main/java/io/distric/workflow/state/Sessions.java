@@ -1,12 +1,19 @@
 package io.distric.workflow.state;
 
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 
 /**
- * Counts the running tasks of each worker session. A session is one run of a worker process.
- * Confined to the apply thread.
+ * Knows the instances with running tasks in each worker session. A session is one run of a worker
+ * process. Confined to the apply thread.
  */
 public final class Sessions {
 
@@ -16,7 +23,9 @@ public final class Sessions {
 
   private static final class Running {
     final WorkerRef worker;
-    int tasks;
+
+    /** The number of running tasks of each instance. */
+    final Map<UUID, Integer> tasks = new LinkedHashMap<>();
 
     Running(WorkerRef worker) {
       this.worker = worker;
@@ -41,25 +50,39 @@ public final class Sessions {
         : new WorkerRef(worker, session);
   }
 
-  void started(WorkerRef worker) {
+  /** Returns the instances with a running task in one of some sessions, the oldest first. */
+  public List<InstanceState> instancesAt(Collection<String> sessions, InstanceTable instances) {
+    return sessions.stream()
+        .filter(bySession::containsKey)
+        .flatMap(session -> Objects.requireNonNull(bySession.get(session)).tasks.keySet().stream())
+        .distinct()
+        .map(instances::get)
+        .filter(Objects::nonNull)
+        .sorted(Comparator.comparingLong(instance -> instance.header.sequence))
+        .toList();
+  }
+
+  void started(WorkerRef worker, InstanceHeader instance) {
     Running at = bySession.get(worker.session());
     if (at == null) {
       at = new Running(worker);
       bySession.put(worker.session(), at);
       names = new TreeSet<>(bySession.keySet());
     }
-    at.tasks++;
+    at.tasks.merge(new UUID(instance.high, instance.low), 1, Integer::sum);
     running++;
   }
 
-  void ended(WorkerRef worker) {
+  void ended(WorkerRef worker, InstanceHeader instance) {
     Running at = bySession.get(worker.session());
     if (at == null) {
       throw new IllegalStateException(
           "internal error: worker session '" + worker.session() + "' has no running task");
     }
     running--;
-    if (--at.tasks == 0) {
+    at.tasks.computeIfPresent(
+        new UUID(instance.high, instance.low), (_, count) -> count == 1 ? null : count - 1);
+    if (at.tasks.isEmpty()) {
       bySession.remove(worker.session());
       names = new TreeSet<>(bySession.keySet());
     }
