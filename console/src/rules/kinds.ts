@@ -15,6 +15,7 @@ export const KINDS = {
     template:
       'decision fee {\n  when { amount: decimal }\n  then { points: int }\n  hit first\n  row < 100 => 0\n  row any => 20\n}\n',
   },
+  model: { title: 'Models', template: 'model fraud from "fraud.json" {\n  amount: amount,\n}\n' },
   window: { title: 'Windows', template: 'window per_card { key card  over 1h }\n' },
   table: { title: 'Tables', template: 'table blocked key card live\n' },
   schema: {

@@ -89,11 +89,12 @@ NO: 'no';
 MATCH: 'match';
 FAULT: 'error';
 
-/* Keywords that are also valid wherever a name is. The first four begin a declaration. */
+/* Keywords that are also valid wherever a name is. The first five begin a declaration. */
 ENDPOINT: 'endpoint';
 CONNECTION: 'connection';
 DECISION: 'decision';
 WINDOW: 'window';
+MODEL: 'model';
 LIVE: 'live';
 SIGNAL: 'signal';
 CANCEL: 'cancel';

@@ -37,7 +37,10 @@ declaration
   | TEST plainText LEFT_BRACE testClause* RIGHT_BRACE                       # test_
   | (ENDPOINT | CONNECTION | WINDOW) id plainText? LEFT_BRACE setting* RIGHT_BRACE # configured
   | DECISION id plainText? (FROM origin=plainText)? LEFT_BRACE decisionClause* RIGHT_BRACE # decisionTable
+  | MODEL id title=plainText? FROM origin=plainText LEFT_BRACE modelInput* RIGHT_BRACE with? # trainedModel
   ;
+
+modelInput: fieldName COLON expr COMMA?;
 
 decisionClause
   : (WHEN | NAME) LEFT_BRACE fieldDeclaration* RIGHT_BRACE                  # decisionColumns
@@ -246,7 +249,7 @@ name: reference | AND | OR | NOT | IN | IS | NULL | TRUE | FALSE;
 
 word
   : NAME | ENDPOINT | CONNECTION | DECISION | WINDOW | LIVE | SIGNAL | REPLY | ADD | REQUEST | ALLOW | LABELS
-  | UNCOUNT | CANCEL | WHILE | FAIL
+  | MODEL | UNCOUNT | CANCEL | WHILE | FAIL
   ;
 
 declarationWord

@@ -31,6 +31,7 @@ public enum Clause {
   CONNECTION(DeclarationKind.CONNECTION),
   WINDOW(DeclarationKind.WINDOW),
   DECISION(DeclarationKind.DECISION),
+  MODEL(DeclarationKind.MODEL),
 
   ON(Parent.RULE, "on", "on", "Evaluates the rule only for messages of this schema."),
   PRIORITY(

@@ -40,6 +40,7 @@ public final class CommentPlaces {
         places.addAll(List.of("when", "then", "hit"));
         each("rows/", decision.rows(), places);
       }
+      case TrainedModel model -> model.inputs().forEach(it -> places.add("inputs/" + it.key()));
       case Table _, Macro _, Schedule _ -> {}
     }
     return places;

@@ -8,7 +8,17 @@ import io.distric.dsl.source.Span;
  * @param <T> the type of the declaration itself
  */
 public sealed interface Commented<T extends Commented<T>>
-    permits Chain, Configured, Decision, Macro, Rule, Schedule, Schema, Table, Test, Workflow {
+    permits Chain,
+        Configured,
+        Decision,
+        Macro,
+        Rule,
+        Schedule,
+        Schema,
+        Table,
+        Test,
+        TrainedModel,
+        Workflow {
 
   Comments comments();
 

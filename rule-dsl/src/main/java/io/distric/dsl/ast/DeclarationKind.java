@@ -39,6 +39,11 @@ public enum DeclarationKind {
       Keyword.ALSO_NAME,
       Namespace.VALUES,
       "Finds results in rows with conditions, from a block, CSV or xlsx: `fee.points`."),
+  MODEL(
+      "model",
+      Keyword.ALSO_NAME,
+      Namespace.VALUES,
+      "Scores a message with trees from XGBoost or LightGBM: `fraud.probability`."),
   RULE(
       "rule",
       Keyword.RESERVED,

@@ -22,7 +22,7 @@ public final class FactNames {
     return TABLE + table;
   }
 
-  /** Returns the name of the function that evaluates a decision table. */
+  /** Returns the name of the function that evaluates a decision table or a trained model. */
   public static String ofDecision(String decision) {
     return DECISION + decision;
   }

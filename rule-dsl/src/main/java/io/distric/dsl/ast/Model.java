@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * All declarations of one or more sources, in the order of the sources. To create a model, start
@@ -25,6 +26,7 @@ import java.util.function.Function;
  * @param tests tests of rules and workflows
  * @param configured endpoints, connections and windows
  * @param decisions decision tables
+ * @param models trained models
  */
 public record Model(
     Header header,
@@ -39,7 +41,8 @@ public record Model(
     List<Schedule> schedules,
     List<Test> tests,
     List<Configured> configured,
-    List<Decision> decisions) {
+    List<Decision> decisions,
+    List<TrainedModel> models) {
 
   /** A model without declarations. */
   public static final Model EMPTY =
@@ -69,7 +72,40 @@ public record Model(
     schedules = List.copyOf(schedules);
     tests = List.copyOf(tests);
     decisions = List.copyOf(decisions);
+    models = List.copyOf(models);
     configured = configured.stream().sorted(Comparator.comparing(Configured::kind)).toList();
+  }
+
+  /** A model without trained models. */
+  public Model(
+      Header header,
+      List<Schema> schemas,
+      List<Expr.Entry> constants,
+      List<Expr.Entry> lists,
+      List<Table> tables,
+      List<Macro> macros,
+      List<Rule> rules,
+      List<Chain> chains,
+      List<Workflow> workflows,
+      List<Schedule> schedules,
+      List<Test> tests,
+      List<Configured> configured,
+      List<Decision> decisions) {
+    this(
+        header,
+        schemas,
+        constants,
+        lists,
+        tables,
+        macros,
+        rules,
+        chains,
+        workflows,
+        schedules,
+        tests,
+        configured,
+        decisions,
+        List.of());
   }
 
   /** A model without endpoints, connections, windows and decisions. */
@@ -108,6 +144,7 @@ public record Model(
       case ENDPOINT, CONNECTION, WINDOW ->
           items(kind, configured(Configured.Kind.of(kind)), Configured::name, Configured::title);
       case DECISION -> items(kind, decisions, Decision::name, Decision::title);
+      case MODEL -> items(kind, models, TrainedModel::name, TrainedModel::title);
       case RULE -> items(kind, rules, Rule::id, Rule::title);
       case CHAIN -> items(kind, chains, Chain::id, Chain::title);
       case WORKFLOW -> items(kind, workflows, Workflow::id, Workflow::title);
@@ -149,6 +186,16 @@ public record Model(
 
   public Model withDecisions(List<Decision> others) {
     return changed(it -> it.decisions = others);
+  }
+
+  public Model withModels(List<TrainedModel> others) {
+    return changed(it -> it.models = others);
+  }
+
+  /** The decision tables, and then the trained models {@link TrainedModel#asDecision as such}. */
+  public List<Decision> decisionsAndModels() {
+    return Stream.concat(decisions.stream(), models.stream().map(TrainedModel::asDecision))
+        .toList();
   }
 
   public Model withHeader(Header others) {
@@ -226,7 +273,8 @@ public record Model(
         all(declared, Schedule.class),
         all(declared, Test.class),
         all(declared, Configured.class),
-        all(declared, Decision.class));
+        all(declared, Decision.class),
+        all(declared, TrainedModel.class));
   }
 
   private static <T> List<T> all(List<? extends Commented<?>> declared, Class<T> type) {
@@ -249,7 +297,8 @@ public record Model(
         .withSchedules(all(models, Model::schedules))
         .withTests(all(models, Model::tests))
         .withConfigured(all(models, Model::configured))
-        .withDecisions(all(models, Model::decisions));
+        .withDecisions(all(models, Model::decisions))
+        .withModels(all(models, Model::models));
   }
 
   private static <T> List<T> all(List<Model> models, Function<Model, List<T>> part) {
@@ -277,6 +326,7 @@ public record Model(
     private List<Test> tests;
     private List<Configured> configured;
     private List<Decision> decisions;
+    private List<TrainedModel> models;
 
     Draft(Model model) {
       header = model.header;
@@ -292,6 +342,7 @@ public record Model(
       tests = model.tests;
       configured = model.configured;
       decisions = model.decisions;
+      models = model.models;
     }
 
     Model model() {
@@ -308,7 +359,8 @@ public record Model(
           schedules,
           tests,
           configured,
-          decisions);
+          decisions,
+          models);
     }
   }
 }

@@ -7,6 +7,7 @@ import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.check.Sources.Part;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.DecisionReads;
@@ -19,15 +20,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
-/** Checks the decision tables of a model, and the places that read them. */
+/** Checks decision tables and trained models, and the places that read them. */
 final class DecisionUses {
   private final Map<String, Decision> decisions = new HashMap<>();
+  private final Map<String, TrainedModel> models = new HashMap<>();
   private final DecisionReads reads;
   private final BiFunction<Part, String, ItemDiagnostics> diagnostics;
 
   private DecisionUses(Model model, BiFunction<Part, String, ItemDiagnostics> diagnostics) {
-    model.decisions().forEach(decision -> decisions.put(decision.name(), decision));
+    model.models().forEach(trained -> models.put(trained.name(), trained));
+    model.decisionsAndModels().forEach(decision -> decisions.put(decision.name(), decision));
     this.reads = new DecisionReads(model);
     this.diagnostics = diagnostics;
   }
@@ -42,7 +46,7 @@ final class DecisionUses {
       List<Rule> rules,
       DeclaredNames declared,
       BiFunction<Part, String, ItemDiagnostics> diagnostics) {
-    if (model.decisions().isEmpty()) {
+    if (model.decisions().isEmpty() && model.models().isEmpty()) {
       return;
     }
     DecisionUses uses = new DecisionUses(model, diagnostics);
@@ -53,7 +57,26 @@ final class DecisionUses {
       List<String> lets = rule.lets().stream().map(Expr.Entry::key).toList();
       SubExpressions.of(rule, _ -> true)
           .forEach(expr -> uses.checkReads(expr, lets, Part.RULE, rule.id()));
+      uses.checkModelInputs(rule, lets, declared);
     }
+  }
+
+  /** Only the schema of a rule tells the types of the fields that a model reads. */
+  private void checkModelInputs(Rule rule, List<String> lets, DeclaredNames declared) {
+    if (models.isEmpty() || rule.on().isEmpty()) {
+      return;
+    }
+    ItemDiagnostics own = diagnostics.apply(Part.RULE, rule.id());
+    ReadPaths.of(rule).stream()
+        .map(Expr.Path::head)
+        .filter(name -> !lets.contains(name))
+        .distinct()
+        .flatMap(name -> Stream.ofNullable(models.get(name)))
+        .forEach(it -> new TrainedModelChecker(it, declared, own).checkFor(rule));
+  }
+
+  private String word(String name) {
+    return models.containsKey(name) ? "model" : "decision";
   }
 
   private void checkDeclarations(Model model, DeclaredNames declared) {
@@ -61,6 +84,11 @@ final class DecisionUses {
       String name = decision.name();
       new DecisionChecker(decision, declared, diagnostics.apply(Part.DECISION, name)).check(reads);
       reads.arguments(decision).forEach(input -> checkReads(input, List.of(), Part.DECISION, name));
+    }
+    for (TrainedModel trained : model.models()) {
+      String name = trained.name();
+      new TrainedModelChecker(trained, declared, diagnostics.apply(Part.MODEL, name)).check(reads);
+      trained.inputs().forEach(input -> checkReads(input.value(), List.of(), Part.MODEL, name));
     }
     for (Macro macro : model.macros()) {
       checkReads(macro.body(), macro.parameters(), Part.MACRO, macro.name());
@@ -91,20 +119,20 @@ final class DecisionUses {
     }
   }
 
-  private static void checkColumn(Expr.Path path, Decision decision, ItemDiagnostics diagnostics) {
+  private void checkColumn(Expr.Path path, Decision decision, ItemDiagnostics diagnostics) {
     List<String> results = decision.then().stream().map(Decision.Column::name).toList();
     String column = path.segments().get(1) instanceof Expr.Segment.Name(var name) ? name : "[…]";
     if (!results.contains(column)) {
       diagnostics.error(
           DiagnosticCode.DECISION_READ,
           path.span(),
-          "decision '%s' has no result '%s'".formatted(decision.name(), column),
+          "%s '%s' has no result '%s'".formatted(word(decision.name()), decision.name(), column),
           Suggestion.hint(column, results));
     } else if (path.segments().contains(Expr.Segment.Any.ANY)) {
       diagnostics.error(
           DiagnosticCode.DECISION_READ,
           path.span(),
-          "[*] cannot follow the result of a decision",
+          "[*] cannot follow the result of a " + word(decision.name()),
           "test a list of results with contains, any(…) or all(…)");
     }
   }
@@ -120,7 +148,7 @@ final class DecisionUses {
         .error(
             DiagnosticCode.DECISION_READ,
             at.span(),
-            "%s cannot read decision '%s'".formatted(reader, decision),
+            "%s cannot read %s '%s'".formatted(reader, word(decision), decision),
             hint);
   }
 }

@@ -43,6 +43,7 @@ final class DeclaredNames {
   private final Set<String> compensated = new HashSet<>();
   private final Set<String> connections = new TreeSet<>();
   private final Set<String> decisions = new HashSet<>();
+  private final Set<String> models = new HashSet<>();
   private final Dialects dialects;
   private Set<String> scores = Set.of();
 
@@ -63,6 +64,7 @@ final class DeclaredNames {
     }
     model.tables().forEach(table -> tableKeys.put(table.name(), table.keys()));
     model.decisions().forEach(decision -> decisions.add(decision.name()));
+    model.models().forEach(trained -> models.add(trained.name()));
     model.connections().forEach(connection -> connections.add(connection.name()));
     model.windows().forEach(it -> windows.put(it.name(), WindowDefinition.of(it)));
     macros = new Macros(model.macros());
@@ -112,6 +114,10 @@ final class DeclaredNames {
 
   boolean isDecision(String name) {
     return decisions.contains(name);
+  }
+
+  boolean isModel(String name) {
+    return models.contains(name);
   }
 
   boolean isScore(String name) {

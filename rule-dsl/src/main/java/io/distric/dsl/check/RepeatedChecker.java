@@ -89,6 +89,7 @@ public final class RepeatedChecker {
         && one.macros().equals(other.macros())
         && one.configured().equals(other.configured())
         && one.decisions().equals(other.decisions())
+        && one.models().equals(other.models())
         && one.workflows().equals(other.workflows());
   }
 }

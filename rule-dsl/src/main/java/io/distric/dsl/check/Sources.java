@@ -42,7 +42,8 @@ public interface Sources {
     ENDPOINT,
     CONNECTION,
     WINDOW,
-    DECISION;
+    DECISION,
+    MODEL;
 
     public static Part of(DeclarationKind kind) {
       return valueOf(kind.name());

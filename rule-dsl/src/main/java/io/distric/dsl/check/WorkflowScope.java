@@ -134,6 +134,12 @@ final class WorkflowScope implements Scope {
           "workflow '%s' cannot use %s '%s'"
               .formatted(workflow.id(), declared.isDecision(head) ? "decision" : kind, head),
           "look the value up in the rule, and pass it as a parameter");
+    } else if (declared.isModel(head)) {
+      diagnostics.error(
+          DiagnosticCode.NOT_IN_WORKFLOW,
+          path.span(),
+          "workflow '%s' cannot use model '%s'".formatted(workflow.id(), head),
+          "read its result in the rule, and pass it as a parameter");
     } else if (declared.constant(head).isPresent()) {
       return path.segments().size() == 1 ? declared.constant(head).orElseThrow() : Kind.ANY;
     } else {

@@ -47,6 +47,7 @@ final class Dependents {
   private static Map<String, Object> values(Model model) {
     Map<String, Object> values = named(model.tables(), Table::name);
     model.decisions().forEach(decision -> values.put(decision.name(), decision));
+    model.models().forEach(trained -> values.put(trained.name(), trained));
     model.constants().forEach(entry -> values.put(entry.key(), entry.value()));
     model.lists().forEach(entry -> values.put(entry.key(), entry.value()));
     return values;
@@ -76,7 +77,7 @@ final class Dependents {
       model.constants().forEach(entry -> addUser(entry.key(), entry.value(), names));
       model.lists().forEach(entry -> addUser(entry.key(), entry.value(), names));
       model
-          .decisions()
+          .decisionsAndModels()
           .forEach(
               it ->
                   new DecisionCall(it)

@@ -6,12 +6,14 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.FactNames;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.expand.FieldPaths;
 import io.distric.dsl.expand.RuleTimes;
 import io.distric.dsl.expand.TableRows;
 import io.distric.dsl.match.message.ConstantSet;
 import io.distric.dsl.match.rule.CompiledDecision;
+import io.distric.dsl.match.rule.CompiledModel;
 import io.distric.dsl.value.ElementSet;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
@@ -33,6 +35,7 @@ final class Environment {
   private final boolean validates;
   private final Map<String, Value> values = new HashMap<>();
   private final Map<String, CompiledDecision> decisions = new ConcurrentHashMap<>();
+  private final Map<String, CompiledModel> models = new HashMap<>();
   private final IdentityHashMap<Value.Items, ConstantSet> sets = new IdentityHashMap<>();
   private final Map<Value.Items, ElementSet> elementSets =
       Collections.synchronizedMap(new IdentityHashMap<>());
@@ -51,6 +54,9 @@ final class Environment {
     this.times = new RuleTimes(shared);
     Scope scope = name -> values.getOrDefault(name, Value.Missing.MISSING);
     shared.tables().forEach(table -> values.put(table.name(), TableRows.of(table)));
+    for (TrainedModel trained : shared.models()) {
+      models.put(FactNames.ofDecision(trained.name()), new CompiledModel(trained));
+    }
     evaluate(expanded.constants(), scope);
     evaluate(expanded.lists(), scope);
     for (Value value : values.values()) {
@@ -77,6 +83,7 @@ final class Environment {
         .withLists(model.lists())
         .withTables(model.tables())
         .withDecisions(model.decisions())
+        .withModels(model.models())
         .withSchemas(model.schemas())
         .withMacros(model.macros());
   }
@@ -118,6 +125,11 @@ final class Environment {
     Decision decision =
         shared.decisions().stream().filter(it -> it.name().equals(name)).findFirst().orElseThrow();
     return new CompiledDecision(decision);
+  }
+
+  /** Returns the trained model of a call; null for a decision table. */
+  @Nullable CompiledModel model(String function) {
+    return models.get(function);
   }
 
   /** Prepares a list for {@code in}. Rules share the result for declared lists. */

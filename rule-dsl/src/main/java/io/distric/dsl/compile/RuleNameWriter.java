@@ -10,6 +10,7 @@ import io.distric.dsl.expand.Constants;
 import io.distric.dsl.expand.FieldPaths;
 import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.match.rule.CompiledDecision;
+import io.distric.dsl.match.rule.CompiledModel;
 import io.distric.dsl.plan.FieldResolver;
 import io.distric.dsl.value.Builtin;
 import io.distric.dsl.value.ElementSet;
@@ -116,6 +117,15 @@ record RuleNameWriter(
 
   @Override
   public void decide(ExpressionWriter code, Expr.Call call) {
+    CompiledModel model = environment.model(call.function());
+    if (model != null) {
+      ClassDesc own = ClassDesc.of(CompiledModel.class.getName());
+      code.constant(model, own);
+      code.values(call.arguments());
+      code.builder()
+          .invokevirtual(own, "predict", MethodTypeDesc.of(VALUE, ClassDescriptors.VALUES));
+      return;
+    }
     ClassDesc type = ClassDesc.of(CompiledDecision.class.getName());
     code.constant(environment.decision(call.function()), type);
     code.values(call.arguments());

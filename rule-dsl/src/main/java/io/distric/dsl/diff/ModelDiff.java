@@ -5,8 +5,10 @@ import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Declared;
+import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.print.ModelPrinter;
 import io.distric.dsl.value.Json;
@@ -16,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -99,6 +102,7 @@ public final class ModelDiff {
     return switch (declared) {
       case Declared.Entry it -> Map.of("value", ExpressionPrinter.print(it.entry().value()));
       case Declared.Item(_, _, _, Rule rule) -> rule(rule);
+      case Declared.Item(_, _, _, TrainedModel model) -> model(model);
       case Declared.Item it -> printed(it.item());
     };
   }
@@ -129,6 +133,17 @@ public final class ModelDiff {
     Map<String, String> clauses = printed(decision.withRows(List.of()));
     if (!decision.rows().isEmpty()) {
       clauses.keySet().removeAll(Set.of("from", "sheet"));
+    }
+    return clauses;
+  }
+
+  private static Map<String, String> model(TrainedModel model) {
+    Map<String, String> clauses = printed(model.withContent(Optional.empty()));
+    model.content().ifPresent(file -> clauses.put("content", file.fingerprint()));
+    if (model.trees().filter(trees -> trees.inputs().isEmpty()).isPresent()) {
+      // The file has no names, so its inputs count by position.
+      clauses.put(
+          "order", model.inputs().stream().map(Expr.Entry::key).collect(Collectors.joining(", ")));
     }
     return clauses;
   }

@@ -69,7 +69,7 @@ record BlockOpener(DocumentScanner scan) {
           block.clause.equals("with")
               ? new OpenBlock(OpenBlock.Kind.OPTIONS, "options", node, null)
               : new OpenBlock(OpenBlock.Kind.PARAMS, workflowId(block), node, null);
-      case CONSTANT, LIST, TABLE, MACRO, FIELD, PARAMETER, LET, INPUT, STEP, ELEMENT ->
+      case CONSTANT, LIST, TABLE, MACRO, MODEL, FIELD, PARAMETER, LET, INPUT, STEP, ELEMENT ->
           new OpenBlock(OpenBlock.Kind.MAP, "", node, null);
     };
   }

@@ -139,7 +139,8 @@ public final class Hovers {
           ENDPOINT,
           CONNECTION,
           WINDOW,
-          DECISION ->
+          DECISION,
+          MODEL ->
           title(symbol) + code(source(workspace, definition));
       case STEP ->
           symbol.detail() + " `" + symbol.name() + "`" + code(source(workspace, definition));

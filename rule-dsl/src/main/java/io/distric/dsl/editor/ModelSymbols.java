@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Declared;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.editor.Symbol.Kind;
 import io.distric.dsl.source.Span;
@@ -43,6 +44,8 @@ public final class ModelSymbols {
           fields(Kind.INPUT, workflow.inputs(), workflow.span());
       case Declared.Item(_, _, _, Decision decision) ->
           fields(Kind.FIELD, results(decision), decision.span());
+      case Declared.Item(_, _, _, TrainedModel model) ->
+          fields(Kind.FIELD, results(model.asDecision()), model.span());
       case Declared.Item _, Declared.Entry _ -> List.of();
     };
   }

@@ -51,7 +51,8 @@ public record Symbol(
     ENDPOINT,
     CONNECTION,
     WINDOW,
-    DECISION;
+    DECISION,
+    MODEL;
 
     public static Kind of(DeclarationKind kind) {
       return valueOf(kind.name());

@@ -99,7 +99,7 @@ record WordInterpreter(DocumentScanner scan) {
     boolean named = node == null || node.isNamed() || block.clause.isEmpty();
     boolean keyword = lexeme.kind() == Lexeme.Kind.WORD;
     Symbol.Kind kind = DECLARATIONS.get(word);
-    if (keyword && named && kind != null && startsHere(block)) {
+    if (keyword && named && kind != null && startsHere(block) && !isFieldModel(lexeme)) {
       block.begin(word);
       scan.declare(kind, lexeme.start());
     } else if (keyword && word.equals("package")) {
@@ -111,6 +111,12 @@ record WordInterpreter(DocumentScanner scan) {
     } else if (node != null) {
       afterName(block, node, lexeme);
     }
+  }
+
+  /** Many messages have a field {@code model}, as in {@code table cars key model}. */
+  private boolean isFieldModel(Lexeme lexeme) {
+    Lexeme before = scan.before();
+    return lexeme.is("model") && before != null && !before.is("}") && !scan.isFirstOfLine(lexeme);
   }
 
   /** Whether a declaration can begin here. It cannot begin in the middle of an expression. */

@@ -32,7 +32,7 @@ public final class DecisionReads {
 
   /** Takes a model that may have errors. */
   public DecisionReads(Model model) {
-    model.decisions().forEach(decision -> decisions.put(decision.name(), decision));
+    model.decisionsAndModels().forEach(decision -> decisions.put(decision.name(), decision));
     model.macros().forEach(macro -> macros.put(macro.name(), macro));
   }
 

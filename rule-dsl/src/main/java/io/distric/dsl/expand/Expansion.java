@@ -44,7 +44,9 @@ public final class Expansion {
 
   private Expansion(Model model) {
     reads = new DecisionReads(model);
-    model.decisions().stream().filter(reads::canExpand).forEach(it -> decisions.put(it.name(), it));
+    model.decisionsAndModels().stream()
+        .filter(reads::canExpand)
+        .forEach(it -> decisions.put(it.name(), it));
     model.macros().forEach(macro -> macros.put(macro.name(), macro));
     model.tables().stream().map(Table::name).forEach(tables::add);
     model.tables().stream()
@@ -60,7 +62,10 @@ public final class Expansion {
    * @param model a checked model, whose macros do not call each other in a cycle
    */
   public static Model of(Model model) {
-    if (model.macros().isEmpty() && model.tables().isEmpty() && model.decisions().isEmpty()) {
+    if (model.macros().isEmpty()
+        && model.tables().isEmpty()
+        && model.decisions().isEmpty()
+        && model.models().isEmpty()) {
       return model;
     }
     Expansion expansion = new Expansion(model);

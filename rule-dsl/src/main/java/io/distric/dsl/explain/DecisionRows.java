@@ -41,12 +41,12 @@ record DecisionRows(Decision decision, DecisionCall call, List<Value> inputs) {
   }
 
   /**
-   * Names the rows of all decisions that a rule reads, each after a semicolon.
+   * Names the rows of the decisions and the inputs of the models that a rule reads.
    *
    * @param acts whether the actions of the rule run
    */
   static String text(Rule rule, RuleVariables before, boolean acts) {
-    if (before.decisions().isEmpty()) {
+    if (before.decisions().isEmpty() && before.models().isEmpty()) {
       return "";
     }
     Set<String> sentences = new LinkedHashSet<>();
@@ -83,6 +83,10 @@ record DecisionRows(Decision decision, DecisionCall call, List<Value> inputs) {
         .flatMap(expr -> Calls.in(expr).stream())
         .flatMap(call -> of(call, new Evaluator(names)).stream())
         .forEach(rows -> sentences.add(rows.sentence()));
+    exprs.stream()
+        .flatMap(expr -> Calls.in(expr).stream())
+        .flatMap(call -> ModelCall.of(call, new Evaluator(names)).stream())
+        .forEach(model -> sentences.add(model.sentence()));
   }
 
   Value result() {

@@ -131,6 +131,9 @@ record Evaluator(RuleVariables names) {
           ? Value.Missing.MISSING
           : expression.evaluate(values(List.copyOf(expression.inputs())));
     }
+    if (names.models().containsKey(call.function())) {
+      return ModelCall.of(call, this).orElseThrow().result();
+    }
     if (FactNames.isDecision(call.function())) {
       return DecisionRows.of(call, this).map(DecisionRows::result).orElse(Value.Missing.MISSING);
     }

@@ -11,6 +11,7 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Scores;
 import io.distric.dsl.ast.Sender;
+import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.expand.FactReads;
 import io.distric.dsl.expand.RuleTimes;
@@ -57,6 +58,7 @@ public final class Explainer {
   private final boolean mvel;
   private final FactReads reads;
   private final Map<String, Decision> decisions = new HashMap<>();
+  private final Map<String, TrainedModel> models = new HashMap<>();
   private final Map<String, Value> shared = new HashMap<>();
   private Sender sender = Sender.UNKNOWN;
 
@@ -81,6 +83,7 @@ public final class Explainer {
             .toList();
     order.forEach(rule -> rules.put(rule.id(), rule));
     model.decisions().forEach(it -> decisions.put(FactNames.ofDecision(it.name()), it));
+    model.models().forEach(it -> models.put(FactNames.ofDecision(it.name()), it));
     model.schemas().forEach(schema -> schemas.put(schema.name(), schema));
     this.conditional = expanded.schemas().stream().filter(s -> s.match().isPresent()).toList();
     Fields nothing = new Fields(new LinkedHashMap<>());
@@ -164,7 +167,7 @@ public final class Explainer {
     RuleVariables names =
         new RuleVariables(shared, message, time, view.violations().isEmpty(), mvel)
             .from(sender)
-            .withDecisions(decisions);
+            .withDecisions(decisions, models);
     String schema = schema(names, type);
     for (String score : matches.scores().keySet()) {
       names = names.withScore(score, Scores.START);

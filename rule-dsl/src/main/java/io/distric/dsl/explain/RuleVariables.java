@@ -7,6 +7,7 @@ import io.distric.dsl.ast.Expr.Segment;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Scores;
 import io.distric.dsl.ast.Sender;
+import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.expand.FieldPaths;
 import io.distric.dsl.match.rule.MessageEdits;
 import io.distric.dsl.value.Functions;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param mvel whether MVEL expressions are allowed; otherwise they are missing
  * @param scores the totals of the scores so far
  * @param decisions the decision tables, by the names of their functions
+ * @param models the trained models, by the names of their functions
  */
 record RuleVariables(
     Map<String, Value> shared,
@@ -44,7 +46,8 @@ record RuleVariables(
     Sender sender,
     boolean mvel,
     Map<String, Value> scores,
-    Map<String, Decision> decisions) {
+    Map<String, Decision> decisions,
+    Map<String, TrainedModel> models) {
 
   /** The names outside of rules. */
   RuleVariables(Map<String, Value> shared, Fields message, Value now, boolean valid, boolean mvel) {
@@ -58,13 +61,14 @@ record RuleVariables(
         Sender.UNKNOWN,
         mvel,
         Map.of(),
+        Map.of(),
         Map.of());
   }
 
   /** Returns the names for a message of a sender. */
   RuleVariables from(Sender other) {
     return new RuleVariables(
-        shared, lets, message, fields, now, valid, other, mvel, scores, decisions);
+        shared, lets, message, fields, now, valid, other, mvel, scores, decisions, models);
   }
 
   /** Returns the names in a rule. Each of its variables can use those above it. */
@@ -72,7 +76,7 @@ record RuleVariables(
     Map<String, Value> computed = new HashMap<>();
     RuleVariables names =
         new RuleVariables(
-            shared, computed, message, schema, now, valid, sender, mvel, scores, decisions);
+            shared, computed, message, schema, now, valid, sender, mvel, scores, decisions, models);
     added.forEach(let -> computed.put(let.key(), new Evaluator(names).value(let.value())));
     return names;
   }
@@ -106,11 +110,12 @@ record RuleVariables(
     Map<String, Value> totals = new HashMap<>(scores);
     totals.put(score, total);
     return new RuleVariables(
-        shared, lets, message, fields, now, valid, sender, mvel, totals, decisions);
+        shared, lets, message, fields, now, valid, sender, mvel, totals, decisions, models);
   }
 
-  RuleVariables withDecisions(Map<String, Decision> all) {
-    return new RuleVariables(shared, lets, message, fields, now, valid, sender, mvel, scores, all);
+  RuleVariables withDecisions(Map<String, Decision> all, Map<String, TrainedModel> trained) {
+    return new RuleVariables(
+        shared, lets, message, fields, now, valid, sender, mvel, scores, all, trained);
   }
 
   Value score(String name) {
@@ -120,7 +125,7 @@ record RuleVariables(
   private RuleVariables edited(Expr.Path path, Value value) {
     Fields changed = MessageEdits.applied(message, Effect.target(path), value);
     return new RuleVariables(
-        shared, lets, changed, fields, now, valid, sender, mvel, scores, decisions);
+        shared, lets, changed, fields, now, valid, sender, mvel, scores, decisions, models);
   }
 
   /** The value of a path without {@code [*]}. */

@@ -45,7 +45,9 @@ final class EndpointLint {
     model.rules().forEach(rule -> all.addAll(Calls.in(rule)));
     model.macros().forEach(macro -> all.add(macro.body()));
     model.schemas().forEach(schema -> schema.match().ifPresent(all::add));
-    model.decisions().forEach(decision -> all.addAll(new DecisionCall(decision).arguments()));
+    model
+        .decisionsAndModels()
+        .forEach(decision -> all.addAll(new DecisionCall(decision).arguments()));
     model.windows().forEach(window -> window.settings().forEach(it -> all.add(it.value())));
     return all.stream().flatMap(expr -> Calls.in(expr).stream()).toList();
   }

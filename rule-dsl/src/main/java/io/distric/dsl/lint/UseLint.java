@@ -66,7 +66,7 @@ final class UseLint {
     model.lists().forEach(e -> collect(e.value()));
     model.schemas().forEach(s -> s.match().ifPresent(this::collect));
     model
-        .decisions()
+        .decisionsAndModels()
         .forEach(decision -> new DecisionCall(decision).arguments().forEach(this::collect));
     model.workflows().forEach(workflow -> used.addAll(WorkflowConstants.names(workflow)));
     model.workflows().forEach(workflow -> workflow.allSteps().forEach(this::collectTables));

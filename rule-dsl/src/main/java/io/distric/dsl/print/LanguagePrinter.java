@@ -14,6 +14,7 @@ import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Test;
+import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.Span;
 import java.util.ArrayList;
@@ -110,6 +111,7 @@ public final class LanguagePrinter {
       case Macro macro -> macro(macro);
       case Configured configured -> ConfiguredPrinter.print(configured, lines);
       case Decision decision -> DecisionPrinter.print(decision, lines);
+      case TrainedModel model -> TrainedModelPrinter.print(model, lines);
       case Rule rule -> RuleText.print(rule, lines);
       case Chain chain -> ChainText.chain(chain, lines);
       case Workflow workflow -> new WorkflowText(lines).print(workflow);

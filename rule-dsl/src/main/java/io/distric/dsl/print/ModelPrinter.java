@@ -14,6 +14,7 @@ import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Test;
+import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
@@ -47,6 +48,7 @@ public final class ModelPrinter {
       case Schedule schedule -> ChainPrinter.schedule(schedule);
       case Configured configured -> ConfiguredPrinter.fields(configured);
       case Decision decision -> DecisionPrinter.fields(decision);
+      case TrainedModel model -> TrainedModelPrinter.fields(model);
       case Test test -> TestPrinter.test(test);
     };
   }

@@ -74,6 +74,7 @@ public final class CsvTables {
     if (!names.isEmpty() && !source.contains("decision")) {
       names.removeIf(name -> isWorkbook(name) && !isFileOfTable(name, source));
     }
+    names.addAll(ModelFiles.mentioned(source));
     return names;
   }
 

@@ -55,6 +55,8 @@ public enum DiagnosticCode {
   NEVER_FITS("R251", "the value never fits the comparison or its place"),
   TIME_AS_TEXT("R252", "times or durations are used as texts"),
   INPUT_CAN_BE_MISSING("R258", "a required input of a workflow gets a value that can be missing"),
+  MODEL_FILE("R289", "the file of a model cannot be used"),
+  MODEL_INPUTS("R290", "the inputs of a model do not fit its file"),
 
   DUPLICATE_ID("R301", "two declarations have the same id"),
   UNKNOWN_WORKFLOW("R302", "unknown workflow"),
@@ -97,7 +99,7 @@ public enum DiagnosticCode {
   BAD_CELL("R366", "a cell of a decision is invalid or in doubt"),
   DECISION_FILE("R367", "the file of a decision cannot be used"),
   NOT_UNIQUE("R368", "rows of a decision with hit unique overlap"),
-  DECISION_READ("R369", "a decision cannot be read in this way"),
+  DECISION_READ("R369", "a decision or model cannot be read in this way"),
   BAD_WINDOW("R350", "invalid window"),
   UNKNOWN_WINDOW_VALUE("R351", "the window has no such value"),
   WRONG_WINDOW_KEY("R352", "the key does not fit the window"),

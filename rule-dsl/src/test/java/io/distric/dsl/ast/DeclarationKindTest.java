@@ -41,6 +41,7 @@ final class DeclarationKindTest {
       case CONNECTION -> "connection a { url \"https://pay.example\" }";
       case WINDOW -> "window a { key card  over 1h }";
       case DECISION -> "decision a { when { n: int }  then { p: int }  hit first  row any => 1 }";
+      case MODEL -> "model a from \"a.json\" { n: n + 1 }";
       case RULE -> "rule a { emit \"e\" }";
       case CHAIN -> "chain a { b -> c }";
       case WORKFLOW -> "workflow a { task t: core.noop }";

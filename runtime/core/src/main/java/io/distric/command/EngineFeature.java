@@ -348,6 +348,9 @@ public enum EngineFeature {
   /** Endpoints can have the schemes {@code svix}, {@code slack} and {@code shopify}. */
   MORE_SCHEMES(7),
 
+  /** The catalog can have trained models. */
+  MODELS(7),
+
   /**
    * The values of the cluster can have bulk actions, which the leader of the first partition runs.
    */

@@ -61,6 +61,8 @@ record DeclarationBuilder(ClauseParts parts, ClauseComments comments) {
       case DistricParser.Test_Context it -> new TestBuilder(parts, comments).test(it);
       case DistricParser.DecisionTableContext it ->
           placed(new DecisionBuilder(parts, comments).decision(it));
+      case DistricParser.TrainedModelContext it ->
+          placed(new TrainedModelBuilder(parts, comments).model(it));
       case DistricParser.ConfiguredContext it ->
           placed(new ConfiguredBuilder(parts, comments).configured(it));
       default -> throw ExpressionBuilder.unknown("declaration", tree);

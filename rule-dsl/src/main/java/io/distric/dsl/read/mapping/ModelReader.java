@@ -92,6 +92,9 @@ public final class ModelReader {
         case ENDPOINT, CONNECTION, WINDOW -> declareConfigured(Configured.Kind.of(kind));
         case DECISION ->
             declare(kind, DecisionReader.KEYS, new DecisionReader(context, parameters)::decision);
+        case MODEL ->
+            declare(
+                kind, TrainedModelReader.KEYS, new TrainedModelReader(context, parameters)::model);
         case RULE -> declare(kind, RuleReader.KEYS, rules::rule);
         case CHAIN -> declare(kind, DeclarationReader.CHAIN, others::chain);
         case WORKFLOW -> declare(kind, WorkflowReader.KEYS, workflows::workflow);

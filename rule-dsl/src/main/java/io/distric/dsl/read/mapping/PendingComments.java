@@ -39,7 +39,9 @@ final class PendingComments {
         (place, lines) -> {
           boolean inside = place.startsWith(root) && place.length() > root.length();
           String rest = inside ? place.substring(root.length() + 1) : "";
-          below.computeIfAbsent(canonical(rest), _ -> new ArrayList<>()).addAll(lines);
+          // The keys of a model have no alternatives.
+          String key = root.contains("models/") ? rest : canonical(rest);
+          below.computeIfAbsent(key, _ -> new ArrayList<>()).addAll(lines);
         });
     byPlace.clear();
     return below;

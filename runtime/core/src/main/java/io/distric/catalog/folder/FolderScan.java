@@ -164,7 +164,9 @@ record FolderScan(TreeMap<String, Stamp> files, List<Path> folders, SortedSet<St
   }
 
   private static boolean isTable(String name) {
-    return name.toLowerCase(Locale.ROOT).endsWith(".csv") || CsvTables.isWorkbook(name);
+    return name.toLowerCase(Locale.ROOT).endsWith(".txt")
+        || name.toLowerCase(Locale.ROOT).endsWith(".csv")
+        || CsvTables.isWorkbook(name);
   }
 
   private static boolean hidden(Path file) {
@@ -187,7 +189,7 @@ record FolderScan(TreeMap<String, Stamp> files, List<Path> folders, SortedSet<St
     SortedSet<String> tables = new TreeSet<>();
     long bytes = 0;
     for (String name : files.sequencedKeySet()) {
-      if (isTable(name)) {
+      if (isTable(name) || TableFiles.isModel(folder.resolve(name))) {
         continue;
       }
       bytes = within(bytesMax, bytes + Files.size(folder.resolve(name)));

@@ -1,29 +1,49 @@
 package io.distric.catalog.folder;
 
 import io.distric.dsl.read.CsvTables;
+import io.distric.dsl.read.ModelFiles;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.source.TextFiles;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads rule files together with the CSV files that contain the rows of their tables. */
+/** Reads rule files together with the files of their tables and models. */
 public final class TableFiles {
 
   private TableFiles() {}
 
   /** Returns the files that a watched folder would apply, in the order of their paths. */
   public static List<Path> sources(Path folder) throws IOException {
-    return FolderScan.of(folder).with(Collections.emptySortedSet()).keySet().stream()
-        .map(folder::resolve)
-        .toList();
+    List<Path> sources = new ArrayList<>();
+    for (String name : FolderScan.of(folder).with(Collections.emptySortedSet()).keySet()) {
+      if (!isModel(folder.resolve(name))) {
+        sources.add(folder.resolve(name));
+      }
+    }
+    return sources;
+  }
+
+  /** Whether a file has the extension of rules in JSON, but contains a trained model. */
+  public static boolean isModel(Path file) throws IOException {
+    if (!file.toString().toLowerCase(Locale.ROOT).endsWith(".json")) {
+      return false;
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] start = in.readNBytes(ModelFiles.START_CHARS);
+      return ModelFiles.isModel(new String(start, StandardCharsets.UTF_8));
+    }
   }
 
   /** Returns a warning for each rule file that {@link #sources} skips because of its name. */

@@ -33,7 +33,9 @@ public enum ItemKind {
   /** Counts and sums of recent messages. */
   WINDOW,
   /** Rows with conditions and results. */
-  DECISION;
+  DECISION,
+  /** Trees that a library has trained. */
+  MODEL;
 
   private static final List<ItemKind> ALL = List.of(values());
 

@@ -19,10 +19,10 @@ import java.util.Optional;
  */
 public final class ItemLimits {
 
-  /** Maximum length of an item as JSON. Only tables and lists can be longer. */
+  /** Maximum length of an item as JSON. Only tables, lists and models can be longer. */
   public static final int CHARS_MAX = 2 << 20;
 
-  /** Maximum length of a table or list as JSON. */
+  /** Maximum length of a table, list or model as JSON. */
   static final int DATA_CHARS_MAX = 100_000_000;
 
   private ItemLimits() {}
@@ -62,7 +62,8 @@ public final class ItemLimits {
 
   /** Returns the error of an item that cannot be stored with this content. */
   public static Optional<Diagnostic> check(ItemKey key, String content, String file, Span span) {
-    boolean data = key.kind() == ItemKind.TABLE || key.kind() == ItemKind.LIST;
+    boolean data =
+        key.kind() == ItemKind.TABLE || key.kind() == ItemKind.LIST || key.kind() == ItemKind.MODEL;
     int charsMax = data ? DATA_CHARS_MAX : CHARS_MAX;
     if (content.length() > charsMax) {
       return Optional.of(

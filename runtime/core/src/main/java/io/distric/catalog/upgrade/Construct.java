@@ -63,6 +63,7 @@ public record Construct(
               "an expression in a cell",
               Decision.class,
               Decision::computes),
+          kind(EngineFeature.MODELS, ItemKind.MODEL),
           kind(EngineFeature.CONNECTIONS, ItemKind.CONNECTION),
           setting(EngineFeature.CONNECTION_LIMITS, SettingWord.RATE),
           setting(EngineFeature.CONNECTION_LIMITS, SettingWord.RUNNING),

@@ -57,6 +57,7 @@ final class RuleGuideTest {
     "expressions.md, 1",
     "decision-tables.md, 3",
     "decisions.md, 4",
+    "models.md, 1",
     "signals.md, 5",
     "while.md, 2",
     "labels.md, 1",
@@ -84,7 +85,7 @@ final class RuleGuideTest {
         case "distric" -> take(name.isEmpty() ? "rules.distric" : name, content);
         case "yaml" -> yaml(name, content);
         case "json" -> message(content);
-        case "csv", "jsonl" -> Files.writeString(folder.resolve(name), content);
+        case "txt", "csv", "jsonl" -> Files.writeString(folder.resolve(name), content);
         case "sh" -> {
           // These commands need a node.
         }

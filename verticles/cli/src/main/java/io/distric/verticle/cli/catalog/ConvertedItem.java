@@ -9,6 +9,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.ScheduledRule;
 import io.distric.dsl.expand.SubExpressions;
@@ -103,6 +104,7 @@ final class ConvertedItem {
     return switch (item) {
       case Rule rule -> SubExpressions.of(rule, _ -> true);
       case Schedule schedule -> expressions(ScheduledRule.of(schedule));
+      case TrainedModel model -> model.asDecision().inputs();
       case Workflow workflow -> WorkflowConstants.expressions(workflow);
       default -> List.of();
     };

@@ -26,8 +26,8 @@ final class FolderFiles {
   /** Maximum size of a file. */
   static final long FILE_BYTES_MAX = 4L << 20;
 
-  /** Maximum size of a file with table rows. */
-  static final long TABLE_BYTES_MAX = 4L << 20;
+  /** Maximum size of a file with table rows or a model. */
+  static final long TABLE_BYTES_MAX = 16L << 20;
 
   /** Maximum depth of folders. */
   static final int DEPTH_MAX = 12;

@@ -144,6 +144,12 @@ final class OpenDocuments {
       checkSoon();
       return;
     }
+    if (uri.endsWith(".json") || uri.endsWith(".txt")) {
+      // It can be the file of a model.
+      read.clear();
+      workspace = null;
+      checkSoon();
+    }
     Text known = texts.get(uri);
     if (known == null || !known.open()) {
       // Reads the file again.

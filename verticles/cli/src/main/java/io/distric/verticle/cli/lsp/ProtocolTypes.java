@@ -117,7 +117,7 @@ final class ProtocolTypes {
       case WORKFLOW -> SymbolKind.Module;
       case STEP -> SymbolKind.Method;
       case ENDPOINT, CONNECTION -> SymbolKind.Interface;
-      case WINDOW, DECISION -> SymbolKind.Object;
+      case WINDOW, DECISION, MODEL -> SymbolKind.Object;
       case SCHEDULE -> SymbolKind.Key;
       case TEST -> SymbolKind.Class;
     };

@@ -1,0 +1,70 @@
+package io.distric.dsl.read;
+
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.ModelFile;
+import io.distric.dsl.ast.TrainedModel;
+import io.distric.dsl.source.SourceText;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the files of trained models, and gives their content to the declarations. */
+public final class ModelFiles {
+
+  /** Number of characters at the beginning of a file that {@link #isModel} needs. */
+  public static final int START_CHARS = 256;
+
+  private static final int MENTIONS_MAX = 64;
+  private static final Pattern DECLARATION = Pattern.compile("model(?:\\s+[^\\s=:]|s[\"']?\\s*:)");
+  private static final Pattern MENTION =
+      Pattern.compile(
+          "from[\"']?[:\\s]{0,200}+(?i:"
+              + "r?\"([^\"\\n]{1,200}\\.(?:json|txt))\""
+              + "|'([^'\\n]{1,200}\\.(?:json|txt))'"
+              + "|([^\\s\"',:{}\\[\\]]{1,200}\\.(?:json|txt))(?![\\w.]))");
+  private static final Pattern XGBOOST = Pattern.compile("\\W*\\{\\s*\"learner\"\\s*:");
+
+  private ModelFiles() {}
+
+  /** Whether a file with this beginning is a model of XGBoost, and so is no rule file in JSON. */
+  public static boolean isModel(String start) {
+    return XGBOOST.matcher(start).lookingAt();
+  }
+
+  /** Finds the names of the files that the models of a rule file may use. */
+  static List<String> mentioned(String source) {
+    if (!source.contains("model") || !DECLARATION.matcher(source).find()) {
+      return List.of();
+    }
+    return MENTION
+        .matcher(source)
+        .results()
+        .flatMap(ModelFiles::names)
+        .distinct()
+        .limit(MENTIONS_MAX)
+        .toList();
+  }
+
+  private static Stream<String> names(MatchResult match) {
+    return Stream.of(match.group(1), match.group(2), match.group(3)).filter(Objects::nonNull);
+  }
+
+  /** Fills the models whose file was read. The checker reports the others. */
+  static Model fill(Model model, SourceText source) {
+    return model.models().isEmpty()
+        ? model
+        : model.withModels(model.models().stream().map(it -> filled(it, source)).toList());
+  }
+
+  private static TrainedModel filled(TrainedModel model, SourceText source) {
+    return model.withContent(
+        model
+            .content()
+            .or(
+                () ->
+                    Optional.ofNullable(source.beside().get(model.from())).map(ModelFile::ofText)));
+  }
+}
