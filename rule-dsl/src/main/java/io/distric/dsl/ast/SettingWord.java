@@ -68,10 +68,16 @@ public enum SettingWord {
   WHERE(Kind.WINDOW, Form.EXPRESSION, "Counts only messages that meet this condition."),
   OVER(Kind.WINDOW, Form.EXPRESSION, "The length of the window."),
   ZONE(Kind.WINDOW, Form.VALUE, "The time zone of a window that follows the calendar."),
+  TIME(Kind.WINDOW, Form.EXPRESSION, "Counts a message at this time, and not at its receipt."),
+  LATE(
+      Kind.WINDOW,
+      Form.EXPRESSION,
+      "How long before its receipt the `time` of a message can be. Default: `1h`."),
   SUM(Kind.WINDOW, Form.LABELLED, "Names the sum of an expression: `sum spent: amount`."),
   AVG(Kind.WINDOW, Form.LABELLED, "Names the average of an expression."),
-  MIN(Kind.WINDOW, Form.LABELLED, "Names the lowest value of an expression."),
-  MAX(Kind.WINDOW, Form.LABELLED, "Names the highest value of an expression."),
+  STDDEV(Kind.WINDOW, Form.LABELLED, "Names the standard deviation of an expression."),
+  MIN(Kind.WINDOW, Form.LABELLED, "Names the lowest number or earliest time of an expression."),
+  MAX(Kind.WINDOW, Form.LABELLED, "Names the highest number or latest time of an expression."),
   DISTINCT(Kind.WINDOW, Form.LABELLED, "Names the number of different values of an expression."),
   PREVIOUS(Kind.WINDOW, Form.LABELLED, "Names the value of an expression in the message before.");
 

@@ -177,7 +177,7 @@ final class CatalogShapes {
     return Optional.ofNullable(windows.get(name))
         .map(
             window ->
-                window.input(label).filter(it -> it.aggregate() == Aggregate.DISTINCT).isPresent()
+                window.source(label).filter(it -> it.aggregate() == Aggregate.DISTINCT).isPresent()
                     ? new ValueShape.Range(0, Aggregate.DISTINCT_MAX)
                     : ValueShape.of(declared.windowValue(name, label)));
   }

@@ -14,6 +14,7 @@ import io.distric.dsl.expand.WindowDefinition;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.window.Aggregate;
+import io.distric.dsl.window.WindowCodec;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -66,7 +67,7 @@ final class DeclaredNames {
     model.decisions().forEach(decision -> decisions.add(decision.name()));
     model.models().forEach(trained -> models.add(trained.name()));
     model.connections().forEach(connection -> connections.add(connection.name()));
-    model.windows().forEach(it -> windows.put(it.name(), WindowDefinition.of(it)));
+    model.windows().forEach(it -> windows.put(it.name(), WindowDefinition.of(it, model)));
     macros = new Macros(model.macros());
     model.endpoints().forEach(endpoint -> endpoints.add(endpoint.name()));
     workflowConstants = new WorkflowConstants(model);
@@ -144,11 +145,14 @@ final class DeclaredNames {
   /** The type of a window's value; any type if there is no such window or value. */
   Kind windowValue(String window, String label) {
     WindowDefinition found = windows.get(window);
-    boolean isNumber =
-        found != null
-            && found.labels().contains(label)
-            && found.input(label).filter(it -> it.aggregate() == Aggregate.PREVIOUS).isEmpty();
-    return isNumber ? Kind.NUMBER : Kind.ANY;
+    if (found == null || !found.has(label)) {
+      return Kind.ANY;
+    }
+    Aggregate aggregate = found.source(label).map(WindowDefinition.Input::aggregate).orElse(null);
+    if (aggregate == null ? label.equals(WindowCodec.NOW) : aggregate.isOfTimes()) {
+      return Kind.TIME;
+    }
+    return aggregate == Aggregate.PREVIOUS ? Kind.ANY : Kind.NUMBER;
   }
 
   Macros macros() {

@@ -52,7 +52,7 @@ final class FactChecker {
     int errors = 0;
     for (var window : model.windows()) {
       ItemDiagnostics own = to.apply(Part.WINDOW, window.name());
-      WindowChecker.check(window, declared, own);
+      WindowChecker.check(window, model, declared, own);
       errors += own.errors();
     }
     model.tests().forEach(test -> checkRows(test, model, to.apply(Part.TEST, test.name())));
@@ -94,6 +94,7 @@ final class FactChecker {
     Rule rule = window.asRule();
     window.keys().forEach(key -> received.check(key, rule, subject, to));
     window.where().ifPresent(where -> received.check(where, rule, subject, to));
+    window.time().ifPresent(time -> received.check(time, rule, subject, to));
     for (WindowDefinition.Input input : window.inputs()) {
       received.check(input.value(), rule, subject, to);
       if (input.aggregate() == Aggregate.PREVIOUS) {
@@ -161,7 +162,7 @@ final class FactChecker {
 
   private static void checkLabel(WindowRead read, ItemDiagnostics to) {
     List<String> labels = read.window().labels();
-    if (read.label().isPresent() && !labels.contains(read.label().get())) {
+    if (read.label().isPresent() && !read.window().has(read.label().get())) {
       to.error(
           DiagnosticCode.UNKNOWN_WINDOW_VALUE,
           read.span(),

@@ -2,6 +2,7 @@ package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.SettingWord;
 import io.distric.dsl.expand.WindowDefinition;
 import io.distric.dsl.print.ExpressionPrinter;
@@ -27,22 +28,26 @@ final class WindowChecker {
   private final ItemDiagnostics diagnostics;
   private final ExpressionChecker expressions;
 
-  private WindowChecker(Configured source, DeclaredNames declared, ItemDiagnostics diagnostics) {
+  private WindowChecker(
+      Configured source, Model model, DeclaredNames declared, ItemDiagnostics diagnostics) {
     this.source = source;
-    this.window = WindowDefinition.of(source);
+    this.window = WindowDefinition.of(source, model);
     this.declared = declared;
     this.diagnostics = diagnostics;
     Scope scope = new RuleScope(declared, window.on().flatMap(declared::schema)).ofOptions();
     this.expressions = new ExpressionChecker(scope, diagnostics);
   }
 
-  static void check(Configured window, DeclaredNames declared, ItemDiagnostics diagnostics) {
-    WindowChecker checker = new WindowChecker(window, declared, diagnostics);
+  static void check(
+      Configured window, Model model, DeclaredNames declared, ItemDiagnostics diagnostics) {
+    WindowChecker checker = new WindowChecker(window, model, declared, diagnostics);
     if (window.name().equals(RuleScope.MESSAGE) || window.name().contains("[")) {
       checker.error(window.span(), "has a name that rules cannot read", "give it another name");
     }
     window.find(SettingWord.ON).ifPresent(checker::checkSchema);
     checker.checkPeriod();
+    checker.window.time().ifPresent(checker::checkTime);
+    window.find(SettingWord.LATE).ifPresent(checker::checkLate);
     checker.window.keys().forEach(checker::checkKey);
     checker.window.where().ifPresent(checker.expressions::checkCondition);
     checker.checkInputs();
@@ -92,6 +97,37 @@ final class WindowChecker {
     }
   }
 
+  private void checkTime(Expr time) {
+    Kind kind = kind(time);
+    if (!kind.isOneOf(Kind.ANY, Kind.TIME, Kind.TEMPORAL, Kind.TEXT)
+        || time instanceof Expr.Literal) {
+      error(
+          time.span(),
+          "cannot take its time from %s, which is %s"
+              .formatted(
+                  ExpressionPrinter.shown(time),
+                  time instanceof Expr.Literal ? "the same for all messages" : kind.words()),
+          kind == Kind.NUMBER
+              ? "convert it with from_epoch_seconds(…) or from_epoch_millis(…)"
+              : "name a field with a timestamp, without quotes, as in 'time at'");
+    }
+  }
+
+  private void checkLate(Expr late) {
+    if (window.time().isEmpty()) {
+      error(
+          late.span(),
+          "has no 'time', so 'late' has no effect",
+          "name the field with the time of a message, as in 'time at', or remove 'late'");
+    } else if (window.late().isEmpty()) {
+      error(
+          late.span(),
+          "cannot have 'late' " + ExpressionPrinter.shown(late),
+          "write a duration from 1s to %dd, as in 'late 6h'"
+              .formatted(WindowDefinition.LENGTH_MAX.toDays()));
+    }
+  }
+
   private void checkKey(Expr key) {
     Kind kind = kind(key);
     if (kind.isOneOf(Kind.LIST, Kind.MAP, Kind.NULL)) {
@@ -126,7 +162,18 @@ final class WindowChecker {
     Kind kind = kind(input.value());
     String word = input.aggregate().word();
     String found = ExpressionPrinter.shown(input.value()) + " is " + kind.words();
-    if (input.aggregate().isNumeric() && !kind.isOneOf(Kind.ANY, Kind.NUMBER)) {
+    if (input.aggregate().isOfTimes()) {
+      return;
+    }
+    boolean extreme = input.aggregate() == Aggregate.MIN || input.aggregate() == Aggregate.MAX;
+    if (extreme && kind == Kind.TIME) {
+      diagnostics.error(
+          DiagnosticCode.TYPE_MISMATCH,
+          input.value().span(),
+          "'%s' takes a computed time only from a function for times, but %s"
+              .formatted(word, found),
+          "write timestamp(…) around it");
+    } else if (input.aggregate().isNumeric() && !kind.isOneOf(Kind.ANY, Kind.NUMBER)) {
       diagnostics.error(
           DiagnosticCode.TYPE_MISMATCH,
           input.value().span(),

@@ -9,6 +9,7 @@ import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.match.rule.CompiledWindows;
 import io.distric.dsl.match.rule.CompiledWindows.Counting;
 import io.distric.dsl.match.rule.CompiledWindows.Source;
+import io.distric.dsl.match.rule.CompiledWindows.Timing;
 import io.distric.dsl.match.rule.RuleCode;
 import io.distric.dsl.value.Truth;
 import io.distric.dsl.window.WindowCodec;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Compiles the windows of a catalog, and the keys by which its rules read them. */
 final class WindowCompiler {
@@ -27,6 +29,10 @@ final class WindowCompiler {
   private final SlotTable slots;
   private final DispatchClassWriter writer = new DispatchClassWriter(SLOTS);
   private final Map<String, WindowDefinition> definitions = new HashMap<>();
+  private final Map<String, Source> own = new HashMap<>();
+
+  /** The derived values that rules read, by the names of their windows. */
+  private final Map<String, TreeSet<String>> derived = new HashMap<>();
 
   private WindowCompiler(Environment environment, SlotTable slots) {
     this.environment = environment;
@@ -36,6 +42,7 @@ final class WindowCompiler {
   static CompiledWindows compile(Environment environment, FactUses uses, SlotTable slots) {
     WindowCompiler compiler = new WindowCompiler(environment, slots);
     List<Source> sources = new ArrayList<>();
+    uses.reads().values().stream().flatMap(List::stream).forEach(compiler::addDerived);
     uses.facts().windows().forEach(window -> sources.add(compiler.counting(window)));
     // Many rules make the same read. The order must not depend on the order of changes.
     TreeMap<String, WindowRead> different = new TreeMap<>();
@@ -47,8 +54,15 @@ final class WindowCompiler {
     return new CompiledWindows(sources, code, uses.facts().liveTables());
   }
 
+  private void addDerived(WindowRead read) {
+    read.derived()
+        .ifPresent(
+            it -> derived.computeIfAbsent(read.window().name(), _ -> new TreeSet<>()).add(it));
+  }
+
   private Source counting(WindowDefinition window) {
-    WindowCodec codec = window.codec();
+    WindowCodec codec =
+        window.codec(List.copyOf(derived.getOrDefault(window.name(), new TreeSet<>())));
     definitions.put(window.name(), window);
     RuleNameWriter names = names(window.on());
     int where =
@@ -59,8 +73,16 @@ final class WindowCompiler {
             .orElse(CompiledWindows.ANY);
     List<Expr> inputs = window.inputs().stream().map(WindowDefinition.Input::value).toList();
     Counting counting = new Counting(where, values(inputs, names));
-    return new Source(
-        window.name(), codec, schema(window.on()), values(window.keys(), names), counting);
+    int schema = schema(window.on());
+    Timing timing =
+        window
+            .time()
+            .map(it -> new Timing(schema, values(List.of(it), names).getFirst()))
+            .orElse(null);
+    Source source =
+        new Source(window.name(), codec, schema, values(window.keys(), names), counting, timing);
+    own.put(window.name(), source);
+    return source;
   }
 
   /** Without a key, a rule reads the key of the message, also if the window does not count it. */
@@ -70,12 +92,14 @@ final class WindowCompiler {
     boolean ownKey = read.key().isEmpty() && !window.keys().isEmpty();
     Optional<String> on = ownKey && window.on().isPresent() ? window.on() : read.on();
     List<Expr> key = read.key().map(WindowDefinition::parts).orElse(window.keys());
+    Source counted = own.get(window.name());
     return new Source(
         read.name(),
-        window.codec(),
+        counted == null ? window.codec() : counted.window(),
         schema(on),
         values(key, names(ownKey ? window.on() : on)),
-        null);
+        null,
+        counted == null ? null : counted.timing());
   }
 
   private int schema(Optional<String> on) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds the windows that lose their state when one catalog replaces another. */
 public final class WindowChanges {
@@ -71,7 +72,8 @@ public final class WindowChanges {
   }
 
   private static List<String> changed(Map<String, String> before, Map<String, String> after) {
-    return before.keySet().stream()
+    return Stream.concat(before.keySet().stream(), after.keySet().stream())
+        .distinct()
         .filter(part -> !Objects.equals(before.get(part), after.get(part)))
         .toList();
   }

@@ -401,6 +401,10 @@ public final class Completer {
             .filter(symbol -> symbol.kind() == Symbol.Kind.WINDOW);
     if (window.isPresent() && !workflow) {
       proposals.add("count", Kind.FIELD, "", "The number of messages in the window.", "count", 0);
+      proposals.add(
+          "count_before", Kind.FIELD, "", "The count without this message.", "count_before", 1);
+      proposals.add(
+          "now", Kind.FIELD, "", "The time at which the window saw this message.", "now", 1);
       proposals.parts(window.get(), Symbol.Kind.FIELD, Kind.FIELD, 0);
       return;
     }

@@ -154,7 +154,7 @@ public final class FactReads {
               && rest.getFirst() instanceof Segment.Name(var name)
               && window.input(name).filter(it -> it.aggregate() == Aggregate.PREVIOUS).isEmpty()
               && rest.get(1) instanceof Segment.Name(var label)
-              && window.labels().contains(label);
+              && window.has(label);
       return isKey
           ? Optional.of(new Value.Text(((Segment.Name) rest.getFirst()).name()))
           : Optional.empty();

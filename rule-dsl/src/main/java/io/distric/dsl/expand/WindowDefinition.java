@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -30,6 +31,9 @@ import java.util.stream.Collectors;
  * @param on schema of the messages that the window counts; empty for all messages
  * @param keys the fields of the key; empty if all messages count together
  * @param period empty if the declaration has no valid one, which the checker reports
+ * @param time the own time of a message; empty if messages count at their receipt
+ * @param late how long before the receipt this time can be; empty if the declaration has an invalid
+ *     value, which the checker reports
  * @param inputs the named values, in an order that does not depend on their names
  */
 public record WindowDefinition(
@@ -38,6 +42,8 @@ public record WindowDefinition(
     List<Expr> keys,
     Optional<Expr> where,
     Optional<WindowPeriod> period,
+    Optional<Expr> time,
+    Optional<Duration> late,
     List<Input> inputs,
     Span span) {
 
@@ -47,10 +53,12 @@ public record WindowDefinition(
   /** The longest sliding window. */
   public static final Duration LENGTH_MAX = Duration.ofDays(3660);
 
+  private static final Duration LATE_DEFAULT = Duration.ofHours(1);
+
   /** A named value of a window, such as {@code sum spent: amount}. */
   public record Input(String label, Aggregate aggregate, Expr value) {
     private String text() {
-      return aggregate.word() + " " + ExpressionPrinter.print(value);
+      return aggregate.name().toLowerCase(Locale.ROOT) + " " + ExpressionPrinter.print(value);
     }
   }
 
@@ -62,7 +70,7 @@ public record WindowDefinition(
   /** Returns the windows of a model, with their macros expanded. The macros must have no errors. */
   public static List<WindowDefinition> all(Model model) {
     Model names = Model.EMPTY.withMacros(model.macros()).withTables(model.tables());
-    List<WindowDefinition> written = model.windows().stream().map(WindowDefinition::of).toList();
+    List<WindowDefinition> written = model.windows().stream().map(it -> of(it, model)).toList();
     List<Rule> rules = written.stream().map(WindowDefinition::asRule).toList();
     List<Rule> expanded = rules.isEmpty() ? rules : Expansion.of(names.withRules(rules)).rules();
     List<WindowDefinition> all = new ArrayList<>();
@@ -72,7 +80,14 @@ public record WindowDefinition(
     return all;
   }
 
-  /** Returns a window as its author wrote it. */
+  /** Returns a window of a model as its author wrote it. The model tells which values are times. */
+  public static WindowDefinition of(Configured window, Model model) {
+    WindowDefinition plain = of(window);
+    List<Input> typed = plain.inputs.stream().map(new TimeInputs(model, plain.on)::typed).toList();
+    return plain.with(plain.keys, plain.where, plain.time, typed);
+  }
+
+  /** Returns a window as its author wrote it, and takes {@code min} and {@code max} as numbers. */
   public static WindowDefinition of(Configured window) {
     List<Input> inputs = new ArrayList<>();
     for (Configured.Setting setting : window.settings()) {
@@ -85,6 +100,11 @@ public record WindowDefinition(
         window.find(SettingWord.WINDOW_KEY).map(WindowDefinition::parts).orElse(List.of()),
         window.find(SettingWord.WHERE),
         window.find(SettingWord.OVER).flatMap(over -> period(over, zone(window))),
+        window.find(SettingWord.TIME),
+        window
+            .find(SettingWord.LATE)
+            .map(WindowDefinition::duration)
+            .orElse(Optional.of(LATE_DEFAULT)),
         inputs,
         window.span());
   }
@@ -116,11 +136,40 @@ public record WindowDefinition(
     return labels;
   }
 
+  /** Whether rules can read a name. */
+  public boolean has(String label) {
+    return labels().contains(label) || isDerived(label);
+  }
+
+  /** Whether a name is {@code now} or like {@code count_before}, and is not a named value. */
+  public boolean isDerived(String label) {
+    if (input(label).isPresent()) {
+      return false;
+    }
+    String base = withoutBefore(label);
+    return label.equals(WindowCodec.NOW)
+        || (!base.equals(label)
+            && labels().contains(base)
+            && input(base).filter(it -> it.aggregate() == Aggregate.PREVIOUS).isEmpty());
+  }
+
+  /** Returns the named value that a name reads, with or without the current message. */
+  public Optional<Input> source(String label) {
+    return input(isDerived(label) ? withoutBefore(label) : label);
+  }
+
+  private static String withoutBefore(String label) {
+    return label.endsWith(WindowCodec.BEFORE)
+        ? label.substring(0, label.length() - WindowCodec.BEFORE.length())
+        : label;
+  }
+
   /** Returns a rule with the same schema, condition and expressions, for code that takes rules. */
   public Rule asRule() {
     List<Expr.Entry> values = new ArrayList<>();
     keys.forEach(key -> values.add(new Expr.Entry("", key)));
     inputs.forEach(input -> values.add(new Expr.Entry(input.label(), input.value())));
+    time.ifPresent(it -> values.add(new Expr.Entry("", it)));
     List<Effect> effects = List.of(new Effect.Emit("", values, span));
     return new Rule(
         name, "", on, 0, true, false, List.of(), List.of(), where, List.of(), effects, span);
@@ -140,17 +189,25 @@ public record WindowDefinition(
     parts.put("'over'", known == null ? "" : length(known));
     parts.put("'zone'", known instanceof WindowPeriod.Calendar(_, var zone) ? zone.getId() : "");
     parts.put("named values", inputs.stream().map(Input::text).collect(Collectors.joining("\n")));
+    time.ifPresent(it -> parts.put("'time'", "time " + ExpressionPrinter.print(it)));
     return parts;
   }
 
   /** Returns the form for messages and the state. The window must have no errors. */
   public WindowCodec codec() {
+    return codec(List.of());
+  }
+
+  /** Returns the form that also gives some {@linkplain #isDerived derived} values. */
+  public WindowCodec codec(List<String> derived) {
     WindowPeriod known = period.orElseThrow();
     long id = WindowHasher.fingerprint(name + "\n" + String.join("\n", identity().values()));
     long length = known instanceof WindowPeriod.Sliding(var millis) ? millis : 0;
+    long lateMillis = time.isPresent() ? late.orElseThrow().toMillis() : 0;
+    List<Aggregate> aggregates = inputs.stream().map(Input::aggregate).toList();
     WindowShape shape =
-        new WindowShape(id, name, length, inputs.stream().map(Input::aggregate).toList());
-    return new WindowCodec(shape, known, inputs.stream().map(Input::label).toList());
+        new WindowShape(id, name, length, aggregates, lateMillis, !derived.isEmpty());
+    return new WindowCodec(shape, known, inputs.stream().map(Input::label).toList(), derived);
   }
 
   private static String length(WindowPeriod period) {
@@ -169,7 +226,20 @@ public record WindowDefinition(
       changed.add(new Input(input.label(), input.aggregate(), value));
     }
     List<Expr> key = values.subList(0, keys.size());
-    return new WindowDefinition(name, on, key, rule.when(), period, changed, span);
+    return with(key, rule.when(), time.map(_ -> values.getLast()), changed);
+  }
+
+  private WindowDefinition with(
+      List<Expr> key, Optional<Expr> condition, Optional<Expr> ownTime, List<Input> values) {
+    return new WindowDefinition(name, on, key, condition, period, ownTime, late, values, span);
+  }
+
+  private static Optional<Duration> duration(Expr expr) {
+    return expr instanceof Expr.Literal(Value.Length(var length), _)
+            && length.compareTo(LENGTH_MIN) >= 0
+            && length.compareTo(LENGTH_MAX) <= 0
+        ? Optional.of(length)
+        : Optional.empty();
   }
 
   private static ZoneId zone(Configured window) {
@@ -182,9 +252,8 @@ public record WindowDefinition(
   }
 
   private static Optional<WindowPeriod> period(Expr over, ZoneId zone) {
-    if (over instanceof Expr.Literal(Value.Length(var length), _)) {
-      boolean fits = length.compareTo(LENGTH_MIN) >= 0 && length.compareTo(LENGTH_MAX) <= 0;
-      return fits ? Optional.of(new WindowPeriod.Sliding(length.toMillis())) : Optional.empty();
+    if (over instanceof Expr.Literal(Value.Length _, _)) {
+      return duration(over).map(length -> new WindowPeriod.Sliding(length.toMillis()));
     }
     return word(over)
         .flatMap(WindowPeriod.Unit::named)

@@ -20,6 +20,11 @@ public record WindowRead(
     Optional<String> on,
     Span span) {
 
+  /** The label, if it is {@linkplain WindowDefinition#isDerived derived}. */
+  public Optional<String> derived() {
+    return label.filter(window::isDerived);
+  }
+
   /** The name of the values among the facts of a message, such as {@code failures[user]}. */
   public String name() {
     return window.name() + key.map(it -> "[" + ExpressionPrinter.print(it) + "]").orElse("");

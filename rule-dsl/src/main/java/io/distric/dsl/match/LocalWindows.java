@@ -27,6 +27,7 @@ public final class LocalWindows {
   private List<String> withoutKey = List.of();
   private WindowRequest last = WindowRequest.NONE;
   private long lastTime;
+  private List<String> withoutTime = List.of();
 
   /** Creates empty windows that may take 512 MiB, or a third of the heap if that is less. */
   public LocalWindows() {
@@ -45,13 +46,18 @@ public final class LocalWindows {
    * Counts a message, and returns the values for {@link io.distric.dsl.window.Facts}.
    *
    * @param message a view of the matcher that has read the message, which was not matched yet
-   * @param timeMillis the time with which the view has read the message
+   * @param timeMillis the time of receipt, or that of a record of Kafka
    */
   public Value.Fields count(Matcher matcher, MessageView message, long timeMillis) {
-    WindowRequest request = matcher.windows().request(message, hasher);
+    WindowRequest request = matcher.windows().request(message, hasher, timeMillis);
     withoutKey = matcher.windows().withoutKey(message, request);
     last = request;
     lastTime = timeMillis;
+    withoutTime =
+        request.accesses().stream()
+            .filter(WindowAccess::lacksTime)
+            .map(access -> access.window().name())
+            .toList();
     late = false;
     for (WindowAccess access : request.accesses()) {
       if (access.counts()) {
@@ -82,7 +88,7 @@ public final class LocalWindows {
 
   /** Returns the same values as {@link #count}, but changes nothing. */
   public Value.Fields peek(Matcher matcher, MessageView message, long timeMillis) {
-    WindowRequest request = matcher.windows().request(message, hasher);
+    WindowRequest request = matcher.windows().request(message, hasher, timeMillis);
     return request.values(
         request.accesses().stream().map(it -> state.peek(it, timeMillis)).toList());
   }
@@ -95,6 +101,11 @@ public final class LocalWindows {
   /** Returns the names of the windows that left out the last message, because it had no key. */
   public List<String> withoutKey() {
     return withoutKey;
+  }
+
+  /** Returns the names of the windows whose {@code time} was not valid for the last message. */
+  public List<String> withoutTime() {
+    return withoutTime;
   }
 
   /** Whether any message has entered a window. */

@@ -37,6 +37,14 @@ public interface WindowPlan {
   WindowRequest request(MessageView message, WindowHasher hasher);
 
   /**
+   * Computes the accesses of a message for which windows have another time than the rules, such as
+   * a record of Kafka.
+   */
+  default WindowRequest request(MessageView message, WindowHasher hasher, long timeMillis) {
+    return request(message, hasher);
+  }
+
+  /**
    * Returns the windows that would have counted a message if it had their key.
    *
    * @param request the result of {@link #request} for this message

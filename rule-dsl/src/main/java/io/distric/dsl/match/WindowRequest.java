@@ -45,6 +45,16 @@ public record WindowRequest(List<WindowAccess> accesses, List<Named> names) {
             .toList();
   }
 
+  /** Whether a window with {@code time} counts the message at its receipt. */
+  public boolean lacksTime() {
+    for (WindowAccess access : accesses) {
+      if (access.lacksTime()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /**
    * Returns the values for {@link io.distric.dsl.window.Facts}.
    *

@@ -56,14 +56,23 @@ final class TestMessages {
       // The conditions of the test can read keys that no rule reads.
       Matcher own = expressions.matcher();
       values.putAll(windows.peek(own, read(own, message, type, sender, now), now).fields());
-      values.putAll(
-          windows.count(matcher, read(matcher, message, type, sender, now), now).fields());
+      windows
+          .count(matcher, read(matcher, message, type, sender, now), now)
+          .fields()
+          .forEach((name, counted) -> values.merge(name, counted, TestMessages::joined));
     }
     Facts facts = new Facts(new Value.Fields(values), this::row);
     Matches matches = matcher.newMatches();
     Observation seen = Observation.of(matcher, message, type, sender, now, facts, matches);
     windows.uncount(matches.uncounts());
     return seen;
+  }
+
+  /** The conditions can also read derived values that no rule reads. */
+  private static Value joined(Value ofConditions, Value ofRules) {
+    LinkedHashMap<String, Value> all = new LinkedHashMap<>(((Value.Fields) ofRules).fields());
+    ((Value.Fields) ofConditions).fields().forEach(all::putIfAbsent);
+    return new Value.Fields(all);
   }
 
   /** Evaluates a request that passes no rule of the model, but the given ones. */

@@ -17,7 +17,13 @@ public enum Aggregate {
   /** The number of different values, up to {@link #DISTINCT_MAX}. */
   DISTINCT,
   /** The value of the message that was counted before, if that message is still in the window. */
-  PREVIOUS;
+  PREVIOUS,
+  /** The standard deviation of the numbers as a sample; missing if there are fewer than two. */
+  STDDEV,
+  /** {@code min} of times; missing if there are none. */
+  EARLIEST,
+  /** {@code max} of times; missing if there are none. */
+  LATEST;
 
   /** {@link #DISTINCT} is exact up to this number, and stays at it if there are more values. */
   public static final int DISTINCT_MAX = 1000;
@@ -32,10 +38,23 @@ public enum Aggregate {
 
   /** The function in the rule language. */
   public String word() {
+    if (isOfTimes()) {
+      return this == EARLIEST ? "min" : "max";
+    }
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Whether the function takes numbers. It ignores other values. */
+  /** Whether the function takes times. It ignores other values. */
+  public boolean isOfTimes() {
+    return this == EARLIEST || this == LATEST;
+  }
+
+  /** Whether each step stores how many numbers it has. */
+  boolean countsInputs() {
+    return this == AVG || this == STDDEV;
+  }
+
+  /** Whether each step stores a number: the function takes numbers, or times as numbers. */
   public boolean isNumeric() {
     return this != DISTINCT && this != PREVIOUS;
   }
@@ -43,8 +62,8 @@ public enum Aggregate {
   /** Whether a counted message can be taken out of the value. */
   public boolean isReversible() {
     return switch (this) {
-      case SUM, AVG -> true;
-      case MIN, MAX, DISTINCT, PREVIOUS -> false;
+      case SUM, AVG, STDDEV -> true;
+      case MIN, MAX, DISTINCT, PREVIOUS, EARLIEST, LATEST -> false;
     };
   }
 }

@@ -6,7 +6,8 @@ package io.distric.dsl.window;
  *
  * <pre>
  * header    hash of the key (16 bytes), end (8), newest step (8), number of steps (1)
- * steps     oldest first: step, count, a decimal for each numeric aggregate, and for avg its count
+ * steps     oldest first: step, count, and a decimal for each numeric aggregate; avg adds its
+ *           count, and stddev its count and the sum of the squares
  * distinct  number of values, then for each value its hash (8 bytes) and its newest step
  * previous  step, size, value
  * </pre>

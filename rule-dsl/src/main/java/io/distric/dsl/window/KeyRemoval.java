@@ -49,12 +49,16 @@ final class KeyRemoval {
       BigDecimal sum = minus(in.decimal(), input);
       switch (aggregate) {
         case SUM -> out.decimal(sum);
-        case AVG -> {
+        case AVG, STDDEV -> {
           long numbers = Math.max(0, in.number() - (input == null ? 0 : 1));
           out.decimal(numbers == 0 ? null : sum);
           out.number(numbers);
+          if (aggregate == Aggregate.STDDEV) {
+            BigDecimal squares = minus(in.decimal(), input == null ? null : input.multiply(input));
+            out.decimal(numbers == 0 ? null : squares);
+          }
         }
-        case MIN, MAX, DISTINCT, PREVIOUS ->
+        case MIN, MAX, DISTINCT, PREVIOUS, EARLIEST, LATEST ->
             throw new IllegalArgumentException(aggregate.word() + " cannot be taken back");
       }
     }

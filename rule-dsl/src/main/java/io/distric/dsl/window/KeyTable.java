@@ -17,7 +17,7 @@ final class KeyTable {
   private static final int NONE = -1;
   private static final byte[] NO_RECORD = {};
 
-  private final WindowShape shape;
+  private WindowShape shape;
   private byte[][] records = {};
   private int[] hashes = {};
   private int[] older = {};
@@ -43,6 +43,11 @@ final class KeyTable {
     this.shape = shape;
     this.evicted = evicted;
     resize(CAPACITY_MIN);
+  }
+
+  /** Takes the shape of the latest message, because {@code late} can change without a new id. */
+  void use(WindowShape latest) {
+    shape = latest;
   }
 
   WindowState.Usage usage() {
@@ -128,7 +133,7 @@ final class KeyTable {
 
   /** Removes the least recently counted key if all its messages have expired at a time. */
   boolean expireOldest(long timeMillis) {
-    boolean expired = size > 0 && KeyRecord.end(records[oldest]) <= timeMillis;
+    boolean expired = size > 0 && KeyRecord.end(records[oldest]) <= timeMillis - shape.lateMillis();
     if (expired) {
       removeOldest();
     }

@@ -21,7 +21,10 @@ final class KeyTotals {
   private final List<Aggregate> aggregates;
   private final @Nullable BigDecimal[] numbers;
 
-  /** For {@code avg} the number of numbers, and for {@code distinct} the number of values. */
+  /** For {@code stddev} the sum of the squares. */
+  private final @Nullable BigDecimal[] squares;
+
+  /** The number of numbers or, for {@code distinct}, of values. */
   private final long[] counts;
 
   private final Value[] previous;
@@ -36,6 +39,7 @@ final class KeyTotals {
   KeyTotals(WindowShape shape, byte @Nullable [] record, long oldestStep) {
     aggregates = shape.aggregates();
     numbers = new BigDecimal[aggregates.size()];
+    squares = new BigDecimal[aggregates.size()];
     counts = new long[aggregates.size()];
     previous = new Value[aggregates.size()];
     Arrays.fill(previous, Value.Missing.MISSING);
@@ -54,10 +58,11 @@ final class KeyTotals {
     if (left == null || right == null) {
       return left == null ? right : left;
     }
-    if (aggregate == Aggregate.MIN) {
+    if (aggregate == Aggregate.MIN || aggregate == Aggregate.EARLIEST) {
       return left.min(right);
     }
-    return aggregate == Aggregate.MAX ? left.max(right) : left.add(right);
+    boolean largest = aggregate == Aggregate.MAX || aggregate == Aggregate.LATEST;
+    return largest ? left.max(right) : left.add(right);
   }
 
   /** Replaces the values of {@code previous} by those before the current message was counted. */
@@ -68,11 +73,29 @@ final class KeyTotals {
   /** Writes the result that {@link WindowCodec#values} reads. */
   byte[] toBytes(ByteWriter out) {
     out.reset();
+    write(out);
+    return out.toBytes();
+  }
+
+  /**
+   * Writes the result for a {@link WindowShape#detailed} window.
+   *
+   * @param before the totals without the current message
+   * @param timeMillis the time at which the window saw the message
+   */
+  byte[] toBytes(KeyTotals before, long timeMillis, ByteWriter out) {
+    out.reset();
+    write(out);
+    out.signed(timeMillis);
+    before.write(out);
+    return out.toBytes();
+  }
+
+  private void write(ByteWriter out) {
     out.number(count);
     for (int i = 0; i < numbers.length; i++) {
       ValueBytes.write(value(i), out);
     }
-    return out.toBytes();
   }
 
   private void readStep(ByteReader in, boolean held) {
@@ -82,9 +105,11 @@ final class KeyTotals {
       Aggregate aggregate = aggregates.get(i);
       if (aggregate.isNumeric()) {
         BigDecimal number = in.decimal();
-        long inputs = aggregate == Aggregate.AVG ? in.number() : 0;
+        long inputs = aggregate.countsInputs() ? in.number() : 0;
+        BigDecimal square = aggregate == Aggregate.STDDEV ? in.decimal() : null;
         if (held) {
           numbers[i] = combine(aggregate, numbers[i], number);
+          squares[i] = combine(aggregate, squares[i], square);
           counts[i] += inputs;
         }
       }
@@ -119,6 +144,20 @@ final class KeyTotals {
       case MIN, MAX -> exact;
       case DISTINCT -> Value.Num.of(counts[i]);
       case PREVIOUS -> previous[i];
+      case STDDEV -> deviation(counts[i], number, squares[i]);
+      case EARLIEST, LATEST -> StoredTimes.time(number);
     };
+  }
+
+  /** The sums are exact, so their difference loses no digits even if the numbers are close. */
+  private static Value deviation(
+      long size, @Nullable BigDecimal sum, @Nullable BigDecimal squares) {
+    if (size < 2 || sum == null || squares == null) {
+      return Value.Missing.MISSING;
+    }
+    BigDecimal n = BigDecimal.valueOf(size);
+    BigDecimal spread = squares.multiply(n).subtract(sum.multiply(sum)).max(BigDecimal.ZERO);
+    BigDecimal pairs = n.multiply(BigDecimal.valueOf(size - 1));
+    return new Value.Num(spread.divide(pairs, MathContext.DECIMAL128).sqrt(MathContext.DECIMAL128));
   }
 }

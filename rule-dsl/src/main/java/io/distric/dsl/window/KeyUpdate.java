@@ -90,8 +90,11 @@ final class KeyUpdate {
       if (aggregate.isNumeric()) {
         reader.skipDecimal();
       }
-      if (aggregate == Aggregate.AVG) {
+      if (aggregate.countsInputs()) {
         reader.number();
+      }
+      if (aggregate == Aggregate.STDDEV) {
+        reader.skipDecimal();
       }
     }
   }
@@ -108,8 +111,12 @@ final class KeyUpdate {
       }
       BigDecimal input = given.decimal();
       out.decimal(KeyTotals.combine(aggregate, before == null ? null : before.decimal(), input));
-      if (aggregate == Aggregate.AVG) {
+      if (aggregate.countsInputs()) {
         out.number((before == null ? 0 : before.number()) + (input == null ? 0 : 1));
+      }
+      if (aggregate == Aggregate.STDDEV) {
+        BigDecimal square = input == null ? null : input.multiply(input);
+        out.decimal(KeyTotals.combine(aggregate, before == null ? null : before.decimal(), square));
       }
     }
   }
@@ -118,7 +125,7 @@ final class KeyUpdate {
     ByteReader given = new ByteReader(inputs, 0);
     for (Aggregate aggregate : aggregates) {
       switch (aggregate) {
-        case SUM, AVG, MIN, MAX -> given.skipDecimal();
+        case SUM, AVG, MIN, MAX, STDDEV, EARLIEST, LATEST -> given.skipDecimal();
         case DISTINCT -> {
           boolean present = given.octet() == 1;
           writeDistinct(present, present ? given.word() : 0);

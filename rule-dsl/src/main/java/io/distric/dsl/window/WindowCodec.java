@@ -1,6 +1,8 @@
 package io.distric.dsl.window;
 
+import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Value;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,14 +11,43 @@ import org.jspecify.annotations.Nullable;
  * Converts the values of a message to an access to a window, and the result back to named values.
  *
  * @param labels the names of the shape's aggregates, in their order
+ * @param derived the values that rules read besides these: {@link #NOW}, and names that end in
+ *     {@link #BEFORE}
  */
-public record WindowCodec(WindowShape shape, WindowPeriod period, List<String> labels) {
+public record WindowCodec(
+    WindowShape shape, WindowPeriod period, List<String> labels, List<String> derived) {
 
   /** The name under which rules read the number of messages. */
   public static final String COUNT = "count";
 
+  /** The name under which rules read the time at which the window saw the message. */
+  public static final String NOW = "now";
+
+  /** After the name of a value, this names the value without the current message. */
+  public static final String BEFORE = "_before";
+
   public WindowCodec {
     labels = List.copyOf(labels);
+    derived = List.copyOf(derived);
+  }
+
+  /** Creates a codec without derived values. */
+  public WindowCodec(WindowShape shape, WindowPeriod period, List<String> labels) {
+    this(shape, period, labels, List.of());
+  }
+
+  /**
+   * Returns the time at which a message counts.
+   *
+   * @param given the result of the window's {@code time}
+   * @return {@link WindowAccess#NO_TIME} if it is no time, after the receipt, or too long before it
+   */
+  public long ownTime(Value given, long receivedAt) {
+    return Functions.timestamp(given) instanceof Value.Time(var time)
+            && time.isBefore(Instant.ofEpochMilli(receivedAt + 1))
+            && !time.isBefore(Instant.ofEpochMilli(receivedAt - shape.lateMillis()))
+        ? time.toEpochMilli()
+        : WindowAccess.NO_TIME;
   }
 
   /**
@@ -42,6 +73,23 @@ public record WindowCodec(WindowShape shape, WindowPeriod period, List<String> l
   /** Decodes a result of {@link WindowState#apply}. Missing values are left out. */
   public Value.Fields values(byte[] result) {
     ByteReader in = new ByteReader(result, 0);
+    LinkedHashMap<String, Value> values = read(in);
+    // A repeated message gets its first result, which can be from rules without derived values.
+    if (!derived.isEmpty() && in.position() < result.length) {
+      Value now = new Value.Time(Instant.ofEpochMilli(in.signed()));
+      LinkedHashMap<String, Value> before = read(in);
+      for (String name : derived) {
+        Value value =
+            name.equals(NOW) ? now : before.get(name.substring(0, name.length() - BEFORE.length()));
+        if (value != null) {
+          values.put(name, value);
+        }
+      }
+    }
+    return new Value.Fields(values);
+  }
+
+  private LinkedHashMap<String, Value> read(ByteReader in) {
     LinkedHashMap<String, Value> values = LinkedHashMap.newLinkedHashMap(labels.size() + 1);
     values.put(COUNT, Value.Num.of(in.number()));
     for (String label : labels) {
@@ -50,7 +98,7 @@ public record WindowCodec(WindowShape shape, WindowPeriod period, List<String> l
         values.put(label, value);
       }
     }
-    return new Value.Fields(values);
+    return values;
   }
 
   private byte[] encode(List<Value> inputs, long key, WindowHasher hasher) {
@@ -58,7 +106,9 @@ public record WindowCodec(WindowShape shape, WindowPeriod period, List<String> l
     for (int i = 0; i < inputs.size(); i++) {
       Value input = inputs.get(i);
       switch (shape.aggregates().get(i)) {
-        case SUM, AVG, MIN, MAX -> out.decimal(input instanceof Value.Num(var n) ? n : null);
+        case SUM, AVG, MIN, MAX, STDDEV ->
+            out.decimal(input instanceof Value.Num(var n) ? n : null);
+        case EARLIEST, LATEST -> out.decimal(StoredTimes.seconds(input));
         case DISTINCT -> {
           // The key is part of the hash, so that stored data does not show which keys share a
           // value.

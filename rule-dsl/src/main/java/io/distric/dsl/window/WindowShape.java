@@ -11,14 +11,33 @@ import java.util.List;
  *     same id
  * @param lengthMillis length of a sliding window, or 0 for a calendar window
  * @param aggregates the functions besides the count
+ * @param lateMillis how much older than its receipt the own time of a message can be; 0 if the
+ *     window has no {@code time}
+ * @param detailed whether results also have the time of the message, and the values without it
  */
-public record WindowShape(long id, String name, long lengthMillis, List<Aggregate> aggregates) {
+public record WindowShape(
+    long id,
+    String name,
+    long lengthMillis,
+    List<Aggregate> aggregates,
+    long lateMillis,
+    boolean detailed) {
 
   /** Number of steps in a sliding window, including the current one. */
   public static final int STEPS = 60;
 
   public WindowShape {
     aggregates = List.copyOf(aggregates);
+  }
+
+  /** Creates the shape of a window that counts messages at their receipt. */
+  public WindowShape(long id, String name, long lengthMillis, List<Aggregate> aggregates) {
+    this(id, name, lengthMillis, aggregates, 0, false);
+  }
+
+  /** Whether messages can have their own time. */
+  public boolean hasTime() {
+    return lateMillis > 0;
   }
 
   /** Reads the result of {@link #toBytes}. */
@@ -32,7 +51,9 @@ public record WindowShape(long id, String name, long lengthMillis, List<Aggregat
     for (long left = in.number(); left > 0; left--) {
       aggregates.add(Aggregate.values()[in.octet()]);
     }
-    return new WindowShape(id, name, length, aggregates);
+    return in.position() == bytes.length
+        ? new WindowShape(id, name, length, aggregates)
+        : new WindowShape(id, name, length, aggregates, in.number(), in.octet() == 1);
   }
 
   /** Returns the stored form. */
@@ -44,6 +65,10 @@ public record WindowShape(long id, String name, long lengthMillis, List<Aggregat
     out.number(lengthMillis);
     out.number(aggregates.size());
     aggregates.forEach(aggregate -> out.octet(aggregate.ordinal()));
+    if (hasTime() || detailed) {
+      out.number(lateMillis);
+      out.octet(detailed ? 1 : 0);
+    }
     return out.toBytes();
   }
 

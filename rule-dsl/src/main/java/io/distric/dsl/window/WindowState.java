@@ -56,7 +56,7 @@ public final class WindowState {
    * reads changes nothing.
    *
    * @param timeMillis time of the message; a time far in the future hides all earlier messages of
-   *     the key until then
+   *     the key until then. The {@link WindowAccess#ownTime} replaces it.
    * @return the values for {@link WindowCodec#values}
    */
   public byte[] apply(WindowAccess access, long timeMillis) {
@@ -90,7 +90,8 @@ public final class WindowState {
     KeyTable table = windows.get(access.window().id());
     byte[] stored = table == null ? null : table.get(access.keyHigh(), access.keyLow());
     if (table != null && stored != null) {
-      table.put(KeyRemoval.uncounted(stored, access, access.window().step(timeMillis), buffer));
+      long step = access.window().step(access.time(timeMillis));
+      table.put(KeyRemoval.uncounted(stored, access, step, buffer));
     }
   }
 
@@ -98,11 +99,12 @@ public final class WindowState {
   public boolean isTooLate(WindowAccess access, long timeMillis) {
     KeyTable table = windows.get(access.window().id());
     byte[] stored = table == null ? null : table.get(access.keyHigh(), access.keyLow());
-    return stored != null
-        && access.window().step(timeMillis) <= KeyRecord.newestStep(stored) - WindowShape.STEPS;
+    long step = access.window().step(access.time(timeMillis));
+    return stored != null && step <= KeyRecord.newestStep(stored) - WindowShape.STEPS;
   }
 
-  private byte[] apply(WindowAccess access, long timeMillis, TimeBounds bounds, boolean stores) {
+  private byte[] apply(WindowAccess access, long receivedAt, TimeBounds bounds, boolean stores) {
+    long timeMillis = access.time(receivedAt);
     WindowShape shape = access.window();
     KeyTable table = windows.get(shape.id());
     byte[] stored = table == null ? null : table.valid(access, bounds.latest());
@@ -113,28 +115,32 @@ public final class WindowState {
     long oldestStep = (tooLate ? step : newest) - WindowShape.STEPS + 1;
     byte[] inputs = access.inputs();
     if (inputs == null) {
-      return new KeyTotals(shape, old, oldestStep).toBytes(buffer);
+      KeyTotals read = new KeyTotals(shape, old, oldestStep);
+      return shape.detailed() ? read.toBytes(read, timeMillis, buffer) : read.toBytes(buffer);
     }
     byte[] updated = KeyUpdate.counted(old, access, inputs, step, buffer);
     if (stores && !tooLate) {
       KeyTable target = windows.computeIfAbsent(shape.id(), _ -> new KeyTable(shape, 0));
+      target.use(shape);
       if (old != null && timeMillis > bounds.trusted() && KeyRecord.end(old) <= timeMillis) {
         target.keepSpare(access, bounds.trusted());
       }
       target.put(updated);
     }
     KeyTotals totals = new KeyTotals(shape, updated, oldestStep);
-    if (shape.aggregates().contains(Aggregate.PREVIOUS)) {
-      totals.takePrevious(new KeyTotals(shape, old, oldestStep));
+    if (!shape.detailed() && !shape.aggregates().contains(Aggregate.PREVIOUS)) {
+      return totals.toBytes(buffer);
     }
-    return totals.toBytes(buffer);
+    KeyTotals before = new KeyTotals(shape, old, oldestStep);
+    totals.takePrevious(before);
+    return shape.detailed() ? totals.toBytes(before, timeMillis, buffer) : totals.toBytes(buffer);
   }
 
   /**
    * Frees the memory of keys whose messages have all expired. This does not change the results for
    * messages of the given time or later.
    *
-   * @param beforeMillis the earliest time that further messages can have
+   * @param beforeMillis the earliest time at which further messages can be received
    * @param keysMax limits the work of this call
    * @return the number of removed keys
    */

@@ -32,7 +32,9 @@ final class WindowNamesTest {
     String whole = DECLARED + text;
     List<Proposal> proposals =
         Completer.complete(workspace(whole), URI, whole.length(), Set.of("a.b")).proposals();
-    assertEquals(List.of("count", "spent"), proposals.stream().map(Proposal::label).toList());
+    assertEquals(
+        List.of("count", "spent", "count_before", "now"),
+        proposals.stream().map(Proposal::label).toList());
   }
 
   @ParameterizedTest

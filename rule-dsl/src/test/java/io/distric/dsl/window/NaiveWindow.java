@@ -3,6 +3,7 @@ package io.distric.dsl.window;
 import io.distric.dsl.value.Value;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,7 +15,22 @@ import org.jspecify.annotations.Nullable;
 final class NaiveWindow {
 
   static final List<String> LABELS =
-      List.of("before", "sum", "kinds", "avg", "min", "max", "again", "kinds_again");
+      List.of(
+          "before",
+          "sum",
+          "kinds",
+          "avg",
+          "min",
+          "max",
+          "again",
+          "kinds_again",
+          "spread",
+          "first",
+          "last");
+
+  /** The derived values that {@link #applyAt} adds. */
+  static final List<String> DERIVED =
+      List.of("now", "count_before", "sum_before", "kinds_before", "spread_before", "last_before");
 
   static final List<Aggregate> AGGREGATES =
       List.of(
@@ -25,7 +41,10 @@ final class NaiveWindow {
           Aggregate.MIN,
           Aggregate.MAX,
           Aggregate.PREVIOUS,
-          Aggregate.DISTINCT);
+          Aggregate.DISTINCT,
+          Aggregate.STDDEV,
+          Aggregate.EARLIEST,
+          Aggregate.LATEST);
 
   private record Counted(long step, Value value) {}
 
@@ -34,6 +53,28 @@ final class NaiveWindow {
 
   NaiveWindow(long length) {
     this.length = length;
+  }
+
+  /**
+   * Does the same as {@link #apply} for a window with {@code time}, and adds {@link #DERIVED}.
+   *
+   * @param own the time that the sender has given, if any
+   */
+  Value.Fields applyAt(
+      String key, long receivedAt, @Nullable Long own, long late, @Nullable Value value) {
+    long time = own == null || own > receivedAt || receivedAt - own > late ? receivedAt : own;
+    Value.Fields before = apply(key, time, null);
+    LinkedHashMap<String, Value> values = new LinkedHashMap<>(apply(key, time, value).fields());
+    before
+        .fields()
+        .forEach(
+            (label, it) -> {
+              if (DERIVED.contains(label + "_before")) {
+                values.put(label + "_before", it);
+              }
+            });
+    values.put("now", new Value.Time(Instant.ofEpochMilli(time)));
+    return new Value.Fields(values);
   }
 
   /** Counts a message unless its value is null, and returns the values of the key. */
@@ -72,11 +113,34 @@ final class NaiveWindow {
       values.put("min", new Value.Num(numbers.stream().reduce(BigDecimal::min).orElseThrow()));
       values.put("max", new Value.Num(numbers.stream().reduce(BigDecimal::max).orElseThrow()));
     }
+    if (numbers.size() > 1) {
+      values.put("spread", new Value.Num(deviation(numbers, sum)));
+    }
+    List<Instant> times =
+        held.stream()
+            .filter(Value.Time.class::isInstance)
+            .map(v -> ((Value.Time) v).value())
+            .sorted()
+            .toList();
+    if (!times.isEmpty()) {
+      values.put("first", new Value.Time(times.getFirst()));
+      values.put("last", new Value.Time(times.getLast()));
+    }
     if (exists(previous)) {
       values.put("before", previous);
       values.put("again", previous);
     }
     return new Value.Fields(values);
+  }
+
+  /** Adds the squared distances from the mean. They are multiplied by n, so that they are exact. */
+  private static BigDecimal deviation(List<BigDecimal> numbers, BigDecimal sum) {
+    BigDecimal n = BigDecimal.valueOf(numbers.size());
+    return numbers.stream()
+        .map(number -> number.multiply(n).subtract(sum).pow(2))
+        .reduce(BigDecimal.ZERO, BigDecimal::add)
+        .divide(n.pow(2).multiply(n.subtract(BigDecimal.ONE)), MathContext.DECIMAL128)
+        .sqrt(MathContext.DECIMAL128);
   }
 
   private static boolean exists(Value value) {

@@ -69,6 +69,50 @@ class WindowStateTest {
   }
 
   @Test
+  void shouldAgreeWithThatEvaluatorIfMessagesHaveTheirOwnTimes() throws IOException {
+    System.out.println("distric.seed = " + SEED);
+    Random random = new Random(SEED);
+    for (int round = 0; round < 12; round++) {
+      // given
+      long length = List.of(7001L, HOUR).get(random.nextInt(2));
+      long late = length * (1 + random.nextInt(6)) / 2;
+      WindowCodec window =
+          new WindowCodec(
+              new WindowShape(1, "all", length, NaiveWindow.AGGREGATES, late, true),
+              new WindowPeriod.Sliding(length),
+              NaiveWindow.LABELS,
+              NaiveWindow.DERIVED);
+      NaiveWindow naive = new NaiveWindow(length);
+      state = new WindowState();
+      long clock = START;
+      for (int i = 0; i < 600; i++) {
+        clock += random.nextLong(random.nextInt(50) == 0 ? 3 * length : length / 50);
+        Long own = random.nextInt(8) == 0 ? null : clock - random.nextLong(-late / 5, late * 6 / 5);
+        String key = "k" + random.nextInt(4);
+        Value value = random.nextInt(6) == 0 ? null : randomValue(random);
+        state.expire(clock, 10);
+        if (random.nextInt(100) == 0) {
+          state = restored(bytes(state.snapshot()));
+        }
+        Value given = own == null ? text("soon") : text(Instant.ofEpochMilli(own).toString());
+        List<Value> inputs =
+            value == null ? null : Collections.nCopies(NaiveWindow.LABELS.size(), value);
+        WindowAccess access =
+            requireNonNull(window.access(List.of(text(key)), inputs, clock, hasher));
+
+        // when
+        byte[] actual = state.apply(access.at(window.ownTime(given, clock)), clock);
+
+        // then
+        assertEquals(
+            naive.applyAt(key, clock, own, late, value),
+            window.values(actual),
+            "seed " + SEED + ", message " + i);
+      }
+    }
+  }
+
+  @Test
   void shouldHoldAMessageForItsStepAndFiftyNineMore() {
     // given
     WindowCodec window = everything(HOUR);
@@ -273,7 +317,7 @@ class WindowStateTest {
       case 0 -> Value.Missing.MISSING;
       case 1 -> Value.Null.NULL;
       case 2 -> text("t" + random.nextInt(5));
-      case 3 -> new Value.Time(Instant.ofEpochMilli(random.nextInt(5)));
+      case 3 -> new Value.Time(Instant.ofEpochMilli(random.nextInt(5) * 700L - 1500));
       case 4 -> new Value.Num(BigDecimal.valueOf(random.nextLong(), random.nextInt(40) - 20));
       default -> new Value.Num(BigDecimal.valueOf(random.nextInt(400) - 100, random.nextInt(3)));
     };

@@ -306,6 +306,15 @@ public enum EngineFeature {
   /** Rules can have {@code uncount}, and the log {@code facts} takes messages out of windows. */
   UNCOUNT(7),
 
+  /** Windows can have {@code time} and {@code late}. */
+  EVENT_TIME(7),
+
+  /**
+   * Windows have {@code stddev}, {@code min} and {@code max} of times, {@code now}, and values such
+   * as {@code count_before}.
+   */
+  MORE_WINDOW_VALUES(7),
+
   /** The log {@code facts} checks the condition of a change of a row. */
   CONDITIONAL_ROWS(7),
 

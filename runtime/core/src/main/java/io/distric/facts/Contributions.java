@@ -36,7 +36,7 @@ final class Contributions {
     out.i64(access.keyLow());
     out.signed(access.periodEnd());
     out.bytesOrNull(access.inputs());
-    out.signed(time);
+    out.signed(access.time(time));
     values.i64(MARK);
     values.flag(true);
     values.bytes(out.toByteArray());

@@ -112,7 +112,7 @@ public final class FactsCodec {
   /** The first access to a window in a command carries the shape, and later ones its number. */
   private static void write(WireWriter out, WindowAccess access, List<WindowShape> shapes) {
     int number = 0;
-    while (number < shapes.size() && shapes.get(number).id() != access.window().id()) {
+    while (number < shapes.size() && !shapes.get(number).equals(access.window())) {
       number++;
     }
     out.varint(number);
@@ -124,6 +124,9 @@ public final class FactsCodec {
     out.i64(access.keyLow());
     out.signed(access.periodEnd());
     out.bytesOrNull(access.inputs());
+    if (access.window().hasTime()) {
+      out.i64(access.ownTime());
+    }
   }
 
   /** Reads the commands of an entry. */
@@ -189,6 +192,8 @@ public final class FactsCodec {
     if (number == shapes.size()) {
       shapes.add(WindowShape.fromBytes(in.bytes()));
     }
-    return new WindowAccess(shapes.get(number), in.i64(), in.i64(), in.signed(), in.bytesOrNull());
+    WindowAccess access =
+        new WindowAccess(shapes.get(number), in.i64(), in.i64(), in.signed(), in.bytesOrNull());
+    return access.window().hasTime() ? access.at(in.i64()) : access;
   }
 }

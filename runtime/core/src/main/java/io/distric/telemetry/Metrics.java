@@ -84,6 +84,9 @@ public final class Metrics {
   /** Counter: records of Kafka that were too old to be counted in time windows. */
   public static final String WINDOW_LATE = "distric.window.late";
 
+  /** Counter: messages that a window counted at their receipt, because they had no valid time. */
+  public static final String WINDOW_UNTIMED = "distric.window.untimed";
+
   /** Gauge: memory of the kept messages that used a window or got a reply. */
   public static final String KEPT_BYTES = "distric.kept.bytes";
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.codec.DamagedBytesException;
 import io.distric.codec.WireWriter;
 import io.distric.command.FieldChanges;
+import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
 import io.distric.dsl.window.WindowAccess;
@@ -21,6 +22,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -60,6 +62,34 @@ final class FactsMachineTest {
     assertEquals(List.of(1L, first.sequence()), List.of(number(repeated), repeated.sequence()));
     assertTrue(count(message("shop", "a", 9, CARDS, "x")).conflict());
     assertEquals(3, number(count(message("other", "a", 9, CARDS, "x"))));
+  }
+
+  @Test
+  void shouldKeepAKeyForLateMessagesAndRepeatTheTimeOfTheFirstCopy() throws IOException {
+    // given: the key has left its window two hours before the second message is received
+    WindowCodec window =
+        new WindowCodec(
+            new WindowShape(1, "w1", HOUR, List.of(), 6 * HOUR, true),
+            new WindowPeriod.Sliding(HOUR),
+            List.of(),
+            List.of("count_before", "now"));
+    WindowAccess access = access(window, "x");
+    long later = NOW + 3 * HOUR;
+    count(new WindowedMessage("shop", "a", Origin.SENT, 7, NOW, NOW, List.of(access)));
+    machine.restore(index, new ByteArrayInputStream(snapshot(machine)));
+    apply(maintain(later, 1, 1L));
+
+    // when
+    List<String> seen = new ArrayList<>();
+    for (WindowAccess copy : List.of(access.at(NOW + 1000), access)) {
+      WindowValues values =
+          count(new WindowedMessage("shop", "b", Origin.SENT, 7, later, later, List.of(copy)));
+      seen.add(Json.text(window.values(values.results().getFirst())));
+    }
+
+    // then
+    String expected = "{\"count\":2,\"count_before\":1,\"now\":\"2027-01-15T08:00:01Z\"}";
+    assertEquals(List.of(expected, expected), seen);
   }
 
   @Test

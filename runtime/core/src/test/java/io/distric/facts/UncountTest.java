@@ -31,11 +31,14 @@ final class UncountTest {
   private static final long HOUR = 3_600_000;
   private static final long NOW = 480_000 * HOUR;
   private static final byte[] SECRET = {1, 2, 3};
-  private static final List<Aggregate> FUNCTIONS = List.of(Aggregate.AVG, Aggregate.SUM);
-  private static final List<String> LABELS = List.of("avg", "sum");
+  private static final List<Aggregate> FUNCTIONS =
+      List.of(Aggregate.AVG, Aggregate.STDDEV, Aggregate.SUM);
+  private static final List<String> LABELS = List.of("avg", "spread", "sum");
   private static final WindowCodec SLIDING =
       new WindowCodec(
-          new WindowShape(1, "w", HOUR, FUNCTIONS), new WindowPeriod.Sliding(HOUR), LABELS);
+          new WindowShape(1, "w", HOUR, FUNCTIONS, HOUR, false),
+          new WindowPeriod.Sliding(HOUR),
+          LABELS);
   private static final WindowCodec DAILY =
       new WindowCodec(
           new WindowShape(2, "d", 0, FUNCTIONS),
@@ -79,8 +82,9 @@ final class UncountTest {
             random.nextInt(5) == 0
                 ? Value.Null.NULL
                 : new Value.Num(BigDecimal.valueOf(random.nextInt(9000) - 900, random.nextInt(3)));
-        Kept kept =
-            new Kept(message("m" + i, SLIDING, clock - random.nextLong(HOUR / 2), amount), amount);
+        long time = clock - random.nextLong(HOUR / 2);
+        WindowedMessage sent = message("m" + i, SLIDING, time, amount);
+        Kept kept = new Kept(random.nextBoolean() ? sent : receivedAt(clock, sent), amount);
         kept.sequence = count(kept.message).sequence();
         all.add(kept);
       } else {
@@ -128,10 +132,20 @@ final class UncountTest {
     assertEquals(naive(List.of(Value.Num.of(5))), values(DAILY, NOW));
   }
 
+  /** Returns a message that is received later, and has its first time as its own. */
+  private static WindowedMessage receivedAt(long now, WindowedMessage sent) {
+    List<WindowAccess> accesses = List.of(sent.accesses().getFirst().at(sent.time()));
+    return new WindowedMessage("shop", sent.id(), sent.origin(), 7, now, now, accesses);
+  }
+
+  private static long timeOf(WindowedMessage message) {
+    return message.accesses().getFirst().time(message.time());
+  }
+
   private static Value.Fields naive(List<Kept> all, long now) {
     return naive(
         all.stream()
-            .filter(it -> it.held && it.message.time() / 60_000 > now / 60_000 - 60)
+            .filter(it -> it.held && timeOf(it.message) / 60_000 > now / 60_000 - 60)
             .map(it -> it.amount)
             .toList());
   }
@@ -149,6 +163,15 @@ final class UncountTest {
     if (!numbers.isEmpty()) {
       BigDecimal size = BigDecimal.valueOf(numbers.size());
       values.put("avg", new Value.Num(sum.divide(size, MathContext.DECIMAL128)));
+    }
+    if (numbers.size() > 1) {
+      BigDecimal n = BigDecimal.valueOf(numbers.size());
+      BigDecimal variance =
+          numbers.stream()
+              .map(number -> number.multiply(n).subtract(sum).pow(2))
+              .reduce(BigDecimal.ZERO, BigDecimal::add)
+              .divide(n.pow(2).multiply(n.subtract(BigDecimal.ONE)), MathContext.DECIMAL128);
+      values.put("spread", new Value.Num(variance.sqrt(MathContext.DECIMAL128)));
     }
     return new Value.Fields(values);
   }

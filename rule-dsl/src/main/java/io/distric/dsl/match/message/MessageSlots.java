@@ -433,6 +433,16 @@ public final class MessageSlots {
     };
   }
 
+  public long nowMillis() {
+    return now;
+  }
+
+  /** Changes {@link #now}, for the expressions of a window with another time. */
+  public void setNow(long time) {
+    now = time;
+    nowValue = null;
+  }
+
   /** Returns the time of the message, which is the value of {@code now()} in rules. */
   public Value now() {
     Value known = nowValue;

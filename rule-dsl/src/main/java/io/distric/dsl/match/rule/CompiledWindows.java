@@ -35,13 +35,23 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
    * @param schema number of the schema of the messages, or {@link #ANY}
    * @param key the expressions of the key
    * @param counting null if the source only reads
+   * @param timing null if the window has no {@code time}
    */
   public record Source(
       String name,
       WindowCodec window,
       int schema,
       List<Integer> key,
-      @Nullable Counting counting) {}
+      @Nullable Counting counting,
+      @Nullable Timing timing) {}
+
+  /**
+   * Where a window finds the own time of a message. Messages of other schemas have none.
+   *
+   * @param schema number of the window's schema, or {@link #ANY}
+   * @param time the expression
+   */
+  public record Timing(int schema, int time) {}
 
   /**
    * How a window counts messages.
@@ -87,6 +97,16 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
   }
 
   @Override
+  public WindowRequest request(MessageView message, WindowHasher hasher, long timeMillis) {
+    MessageSlots slots = ((SlotView) message).slots();
+    long now = slots.nowMillis();
+    slots.setNow(timeMillis);
+    WindowRequest request = request(message, hasher);
+    slots.setNow(now);
+    return request;
+  }
+
+  @Override
   public List<String> withoutKey(MessageView message, WindowRequest request) {
     MessageSlots slots = ((SlotView) message).slots();
     List<String> names = new ArrayList<>();
@@ -103,7 +123,11 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
   }
 
   private static boolean applies(Source source, MessageSlots slots) {
-    return source.schema() == ANY || slots.number(SlotTable.SCHEMA) == source.schema();
+    return hasSchema(source.schema(), slots);
+  }
+
+  private static boolean hasSchema(int schema, MessageSlots slots) {
+    return schema == ANY || slots.number(SlotTable.SCHEMA) == schema;
   }
 
   @Override
@@ -121,7 +145,10 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
     if (source == null || access == null) {
       return Optional.empty();
     }
-    WindowRequest.Named named = new WindowRequest.Named(window, source.window(), 0);
+    // Derived values describe a message, and a lookup has none.
+    WindowCodec codec = source.window();
+    WindowCodec plain = new WindowCodec(codec.shape(), codec.period(), codec.labels());
+    WindowRequest.Named named = new WindowRequest.Named(window, plain, 0);
     return Optional.of(new WindowRequest(List.of(access), List.of(named)));
   }
 
@@ -142,13 +169,28 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
 
   /** Returns null if the message has no key, or if it fails the condition of a window. */
   private @Nullable WindowAccess access(Source source, MessageSlots slots, WindowHasher hasher) {
+    Timing timing = source.timing();
+    long receivedAt = slots.nowMillis();
+    long time =
+        timing != null && hasSchema(timing.schema(), slots)
+            ? source.window().ownTime(code.value(timing.time(), slots), receivedAt)
+            : WindowAccess.NO_TIME;
+    if (time == WindowAccess.NO_TIME) {
+      return accessNow(source, slots, hasher);
+    }
+    slots.setNow(time);
+    WindowAccess access = accessNow(source, slots, hasher);
+    slots.setNow(receivedAt);
+    return access == null ? null : access.at(time);
+  }
+
+  private @Nullable WindowAccess accessNow(Source source, MessageSlots slots, WindowHasher hasher) {
     Counting counting = source.counting();
     if (counting != null && counting.where() != ANY && !code.test(counting.where(), slots)) {
       return null;
     }
     List<Value> inputs = counting == null ? null : values(counting.inputs(), slots);
-    long time = ((Value.Time) slots.now()).value().toEpochMilli();
-    return source.window().access(values(source.key(), slots), inputs, time, hasher);
+    return source.window().access(values(source.key(), slots), inputs, slots.nowMillis(), hasher);
   }
 
   private List<Value> values(List<Integer> expressions, MessageSlots slots) {

@@ -97,6 +97,12 @@ public record Construct(
               Table.class,
               table -> table.rows().isEmpty() && !table.live()),
           kind(EngineFeature.FACTS_LOG, ItemKind.WINDOW),
+          setting(EngineFeature.EVENT_TIME, SettingWord.TIME),
+          item(
+              EngineFeature.MORE_WINDOW_VALUES,
+              "'stddev'",
+              Configured.class,
+              it -> it.settings().stream().anyMatch(one -> one.word() == SettingWord.STDDEV)),
           item(EngineFeature.FACTS_LOG, "'live'", Table.class, Table::live),
           item(
               EngineFeature.MORE_EXPRESSIONS,

@@ -71,6 +71,12 @@ public final class UpgradeGate {
         || !available.test(EngineFeature.SENDER_ROLES)) {
       refuseNewExpressions(plan);
     }
+    if (!available.test(EngineFeature.MORE_WINDOW_VALUES)) {
+      Map.Entry<ItemKey, String> use = NewWindowValues.in(plan.model()).firstEntry();
+      if (use != null) {
+        throw refused(use.getKey(), "uses " + use.getValue() + ", which");
+      }
+    }
     List<Construct> missing =
         Construct.ALL.stream().filter(construct -> !available.test(construct.feature())).toList();
     if (missing.isEmpty()) {

@@ -68,6 +68,28 @@ final class UpgradeGateTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "windows: [{name: w, over: 1h, time: at, late: 2h}]",
+        "windows: [{name: w, over: 1h, stddev: {s: amount}}]",
+        "windows: [{name: w, over: 1h, max: {last: 'now()'}}]",
+        "windows: [{name: w, over: 1h}]\nrules: [{id: r, when: 'w.count_before > 1', actions: [{emit: e}]}]"
+      })
+  void shouldRefuseNewPartsOfWindowsUntilTheUpgradeIsFinished(String items) {
+    // given
+    harness.level = EngineFeature.EVENT_TIME.level() - 1;
+    harness.done(bundle("windows: [{name: w, over: 1h}]"));
+
+    // when
+    Problem problem = harness.refused(bundle(items));
+    harness.level = EngineFeature.EVENT_TIME.level();
+    harness.done(bundle(items));
+
+    // then
+    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
         "connections: [{name: c, url: 'https://a'}]",
         "workflows: [{id: w, tasks: [{id: t, task: a.b, params: {k: {expr: 'secret(\"s\")'}}}]}]"
       })

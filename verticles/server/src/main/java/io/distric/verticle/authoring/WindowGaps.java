@@ -15,6 +15,7 @@ public final class WindowGaps {
   private final LocalWindows windows;
   private final MessageCount late = new MessageCount();
   private final Map<String, MessageCount> withoutKey = new TreeMap<>();
+  private final Map<String, MessageCount> withoutTime = new TreeMap<>();
   private long messages;
 
   public WindowGaps(Matcher matcher, LocalWindows windows) {
@@ -31,6 +32,11 @@ public final class WindowGaps {
     messages++;
     if (windows.wasLate()) {
       late.add(name);
+    }
+    for (String window : windows.withoutTime()) {
+      if (!known.contains(window)) {
+        withoutTime.computeIfAbsent(window, _ -> new MessageCount()).add(name);
+      }
     }
     for (String window : windows.withoutKey()) {
       MessageCount count = withoutKey.computeIfAbsent(window, _ -> new MessageCount());
@@ -51,6 +57,12 @@ public final class WindowGaps {
     late.report("were older than their whole window and were not counted", notes);
     withoutKey.forEach(
         (name, count) -> count.report("had no key for window '" + name + "'", notes));
+    withoutTime.forEach(
+        (name, count) ->
+            count.report(
+                "counted at their receipt in window '%s', because their 'time' was missing, in the future or older than 'late'"
+                    .formatted(name),
+                notes));
     return notes;
   }
 

@@ -65,13 +65,15 @@ final class CountStage {
    * @param timeout a message that has no values after this time is refused
    * @param latenessMillis {@code facts.latenessMax}
    * @param late counts the messages that are later than that
+   * @param untimed counts the messages that have no valid time for a window with {@code time}
    */
   record Parts(
       FactsAccess access,
       EvaluationSettings settings,
       Duration timeout,
       long latenessMillis,
-      Counter late) {}
+      Counter late,
+      Counter untimed) {}
 
   /** A batch in this stage. */
   private static final class Job {

@@ -131,7 +131,10 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
     admit = new AdmitStage(() -> Readiness.of(catalogs), catalogs::get, outbox, this::afterAdmit);
     long lateness = config.facts().latenessMax().toMillis();
     Counter late = registry.counter(Metrics.WINDOW_LATE);
-    count = new CountStage(new CountStage.Parts(facts, settings, timeout, lateness, late), sender);
+    Counter untimed = registry.counter(Metrics.WINDOW_UNTIMED);
+    count =
+        new CountStage(
+            new CountStage.Parts(facts, settings, timeout, lateness, late, untimed), sender);
     uncount = new UncountStage(sender.uncounts(), sender::send, outbox, timeout);
     match = new MatchStage(catalogs::get, settings, sender, expansions, uncount, registry);
   }

@@ -106,6 +106,9 @@ final class WindowInputs {
       batch.refuse(sent, Refusals.of(view.violations()));
       return null;
     }
+    if (request.lacksTime()) {
+      parts.untimed().increment();
+    }
     String sentId = Evaluation.sentId(message, view);
     String id = sentId == null ? settings.newId() : sentId;
     int partition = settings.partition(message, id);

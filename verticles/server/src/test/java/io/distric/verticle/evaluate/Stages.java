@@ -121,7 +121,14 @@ final class Stages implements AfterEachCallback, CountStage.Log {
 
   CountStage countStage(Duration timeout) {
     return new CountStage(
-        new CountStage.Parts(access, settings, timeout, 60_000, registry.counter("late")), this);
+        new CountStage.Parts(
+            access,
+            settings,
+            timeout,
+            60_000,
+            registry.counter("late"),
+            registry.counter("untimed")),
+        this);
   }
 
   /** Returns a time that a test never reaches. */
