@@ -217,6 +217,14 @@ test('adds a row of a decision table above the default, and warns of a row that 
 
   await see(page.locator('.check'), 'never uses row 3');
   assert.equal(await page.getByLabel('country in row 3').inputValue(), 'BR');
+
+  await button(page, 'Move down').click();
+  await until('the default is the last row', () => button(page, 'Move down').isDisabled());
+  assert.equal(await page.getByLabel('country in row 2').inputValue(), 'BR');
+  await page.getByLabel('country in row 2').press('Alt+ArrowUp');
+  await until('the row is the first', () => button(page, 'Move up').isDisabled());
+  assert.equal(await page.locator(':focus').inputValue(), 'BR');
+  assert.match(await page.getByLabel('country in row 2').inputValue(), /DE/);
 });
 
 test('changes a cell of a decision table, shows the difference and rolls it back', async (t) => {

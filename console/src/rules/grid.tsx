@@ -58,11 +58,28 @@ function placeOfNewRow({ when, hit = 'first', rows = [] }: Decision): number {
   return first < 0 ? rows.length : first;
 }
 
+/** Alt and an arrow key move the row of an input. The focus follows it. */
+function moveByKey(event: KeyboardEvent, move: (step: number) => void): void {
+  const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+  const cell = (event.target as HTMLElement).closest('td');
+  if (!event.altKey || step === undefined || !cell) return;
+  event.preventDefault();
+  move(step);
+  const row = step < 0 ? cell.parentElement?.previousElementSibling : cell.parentElement?.nextElementSibling;
+  row?.children[cell.cellIndex]?.querySelector('input')?.focus();
+}
+
 function Grid({ decision, onChange }: { decision: Decision; onChange: ((changed: Decision) => void) | undefined }) {
   const rows = decision.rows ?? [];
   const [current, setCurrent] = useState<number>();
   const replace = (index: number, count: number, ...added: Cells[]) =>
     onChange?.({ ...decision, rows: rows.toSpliced(index, count, ...added) });
+  function move(index: number, step: number): void {
+    const upper = Math.min(index, index + step);
+    if (upper < 0 || upper + 1 >= rows.length) return;
+    replace(upper, 2, ...rows.slice(upper, upper + 2).reverse());
+    setCurrent(index + step);
+  }
   const column =
     (part: 'when' | 'then') =>
     (declared: string): Column<number> => {
@@ -78,6 +95,7 @@ function Grid({ decision, onChange }: { decision: Decision; onChange: ((changed:
             readOnly={!onChange}
             value={value === undefined || typeof value === 'string' ? (value ?? '') : stringify(value)}
             onFocus={() => setCurrent(index)}
+            onKeyDown={onChange && ((event) => moveByKey(event, (step) => move(index, step)))}
             onInput={(event) => write(index, event.currentTarget.value)}
           />
         );
@@ -101,7 +119,9 @@ function Grid({ decision, onChange }: { decision: Decision; onChange: ((changed:
       />
       <div class="row spread">
         <span class="muted">Hit policy: {decision.hit ?? 'first'}</span>
-        {onChange && <RowButtons decision={decision} chosen={chosen} replace={replace} choose={setCurrent} />}
+        {onChange && (
+          <RowButtons decision={decision} chosen={chosen} replace={replace} move={move} choose={setCurrent} />
+        )}
       </div>
     </div>
   );
@@ -111,23 +131,29 @@ interface RowButtonsProps {
   decision: Decision;
   chosen: number | undefined;
   replace: (index: number, count: number, ...added: Cells[]) => void;
+  move: (index: number, step: number) => void;
   choose: (index: number) => void;
 }
 
-function RowButtons({ decision, chosen, replace, choose }: RowButtonsProps) {
+function RowButtons({ decision, chosen, replace, move, choose }: RowButtonsProps) {
   function insert(index: number): void {
     replace(index, 0, {});
     choose(index);
-  }
-  function moveUp(index: number): void {
-    replace(index - 1, 2, ...(decision.rows ?? []).slice(index - 1, index + 1).reverse());
-    choose(index - 1);
   }
   return (
     <div class="row">
       {chosen !== undefined && <Button onClick={() => replace(chosen, 1)}>Remove row {chosen + 1}</Button>}
       {chosen !== undefined && <Button onClick={() => insert(chosen)}>Insert above</Button>}
-      {chosen !== undefined && chosen > 0 && <Button onClick={() => moveUp(chosen)}>Move up</Button>}
+      {chosen !== undefined && (
+        <>
+          <Button disabled={chosen === 0} onClick={() => move(chosen, -1)}>
+            Move up
+          </Button>
+          <Button disabled={chosen + 1 === decision.rows?.length} onClick={() => move(chosen, 1)}>
+            Move down
+          </Button>
+        </>
+      )}
       <Button icon="plus" onClick={() => insert(placeOfNewRow(decision))}>
         Add row
       </Button>

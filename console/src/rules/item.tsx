@@ -16,8 +16,9 @@ import { DecisionGrid } from './grid.tsx';
 import { folderOf, KINDS } from './kinds.ts';
 import { Matches } from './matches.tsx';
 import { Playground } from './playground.tsx';
-import { Replay } from './replay.tsx';
+import { DraftReplay } from './replay.tsx';
 import type { Conflict } from './save.ts';
+import { WindowLookup } from './window.tsx';
 
 type Item = Schema<'Item'>;
 
@@ -146,18 +147,21 @@ function CheckResult({ check }: { check: Check | undefined }) {
 
 function Tools({ stored, draft, check }: PartProps) {
   const options = {
+    ...(stored?.kind === 'window' && { values: 'Values' }),
     try: 'Try a message',
     ...(may('replayMessages') && { replay: 'Replay' }),
     ...(stored?.kind === 'rule' && { matches: 'Matches' }),
     ...(stored && draft?.format === 'distric' && { changes: 'Your changes' }),
   };
-  const tab = (Object.hasOwn(options, parameter('tab')) ? parameter('tab') : 'try') as keyof typeof options;
+  const first = options.values ? 'values' : 'try';
+  const tab = (Object.hasOwn(options, parameter('tab')) ? parameter('tab') : first) as keyof typeof options;
   const rules = [stored, ...(check?.changes ?? [])].flatMap((it) => (it?.kind === 'rule' ? it.id : []));
   return (
     <div class="card tools">
       <Tabs label="Tools" options={options} value={tab} onChange={(chosen) => setParameters({ tab: chosen })}>
+        {tab === 'values' && stored && <WindowLookup key={stored.version} window={stored} />}
         {tab === 'try' && <Playground draft={draft} rules={rules} />}
-        {tab === 'replay' && <Replay draft={draft} />}
+        {tab === 'replay' && <DraftReplay draft={draft} />}
         {tab === 'matches' && stored && <Matches rule={stored.id} />}
         {tab === 'changes' && (
           <Difference label="Your changes" before={stored?.source ?? ''} after={draft?.rules ?? ''} />

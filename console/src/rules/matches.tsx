@@ -1,3 +1,4 @@
+import { MessageLink } from '../decisions/link.tsx';
 import { api } from '../shell/api.ts';
 import { formatJson, stringify } from '../shell/json.ts';
 import { useLoad } from '../shell/load.ts';
@@ -34,12 +35,17 @@ export function Matches({ rule }: { rule: string }) {
             {found.shadow ? (
               <p class="callout violet">This is a shadow rule: it is evaluated, but its actions do not run.</p>
             ) : (
-              <a href={href(['instances'], { rule })}>Instances that this rule has started</a>
+              <>
+                <a href={href(['decisions'], { rule })}>Decisions in which this rule has matched</a>
+                <a href={href(['instances'], { rule })}>Instances that this rule has started</a>
+              </>
             )}
             {found.examples?.map(({ message_id, at, message }, index) => (
               <div key={index} class="explanation">
                 <div class="row">
-                  <span class="mono clip grow">{message_id}</span>
+                  <span class="clip grow">
+                    <MessageLink id={message_id} />
+                  </span>
                   <Time at={at} />
                   {message && <Button onClick={() => tryMessage(message)}>Try</Button>}
                 </div>

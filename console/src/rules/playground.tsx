@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import { useState } from 'preact/hooks';
+import { Explanation } from '../decisions/explanation.tsx';
 import { api, type Schema } from '../shell/api.ts';
 import { formatJson, readJson, stringify } from '../shell/json.ts';
 import { useAction } from '../shell/load.ts';
@@ -9,7 +10,6 @@ import { Json } from '../ui/json.tsx';
 import { Facts } from '../ui/page.tsx';
 import { Badge } from '../ui/status.tsx';
 import type { Draft } from './draft.ts';
-import { itemLink } from './kinds.ts';
 
 /** The message to try. It stays while the user opens other rules. */
 export const sample = signal<{ text: string; type?: string; sender?: string }>({ text: '{\n  "amount": 1500\n}' });
@@ -130,32 +130,5 @@ function Outcome({ trial, rules }: { trial: Schema<'Trial'>; rules: readonly str
         </details>
       )}
     </>
-  );
-}
-
-function Explanation({ of }: { of: Schema<'RuleExplanation'> }) {
-  return (
-    <div class="explanation">
-      <div class="row">
-        <Badge tone={of.matched ? 'good' : 'neutral'}>{of.matched ? 'matches' : 'no match'}</Badge>
-        <a class="underlined" href={itemLink('rule', of.rule_id)}>
-          {of.rule_id}
-        </a>
-        {of.shares?.map((share, index) => (
-          <Badge key={index} tone="info">
-            {share.score} {stringify(share.points).replace(/^(?!-)/, '+')} = {stringify(share.total)}
-          </Badge>
-        ))}
-      </div>
-      <p>{of.reason}</p>
-      <div class="row">
-        {Object.entries(of.values).map(([name, value]) => (
-          <code key={name} class="clip">{`${name} = ${stringify(value)}`}</code>
-        ))}
-        {of.missing?.map((name) => (
-          <code key={name}>{name} is missing</code>
-        ))}
-      </div>
-    </div>
   );
 }

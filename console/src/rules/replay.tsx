@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { MessageLink } from '../decisions/link.tsx';
 import { api, type Schema } from '../shell/api.ts';
 import { stringify } from '../shell/json.ts';
 import { useAction } from '../shell/load.ts';
@@ -13,30 +14,42 @@ const MINUTES = { '15 min': 15, '1 hour': 60, '24 hours': 24 * 60, '7 days': 7 *
 type Period = keyof typeof MINUTES;
 
 /** Evaluates the stored messages of a period with and without a draft. */
-export function Replay({ draft }: { draft: Draft | undefined }) {
-  const [period, setPeriod] = useState<Period>('1 hour');
-  const [last, setLast] = useState<{ report: Schema<'ReplayReport'>; draft: Draft; period: Period }>();
-  const replay = useAction(async (draft: Draft) => {
-    const since = new Date(Date.now() - MINUTES[period] * 60_000).toISOString();
-    setLast({ report: await api('post', '/api/v1/catalog/replay', { body: { ...draft, since } }), draft, period });
-  });
+export function DraftReplay({ draft }: { draft: Draft | undefined }) {
   if (!draft) {
     return <Empty title="Nothing is changed">Change the text to see which past decisions it would have changed.</Empty>;
   }
+  const request = (since: string) => api('post', '/api/v1/catalog/replay', { body: { ...draft, since } });
+  return <Replay change={draft} request={request} />;
+}
+
+interface ReplayProps {
+  /** A report is out of date when this value changes. */
+  change: unknown;
+  request: (since: string) => Promise<Schema<'ReplayReport'>>;
+}
+
+/** Lets the user choose a period, and shows which of its decisions a change would have changed. */
+export function Replay({ change, request }: ReplayProps) {
+  const [period, setPeriod] = useState<Period>('1 hour');
+  const [last, setLast] = useState<{ report: Schema<'ReplayReport'>; change: unknown; period: Period }>();
+  const replay = useAction(async () => {
+    const since = new Date(Date.now() - MINUTES[period] * 60_000).toISOString();
+    setLast({ report: await request(since), change, period });
+  });
   const periods = Object.fromEntries(Object.keys(MINUTES).map((it) => [it, it]));
   return (
     <>
       <div class="row">
         <Choice<Period> label="Period" options={periods} value={period} onChange={setPeriod} />
-        <Button kind="primary" icon="play" disabled={replay.busy} onClick={() => replay.run(draft)}>
+        <Button kind="primary" icon="play" disabled={replay.busy} onClick={() => replay.run()}>
           {replay.busy ? 'Replaying…' : 'Replay'}
         </Button>
-        {last && (last.draft !== draft || last.period !== period) && <Badge tone="warn">Out of date</Badge>}
+        {last && (last.change !== change || last.period !== period) && <Badge tone="warn">Out of date</Badge>}
       </div>
       <Problem error={replay.error} />
       {!last && (
         <p class="muted">
-          Evaluates the stored messages of the period with and without your change. This has no effect.
+          Evaluates the stored messages of the period with and without the change. This has no effect.
         </p>
       )}
       {last && !replay.error && <Report report={last.report} />}
@@ -66,7 +79,7 @@ function Report({ report }: { report: Schema<'ReplayReport'> }) {
       {report.examples.map((example, index) => (
         <div key={index} class="explanation">
           <div class="row spread">
-            <span class="mono clip">{example.message}</span>
+            <MessageLink id={example.message} />
             <span class="muted">
               <Time at={example.time} />
             </span>

@@ -14,6 +14,7 @@ export interface PageEntry {
 }
 
 const overview = () => import('../overview/page.tsx').then((it) => it.OverviewPage);
+const decisions = () => import('../decisions/page.tsx').then((it) => it.DecisionsPage);
 const rules = () => import('../rules/page.tsx').then((it) => it.RulesPage);
 const tables = () => import('../tables/page.tsx').then((it) => it.TablesPage);
 const versions = () => import('../versions/page.tsx').then((it) => it.VersionsPage);
@@ -22,7 +23,10 @@ const proposals = () => import('../versions/proposals.tsx').then((it) => it.Prop
 export const SECTIONS: readonly { title: string; pages: readonly PageEntry[] }[] = [
   {
     title: '',
-    pages: [{ id: 'overview', title: 'Overview', icon: 'pulse', needs: 'getClusterStatus', load: overview }],
+    pages: [
+      { id: 'overview', title: 'Overview', icon: 'pulse', needs: 'getClusterStatus', load: overview },
+      { id: 'decisions', title: 'Decisions', icon: 'search', needs: 'listDecisions', load: decisions },
+    ],
   },
   {
     title: 'Catalog',

@@ -3,7 +3,7 @@ import type { PageEntry } from './pages.ts';
 
 const workflows = () => import('../workflows/page.tsx').then((it) => it.WorkflowsPage);
 const instances = () => import('../instances/page.tsx').then((it) => it.InstancesPage);
-const message = () => import('../instances/message.tsx').then((it) => it.MessagePage);
+const message = () => import('../decisions/detail.tsx').then((it) => it.MessagePage);
 const inbox = () => import('../inbox/page.tsx').then((it) => it.InboxPage);
 const deadLetters = () => import('../dead-letters/page.tsx').then((it) => it.DeadLettersPage);
 const pauses = () => import('../pauses/page.tsx').then((it) => it.PausesPage);

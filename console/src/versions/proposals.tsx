@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { Replay } from '../rules/replay.tsx';
 import { api, type Schema } from '../shell/api.ts';
 import { useLoad } from '../shell/load.ts';
 import { href, navigate, route } from '../shell/router.ts';
@@ -109,6 +110,8 @@ function ProposalPage({ id }: { id: number }) {
 function ProposedChange({ proposal }: { proposal: Proposal }) {
   const { before_source: before, after_source: after, outdated = [], descriptors = {} } = proposal;
   const isOpen = proposal.status === 'open';
+  const replay = (since: string) =>
+    api('post', '/api/v1/proposals/{id}/replay', { path: { id: proposal.proposal_id }, query: { since } });
   const facts = {
     Change: proposal.what,
     Who: <Who of={proposal.who} />,
@@ -137,6 +140,11 @@ function ProposedChange({ proposal }: { proposal: Proposal }) {
           ) : (
             <Difference label="Difference" before={before} after={after} />
           )}
+        </Card>
+      )}
+      {isOpen && proposal.kind !== 'end_of_approval' && may('replayProposal') && (
+        <Card title="Effect on past decisions">
+          <Replay change={proposal.proposal_id} request={replay} />
         </Card>
       )}
     </>

@@ -38,6 +38,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/decisions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Searches the stored messages with their matches and replies, the newest first */
+        get: operations["listDecisions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/stored-messages": {
         parameters: {
             query?: never;
@@ -934,6 +951,23 @@ export interface paths {
         put?: never;
         /** Refuses the change of another author */
         post: operations["rejectProposal"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/proposals/{id}/replay": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Says which past decisions an open proposal would have changed; has no effect */
+        post: operations["replayProposal"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2261,6 +2295,29 @@ export interface components {
             /** Format: int32 */
             rows: number;
         };
+        DecisionPage: {
+            items: components["schemas"]["PastDecision"][];
+            /** @description which messages are not stored */
+            notes: string[];
+            /** @description cursor of the next page */
+            next: string | null;
+        };
+        PastDecision: {
+            message_id: string;
+            client: string;
+            /**
+             * Format: date-time
+             * @description when it was received; if only a journal has it, when it was accepted
+             */
+            time: string;
+            matched: string[];
+            /** @description the reply that the message got, if it is kept */
+            reply?: {
+                [key: string]: unknown;
+            };
+            /** @description the first 300 bytes of the message as JSON, with the changes of the rules */
+            preview: string;
+        };
         StoredPage: {
             items: components["schemas"]["StoredMessage"][];
             /** @description which messages are not stored */
@@ -2326,6 +2383,12 @@ export interface components {
             catalog_version: number;
             matched: string[];
             instances: string[];
+            /** @description the message as it was sent, except for the lost fields */
+            message?: {
+                [key: string]: unknown;
+            };
+            /** @description JSON pointers of the fields that rules removed or overwrote */
+            lost?: string[];
             explained_by: {
                 /** Format: int64 */
                 catalog_version: number;
@@ -3935,6 +3998,44 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ExplainedMessage"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listDecisions: {
+        parameters: {
+            query?: {
+                /** @description earliest time */
+                since?: string;
+                /** @description first time after the period */
+                before?: string;
+                /** @description a rule that has matched */
+                rule?: string;
+                /** @description beginning of the id of the message */
+                id?: string;
+                /** @description part of the JSON of the reply, in upper or lower case */
+                reply?: string;
+                /** @description part of the JSON of the message, in upper or lower case */
+                text?: string;
+                /** @description maximum number of rows in a page */
+                limit?: components["parameters"]["Limit"];
+                /** @description value of next in the previous page */
+                cursor?: components["parameters"]["Cursor"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, which can be empty */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DecisionPage"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -6087,6 +6188,33 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Proposal"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    replayProposal: {
+        parameters: {
+            query: {
+                /** @description earliest time of receipt */
+                since: string;
+            };
+            header?: never;
+            path: {
+                /** @description number of the proposal */
+                id: components["parameters"]["ProposalId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The answer */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReplayReport"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -5,6 +5,7 @@ import io.distric.catalog.item.CatalogLanguage;
 import io.distric.catalog.item.Declaration;
 import io.distric.catalog.item.DeclaredItems;
 import io.distric.catalog.item.DslLanguage;
+import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.RefusedException;
 import io.distric.config.IngestConfig;
 import io.distric.dsl.ast.Dialects;
@@ -32,11 +33,25 @@ public final class CatalogDrafts {
 
   /** Compiles a text. Its items replace those of the catalog with the same id, from any origin. */
   public CatalogDraft over(ActiveCatalog base, SourceText source) {
+    return over(base, source, Set.of());
+  }
+
+  /** Compiles the catalog that a proposal would make, also without the items that it deletes. */
+  public CatalogDraft over(ActiveCatalog base, ProposalDifference proposal) {
+    SourceText before = new SourceText("catalog.json", proposal.before());
+    Set<ItemKey> replaced = DeclaredItems.read(List.of(before), language).declarations().keySet();
+    return over(base, new SourceText("proposal.json", proposal.after()), replaced);
+  }
+
+  /** Removes those items of {@code replaced} that the text does not declare. */
+  private CatalogDraft over(ActiveCatalog base, SourceText source, Set<ItemKey> replaced) {
     try {
       DeclaredItems declared = DeclaredItems.read(List.of(source), language);
       List<Diagnostic> diagnostics = new ArrayList<>(declared.diagnostics());
       RefusedException.ifErrors(diagnostics);
-      Model model = Declaration.patched(base.model(), declared.declarations(), Set.of());
+      Set<ItemKey> removed = new HashSet<>(replaced);
+      removed.removeAll(declared.declarations().keySet());
+      Model model = Declaration.patched(base.model(), declared.declarations(), removed);
       diagnostics.addAll(check(model, declared, base.model()));
       RefusedException.ifErrors(diagnostics);
       Matcher matcher = language.compile(model, base.version(), base.model(), base.matcher());

@@ -79,6 +79,11 @@ public record FieldChanges(List<String> added, List<String> lost) {
     return message;
   }
 
+  /** Does the same for a message as JSON. */
+  public byte[] undo(byte[] kept) {
+    return added.isEmpty() ? kept : Json.write(undo((Value.Fields) Json.trusted(kept)));
+  }
+
   private static String pointer(List<String> path) {
     StringBuilder pointer = new StringBuilder();
     path.forEach(name -> pointer.append(Json.pointerTo(name)));

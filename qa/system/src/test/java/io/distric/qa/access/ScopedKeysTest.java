@@ -94,7 +94,8 @@ final class ScopedKeysTest {
     assertTrue(operations.contains("listInstances"));
     assertFalse(operations.contains("createWebhook"));
     expect(200, "shop_wait", api.get(shop, "/workflows/shop_wait"));
-    for (String path : List.of("/rules", "/stored-messages", "/tables", "/workflows/bank_wait")) {
+    for (String path :
+        List.of("/rules", "/stored-messages", "/decisions", "/tables", "/workflows/bank_wait")) {
       expect(403, OUTSIDE, api.get(shop, path));
     }
     for (String path :

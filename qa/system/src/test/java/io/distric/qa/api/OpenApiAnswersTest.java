@@ -69,6 +69,9 @@ final class OpenApiAnswersTest {
       200 GET /api/v1/messages/m1/explain
       200 GET /api/v1/windows/per_kind?key=a
       404 GET /api/v1/windows/none?key=a
+      200 GET /api/v1/decisions
+      400 GET /api/v1/decisions?before=never
+      400 GET /api/v1/decisions?cursor=1
       200 GET /api/v1/stored-messages
       400 GET /api/v1/stored-messages?since=never
       200 PUT /api/v1/tables/blocked/rows/4111?ttl=1h {"reason": "stolen"}

@@ -68,6 +68,34 @@ final class ReplayNodeTest {
   }
 
   @Test
+  void shouldSearchTheDecisionsOfBothStores() {
+    // An export waits until the latest messages are kept.
+    run(0, "message export");
+
+    assertEquals(List.of("c1", "c2", "c3", "c4", "o1", "o2", "o3"), listed("--since 1h"));
+    assertEquals(List.of("o1", "o2", "o3"), listed("--rule order"));
+    assertEquals(List.of("c4"), listed("--reply SEEN --text :4"));
+    assertEquals(List.of("o2"), listed("--message o2"));
+    assertEquals(List.of(), listed("--text pin-secret"));
+    assertEquals(List.of(), listed("--before 1h"));
+    assertEquals(2, listed("--count 2").size());
+  }
+
+  @Test
+  void shouldExplainWithThePayloadButWithoutRemovedFields() {
+    JsonObject explained = node.json("/api/v1/messages/o1/explain");
+
+    assertEquals(1, explained.getJsonObject("message").getInteger("order"));
+    assertEquals("[\"/pin\"]", explained.getJsonArray("lost").encode());
+    assertFalse(explained.encode().contains("pin-secret"));
+  }
+
+  private static List<String> listed(String options) {
+    String lines = run(0, "message list " + options);
+    return lines.lines().map(it -> new JsonObject(it).getString("message_id")).sorted().toList();
+  }
+
+  @Test
   void shouldFindNoDifferenceForTheActiveCatalog() throws Exception {
     String report = run(0, "replay --since 1h -f " + write(RULES));
     for (String part :

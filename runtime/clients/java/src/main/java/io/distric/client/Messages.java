@@ -1,6 +1,7 @@
 package io.distric.client;
 
 import io.distric.client.json.Json;
+import io.distric.client.model.DecisionPage;
 import io.distric.client.model.ExplainedMessage;
 import io.distric.client.model.Problem;
 import io.distric.client.model.Receipt;
@@ -128,6 +129,17 @@ public final class Messages {
     return transport.call(
         Request.get("/stored-messages").query("since", since.toString()).query("cursor", cursor),
         StoredPage::new);
+  }
+
+  /**
+   * Returns a page of past decisions, the newest first.
+   *
+   * @param limit from 1 to 1000
+   * @param cursor {@link DecisionPage#next} of the previous page; null for the first
+   */
+  public DecisionPage decisions(DecisionQuery query, int limit, @Nullable String cursor) {
+    Request request = Request.get("/decisions").query(query.parameters());
+    return transport.call(request.query("limit", limit).query("cursor", cursor), DecisionPage::new);
   }
 
   private static Request explanation(String messageId) {

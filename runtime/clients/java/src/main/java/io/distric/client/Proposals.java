@@ -3,6 +3,8 @@ package io.distric.client;
 import io.distric.client.model.Approval;
 import io.distric.client.model.CatalogChange;
 import io.distric.client.model.Proposal;
+import io.distric.client.model.ProposalReplay;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,12 @@ public final class Proposals {
   /** Reads a proposal with its difference to the catalog. */
   public Proposal get(long id) {
     return transport.call(Request.get("/proposals/{}", id), Proposal::new);
+  }
+
+  /** Reports which decisions since a time an open proposal would have changed. Has no effect. */
+  public ProposalReplay replay(long id, Instant since) {
+    Request request = Request.post("/proposals/{}/replay", id).query("since", since);
+    return transport.call(request.repeatable(), ProposalReplay::new);
   }
 
   /** Applies the change of another author. The comment can be null. */

@@ -176,6 +176,8 @@ public final class MessageRoutes implements Routes {
     out.name("catalog_version").number(accepted.catalogVersion());
     out.name("matched").texts(accepted.matched());
     out.name("instances").ids(accepted.instances());
+    out.name("message").raw(kept.changes().undo(kept.payload()));
+    out.name("lost").texts(kept.changes().lost());
     out.name("explained_by").object();
     out.name("catalog_version").number(explained.catalogVersion());
     out.name("as_then").bool(explained.asThen()).endObject();

@@ -68,7 +68,7 @@ final class ProposalRoutes implements Routes {
     threads.json(
         call,
         () -> {
-          Proposal proposal = find(id);
+          Proposal proposal = find(access, id);
           JsonText out = ProposalJson.write(new JsonText(1024), proposal, clock.millis());
           if (proposal.status(clock.millis()) == Status.OPEN) {
             ProposalJson.difference(out, service.queries(), proposal);
@@ -89,7 +89,8 @@ final class ProposalRoutes implements Routes {
         call,
         () -> {
           RefusedException.ifPresent(access.review(author, step));
-          return ProposalJson.write(new JsonText(512), find(id), clock.millis()).endObject();
+          return ProposalJson.write(new JsonText(512), find(access, id), clock.millis())
+              .endObject();
         });
   }
 
@@ -136,7 +137,7 @@ final class ProposalRoutes implements Routes {
     return out.endObject();
   }
 
-  private Proposal find(long id) {
+  static Proposal find(AccessService access, long id) {
     return access
         .state()
         .approvals()
@@ -147,7 +148,7 @@ final class ProposalRoutes implements Routes {
                     ProblemCode.PROPOSAL_NOT_FOUND.problem("there is no proposal " + id)));
   }
 
-  private static long id(Call call) {
+  static long id(Call call) {
     return CatalogRequest.number(call.pathParam("id"), "the id of a proposal is a number");
   }
 

@@ -1,17 +1,25 @@
 package io.distric.verticle.admin;
 
+import io.distric.access.Proposal;
+import io.distric.api.ProblemCode;
+import io.distric.catalog.CatalogService;
 import io.distric.codec.JsonText;
 import io.distric.dsl.source.SourceText;
+import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.BlockingReads;
+import io.distric.verticle.http.Call;
 import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.JsonBody;
 import io.distric.verticle.http.Routes;
 import io.distric.verticle.service.Replays;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Objects;
 import java.util.Set;
 
-/** The route that shows which past decisions some rules would have changed. */
-public record ReplayRoute(Replays replays, BlockingReads reads) implements Routes {
+/** The routes that show which past decisions some rules or a proposal would have changed. */
+public record ReplayRoute(Replays replays, CatalogService catalog, BlockingReads reads)
+    implements Routes {
 
   private static final int BODY_BYTES_MAX = 2 << 20;
   private static final Set<String> KEYS = Set.of("rules", "format", "since");
@@ -20,6 +28,25 @@ public record ReplayRoute(Replays replays, BlockingReads reads) implements Route
   public void bind(Handlers handlers) {
     handlers.on(
         "replayMessages", call -> JsonBody.read(call, BODY_BYTES_MAX, KEYS, reads, this::replay));
+    handlers.on("replayProposal", this::replayProposal);
+  }
+
+  private void replayProposal(Call call) {
+    long id = ProposalRoutes.id(call);
+    String since = Objects.requireNonNullElse(call.request().getParam("since"), "");
+    Instant start = Instant.ofEpochMilli(StoredMessageRoute.millis(since));
+    reads.json(call, () -> replays.run(catalog.queries().difference(open(id)), start).json());
+  }
+
+  private Proposal open(long id) {
+    Proposal proposal = ProposalRoutes.find(catalog.access(), id);
+    Proposal.Status status = proposal.status(InstantSource.system().millis());
+    if (status != Proposal.Status.OPEN) {
+      throw new RefusedException(
+          ProblemCode.PROPOSAL_CLOSED.problem(
+              "proposal %d %s; only an open one can be replayed".formatted(id, status.verb())));
+    }
+    return proposal;
   }
 
   private JsonText replay(JsonBody body) {

@@ -5,13 +5,18 @@ import io.distric.verticle.http.BlockingReads;
 import io.distric.verticle.http.Call;
 import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.Routes;
+import io.distric.verticle.service.DecisionFilter;
 import io.distric.verticle.service.StoredMessages;
+import io.vertx.core.http.HttpServerRequest;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP route that lists stored messages. Each event loop adds it to its router. */
+/** HTTP routes that list stored messages and decisions. Each event loop adds them to its router. */
 public final class StoredMessageRoute implements Routes {
+
+  private static final int FILTER_CHARS_MAX = 1000;
 
   private final StoredMessages messages;
   private final BlockingReads reads;
@@ -24,6 +29,7 @@ public final class StoredMessageRoute implements Routes {
   @Override
   public void bind(Handlers handlers) {
     handlers.on("listStoredMessages", this::list);
+    handlers.on("listDecisions", this::decisions);
   }
 
   private void list(Call call) {
@@ -32,12 +38,41 @@ public final class StoredMessageRoute implements Routes {
     reads.json(call, () -> messages.page(millis(since), cursor));
   }
 
+  private void decisions(Call call) {
+    HttpServerRequest request = call.request();
+    String before = request.getParam("before");
+    DecisionFilter filter =
+        new DecisionFilter(
+            millis(request.getParam("since")),
+            before == null ? Long.MAX_VALUE : millis(before, "before"),
+            text(request, "rule"),
+            text(request, "id"),
+            text(request, "reply"),
+            text(request, "text"));
+    String cursor = request.getParam("cursor");
+    int limit = CatalogRequest.limit(request);
+    reads.json(call, () -> messages.decisions(filter, cursor, limit));
+  }
+
+  private static String text(HttpServerRequest request, String name) {
+    String text = Objects.requireNonNullElse(request.getParam(name), "");
+    if (text.length() > FILTER_CHARS_MAX) {
+      throw RefusedException.badParameter(
+          "%s can have at most %d characters".formatted(name, FILTER_CHARS_MAX), name);
+    }
+    return text;
+  }
+
   static long millis(@Nullable String since) {
+    return since == null ? 0 : millis(since, "since");
+  }
+
+  private static long millis(String time, String name) {
     try {
-      return since == null ? 0 : Math.max(0, Instant.parse(since).toEpochMilli());
+      return Math.max(0, Instant.parse(time).toEpochMilli());
     } catch (DateTimeParseException | ArithmeticException e) {
       throw RefusedException.badParameter(
-          "since must be a time such as 2026-01-15T12:00:00Z", "since");
+          name + " must be a time such as 2026-01-15T12:00:00Z", name);
     }
   }
 }

@@ -52,6 +52,7 @@ public enum OperationScope {
   CLOSED(
       """
       explainMessage listStoredMessages getWindow tryMessage replayMessages assistEditor
+      listDecisions replayProposal
       listItems getItem listRuleStatistics listRules createRule getRule putRule deleteRule
       listWorkflows createWorkflow putWorkflow deleteWorkflow
       listSchedules createSchedule getSchedule putSchedule deleteSchedule

@@ -367,7 +367,7 @@ record ClientServers(
     return List.of(
         new RuleStatisticsRoute(new RuleUses(cluster.coordinators(replicas)), catalogs, reads),
         new StoredMessageRoute(stored, reads),
-        new ReplayRoute(new Replays(catalogs, drafts, stored, factsReads), reads),
+        new ReplayRoute(new Replays(catalogs, drafts, stored, factsReads), catalog, reads),
         new EditorRoute(catalogs, () -> catalog.taskTypes().described(), reads));
   }
 

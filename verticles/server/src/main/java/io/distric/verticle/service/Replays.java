@@ -5,6 +5,7 @@ import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogDraft;
 import io.distric.catalog.CatalogDrafts;
 import io.distric.catalog.CatalogReference;
+import io.distric.catalog.ProposalDifference;
 import io.distric.client.json.Json;
 import io.distric.client.model.StoredPage;
 import io.distric.config.HeapBudget;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +54,15 @@ public final class Replays {
    * @param rules are added to the active catalog, and replace items with the same id
    */
   public ReplayReport run(SourceText rules, Instant since) {
+    return run(active -> drafts.over(active, rules), since);
+  }
+
+  /** Does the same with the catalog that a proposal would make. */
+  public ReplayReport run(ProposalDifference proposal, Instant since) {
+    return run(active -> drafts.over(active, proposal), since);
+  }
+
+  private ReplayReport run(Function<ActiveCatalog, CatalogDraft> change, Instant since) {
     if (!catalogs.isLoaded()) {
       throw new RefusedException(
           ProblemCode.CATALOG_UNAVAILABLE.retry(
@@ -63,7 +74,7 @@ public final class Replays {
     }
     try {
       ActiveCatalog active = catalogs.get();
-      return switch (drafts.over(active, rules)) {
+      return switch (change.apply(active)) {
         case CatalogDraft.Compiled draft -> compare(active, draft.catalog(), period(since));
         case CatalogDraft.Invalid invalid -> throw new RefusedException(invalid.problem());
       };

@@ -5,8 +5,6 @@ import io.distric.api.Problem;
 import io.distric.codec.JsonText;
 import io.distric.command.SenderRoles;
 import io.distric.config.NodeConfig;
-import io.distric.dsl.value.Json;
-import io.distric.dsl.value.Value;
 import io.distric.dsl.window.ValueBytes;
 import io.distric.facts.KeptMessage;
 import io.distric.facts.KeptMessages;
@@ -38,8 +36,11 @@ public final class StoredMessages {
   private static final int EVENTS_AT_ONCE = 100;
   private static final int READS_MAX = 1000;
 
+  /** A search for decisions reads about so many events of the journals for one page. */
+  private static final int SEARCHED_EVENTS_MAX = 200_000;
+
   /** The clocks of the node that receives a message and of the leader can differ by this. */
-  private static final long SKEW_MILLIS = 60_000;
+  static final long SKEW_MILLIS = 60_000;
 
   /** A message is kept within this time after its receipt. */
   private static final long KEPT_WITHIN_MILLIS = 800;
@@ -86,19 +87,51 @@ public final class StoredMessages {
   public JsonText page(long since, @Nullable String cursor) throws IOException {
     Page page =
         new Page(since, cursor == null ? new Cursor(clock.millis(), 0, 0) : Cursor.parse(cursor));
+    catchUp();
+    if (cursor == null) {
+      page.notes.addAll(unstored());
+    }
+    return page.read();
+  }
+
+  /** Returns a page of the decisions that a filter selects, each once and the newest first. */
+  public JsonText decisions(DecisionFilter filter, @Nullable String cursor, int limit)
+      throws IOException {
+    DecisionPage page = new DecisionPage(filter, cursor, limit, unstored());
+    catchUp();
+    page.add(facts.kept());
+    // Journals have no replies.
+    for (int i = 0; i < journals.size() && filter.reply().isEmpty(); i++) {
+      page.add(journals.get(i), i, SEARCHED_EVENTS_MAX / journals.size());
+    }
+    return page.json();
+  }
+
+  private void catchUp() {
     Optional<Problem> behind = gateway.catchUp().join();
     if (behind.isPresent()) {
       throw new RefusedException(behind.get());
     }
-    if (cursor == null && !config.journal().messages()) {
-      page.notes.add("journals store no messages, because journal.messages is false");
+  }
+
+  /** Says which messages the configuration does not store. */
+  private List<String> unstored() {
+    List<String> notes = new ArrayList<>();
+    if (!config.journal().messages()) {
+      notes.add("journals store no messages, because journal.messages is false");
     }
-    if (cursor == null && !config.ingest().journal().equals("all")) {
-      page.notes.add(
+    if (!config.ingest().journal().equals("all")) {
+      notes.add(
           "messages without an effect, a reply, a window or a live row are not stored; set"
               + " ingest.journal to all to store them");
     }
-    return page.read();
+    return notes;
+  }
+
+  /** A workflow that was started by its name or by a schedule has a message that no rule saw. */
+  static boolean wasEvaluated(Event.MessageAccepted accepted) {
+    return (accepted.instances().isEmpty() || !accepted.matched().isEmpty())
+        && !ScheduledRuns.hasSent(accepted.client(), accepted.messageId());
   }
 
   /** Returns an index before which a journal has no event of a time or later. */
@@ -184,10 +217,7 @@ public final class StoredMessages {
         return;
       }
       Event.KeptMessage body = accepted.message();
-      // A workflow that was started by its name has a message that no rule has seen.
-      boolean evaluated = accepted.instances().isEmpty() || !accepted.matched().isEmpty();
-      evaluated &= !ScheduledRuns.hasSent(accepted.client(), accepted.messageId());
-      if (evaluated && body != null && isInPeriod(body.receivedAt())) {
+      if (wasEvaluated(accepted) && body != null && isInPeriod(body.receivedAt())) {
         write(
             "journal",
             new KeptMessage(
@@ -258,11 +288,7 @@ public final class StoredMessages {
         out.name("window_values")
             .text(Base64.getEncoder().encodeToString(ValueBytes.write(message.windows())));
       }
-      byte[] sent =
-          message.changes().added().isEmpty()
-              ? message.payload()
-              : Json.write(message.changes().undo((Value.Fields) Json.trusted(message.payload())));
-      out.name("message").raw(sent).endObject();
+      out.name("message").raw(message.changes().undo(message.payload())).endObject();
     }
   }
 }

@@ -259,6 +259,7 @@ final class OpenApiTest {
         handlers ->
             Stream.of(
                     "replayMessages",
+                    "replayProposal",
                     "assistEditor",
                     "runSchedule",
                     "getActivity",

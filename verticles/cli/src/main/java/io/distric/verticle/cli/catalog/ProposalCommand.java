@@ -8,6 +8,7 @@ import io.distric.dsl.diff.Change.How;
 import io.distric.dsl.diff.ModelDiff;
 import io.distric.verticle.cli.author.DiffCommand;
 import io.distric.verticle.cli.client.NodeOption;
+import io.distric.verticle.cli.client.PastMessages;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
@@ -17,6 +18,7 @@ import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -27,12 +29,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code distric proposal list|show|approve|reject|withdraw}. */
+/** {@code distric proposal list|show|replay|approve|reject|withdraw}. */
 @Command(
     description = {
       "Decides about changes of the catalog that need the approval of a second person.",
       "list: prints the open proposals and the last decisions. show ID: prints the difference to"
           + " the catalog.",
+      "replay ID: reports as JSON which past decisions it would have changed.",
       "approve ID: applies the change. reject ID: refuses it. withdraw ID: takes back a change of"
           + " your own.",
       "'distric approval on' makes the approval necessary."
@@ -42,6 +45,7 @@ public final class ProposalCommand implements CliCommand {
   enum Verb {
     list,
     show,
+    replay,
     approve,
     reject,
     withdraw
@@ -63,9 +67,18 @@ public final class ProposalCommand implements CliCommand {
   @Option(names = "--comment", paramLabel = "TEXT", description = "Reason for the decision.")
   private String comment = "";
 
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description = "Where to begin: 24h, or 2026-01-15T12:00:00Z (only replay). Default: 1h.")
+  private @Nullable String since;
+
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
+    if (since != null && verb != Verb.replay) {
+      throw CliException.usage("--since is only for replay");
+    }
     Proposals proposals = node.client().proposals();
     String reason = comment.isEmpty() ? null : comment;
     switch (verb) {
@@ -74,6 +87,10 @@ public final class ProposalCommand implements CliCommand {
                   "proposal_id", "status", "who", "what", "created_at", "decided_by", "comment")
               .print(terminal, output, proposals.list());
       case show -> show(terminal, proposals.get(id()));
+      case replay -> {
+        Instant start = PastMessages.time("--since", since == null ? "1h" : since);
+        print(terminal, proposals.replay(id(), start));
+      }
       case approve -> print(terminal, proposals.approve(id(), reason));
       case reject -> print(terminal, proposals.reject(id(), reason));
       case withdraw -> print(terminal, proposals.withdraw(id(), reason));

@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.client;
 
 import io.distric.client.Client;
+import io.distric.client.DecisionQuery;
 import io.distric.client.Message;
 import io.distric.client.Receipts;
 import io.distric.client.Subscription;
@@ -27,12 +28,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code distric message send|batch|tail|trial|export}. */
+/** {@code distric message send|batch|tail|trial|export|list}. */
 @Command(
     description = {
       "Sends one message or a batch, or prints events as they happen.",
       "trial: shows what a message would do with the rules of the node, without any effect.",
-      "export: prints the stored messages, one per line."
+      "export: prints the stored messages, one per line.",
+      "list: searches past decisions, and prints them one per line, the newest first."
     })
 public final class MessageCommand implements CliCommand {
 
@@ -41,10 +43,12 @@ public final class MessageCommand implements CliCommand {
     batch,
     tail,
     trial,
-    export
+    export,
+    list
   }
 
   @Mixin private final NodeOption node = new NodeOption();
+  @Mixin private final DecisionOptions decisions = new DecisionOptions();
 
   @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
   private Verb verb = Verb.send;
@@ -95,7 +99,7 @@ public final class MessageCommand implements CliCommand {
   @Option(
       names = "--message",
       paramLabel = "ID",
-      description = "Only events of this message (only tail).")
+      description = "tail: only events of this message. list: only ids that begin with this.")
   private @Nullable String message;
 
   @Option(
@@ -110,15 +114,15 @@ public final class MessageCommand implements CliCommand {
       description = "Only events of this workflow instance (only tail).")
   private @Nullable String instance;
 
-  @Option(names = "--count", description = "End after this number of events (only tail).")
+  @Option(names = "--count", description = "End after this number of lines (only tail and list).")
   private long count = Long.MAX_VALUE;
 
   @Option(
       names = "--since",
       paramLabel = "TIME",
       description =
-          "Where to begin: 24h, or 2026-01-15T12:00:00Z (only export). Default: the oldest"
-              + " message.")
+          "Where to begin: 24h, or 2026-01-15T12:00:00Z (only export and list). Default: the"
+              + " oldest message.")
   private @Nullable String since;
 
   @Override
@@ -135,8 +139,11 @@ public final class MessageCommand implements CliCommand {
           "--roles and --from-workflow are only for trial; a real message has the roles of its"
               + " key");
     }
-    if (since != null && verb != Verb.export) {
-      throw CliException.usage("--since is only for export; tail has --from");
+    if (since != null && verb != Verb.export && verb != Verb.list) {
+      throw CliException.usage("--since is only for export and list; tail has --from");
+    }
+    if (decisions.isGiven() && verb != Verb.list) {
+      throw CliException.usage("--before, --rule, --reply and --text are only for list");
     }
     Client client = node.client();
     return switch (verb) {
@@ -164,8 +171,19 @@ public final class MessageCommand implements CliCommand {
         period.notes().forEach(note -> terminal.err().println("note: " + note));
         yield ExitCode.OK;
       }
+      case list -> list(client, terminal);
       case tail -> new StreamTail(terminal, event -> false).run(client, subscription(), count);
     };
+  }
+
+  private int list(Client client, Terminal terminal) throws CliException {
+    if (workflow != null || instance != null) {
+      throw CliException.usage("--workflow and --instance are only for tail; list has --rule");
+    }
+    Instant start = since == null ? null : PastMessages.time("--since", since);
+    DecisionQuery query = decisions.narrow(DecisionQuery.ALL.since(start).id(message));
+    DecisionOptions.print(client, query, count, terminal);
+    return ExitCode.OK;
   }
 
   private static Receipts send(Terminal terminal, Client client, Message messages) {

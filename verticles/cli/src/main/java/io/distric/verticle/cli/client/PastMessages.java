@@ -24,7 +24,7 @@ public final class PastMessages {
    */
   public static StoredPeriod read(Client client, String since, Terminal terminal)
       throws CliException {
-    Instant start = start(since);
+    Instant start = time("--since", since);
     Progress progress = new Progress(terminal, "read %d stored messages");
     long room = Runtime.getRuntime().maxMemory() / 3;
     return StoredPeriod.read(
@@ -36,15 +36,16 @@ public final class PastMessages {
                         .formatted(start)));
   }
 
-  private static Instant start(String since) throws CliException {
-    Optional<Duration> length = TaskDuration.parse(since);
+  /** Reads the value of an option: a time, or a duration before now. */
+  public static Instant time(String option, String text) throws CliException {
+    Optional<Duration> length = TaskDuration.parse(text);
     try {
       return length.isPresent()
           ? InstantSource.system().instant().minus(length.get())
-          : Instant.parse(since);
+          : Instant.parse(text);
     } catch (DateTimeParseException e) {
       throw CliException.usage(
-          "--since must be a duration such as 24h, or a time such as 2026-01-15T12:00:00Z");
+          option + " must be a duration such as 24h, or a time such as 2026-01-15T12:00:00Z");
     }
   }
 }

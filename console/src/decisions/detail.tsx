@@ -1,0 +1,108 @@
+// One decision: the reply and the message, and then why the rules matched.
+import { api, type Schema } from '../shell/api.ts';
+import { useLoad } from '../shell/load.ts';
+import { href, parameter, route, setParameters } from '../shell/router.ts';
+import { Choice } from '../ui/controls.tsx';
+import { Loaded } from '../ui/feedback.tsx';
+import { formatCount, Time } from '../ui/format.tsx';
+import { Json } from '../ui/json.tsx';
+import { Card, Facts, Page } from '../ui/page.tsx';
+import { Who } from '../ui/who.tsx';
+import './decisions.css';
+import { Explanation } from './explanation.tsx';
+
+type Explained = Schema<'ExplainedMessage'>;
+
+const RULES_SHOWN_MAX = 500;
+
+export function MessagePage() {
+  const id = route.value.path[1] ?? '';
+  const client = parameter('client');
+  const all = parameter('rules') === 'all';
+  const load = useLoad(
+    () => api('get', '/api/v1/messages/{id}/explain', { path: { id }, query: { client, all }, verbatim: true }),
+    [id, client, all],
+  );
+  return (
+    <Page title={`Message ${id}`} parent={{ title: 'Decisions', href: href(['decisions']) }}>
+      <Loaded from={load}>
+        {(message) => (
+          <>
+            <Summary of={message} />
+            <Outcome of={message} />
+            <Why of={message} all={all} />
+            {Object.keys(message.windows ?? {}).length > 0 && (
+              <Card title="Windows, as the rules saw them">
+                <Json label="Windows" value={message.windows} />
+              </Card>
+            )}
+          </>
+        )}
+      </Loaded>
+    </Page>
+  );
+}
+
+function Summary({ of }: { of: Explained }) {
+  const started = href(['instances'], { message: of.message_id });
+  return (
+    <Facts
+      across
+      of={{
+        Received: <Time at={of.received_at} millis />,
+        Client: <Who of={of.client} />,
+        Type: of.type,
+        Matched: of.matched.join(', ') || 'no rule',
+        'Catalog version': of.catalog_version,
+        Started: of.instances.length > 0 && <a href={started}>{formatCount(of.instances.length, 'instance')}</a>,
+      }}
+    />
+  );
+}
+
+function Outcome({ of: { reply, message, lost = [] } }: { of: Explained }) {
+  return (
+    <div class="outcome">
+      <Card title="Reply">
+        {reply ? <Json label="Reply" value={reply} /> : <p class="muted">No reply is stored for this message.</p>}
+      </Card>
+      <Card title="Payload">
+        <Json label="Payload" value={message} />
+        {lost.length > 0 && (
+          <p class="muted">Rules removed or overwrote these fields, so what was sent is not stored: {lost.join(', ')}</p>
+        )}
+      </Card>
+    </div>
+  );
+}
+
+function Why({ of, all }: { of: Explained; all: boolean }) {
+  const rules = (of.explain.rules ?? []).toSorted((a, b) => Number(b.matched) - Number(a.matched));
+  const isExact = of.agrees && of.explained_by.as_then;
+  const choice = (
+    <Choice
+      label="Rules"
+      options={{ near: 'Matches and near misses', all: 'All rules' }}
+      value={all ? 'all' : 'near'}
+      onChange={(chosen) => setParameters({ rules: chosen === 'all' ? chosen : '' })}
+    />
+  );
+  return (
+    <Card title="Why" actions={choice}>
+      {[...of.notes, of.explain.error].filter(Boolean).map((note) => (
+        <p key={note} class={isExact ? 'muted small' : 'callout warn'}>
+          Note: {note}.
+        </p>
+      ))}
+      {rules.length === 0 && <p class="muted">No rule matched, or nearly matched.</p>}
+      {rules.slice(0, RULES_SHOWN_MAX).map((rule) => (
+        <Explanation key={rule.rule_id} of={rule} />
+      ))}
+      {rules.length > RULES_SHOWN_MAX && (
+        <p class="muted">
+          These are the first {RULES_SHOWN_MAX} of {formatCount(rules.length, 'rule')}.
+        </p>
+      )}
+    </Card>
+  );
+}

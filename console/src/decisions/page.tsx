@@ -1,0 +1,71 @@
+// The stored messages with their matches and replies, the newest first.
+import { useMemo } from 'preact/hooks';
+import { api, type Schema } from '../shell/api.ts';
+import { stringify } from '../shell/json.ts';
+import { usePages } from '../shell/load.ts';
+import { navigate } from '../shell/router.ts';
+import { Button } from '../ui/controls.tsx';
+import { Empty, Loaded } from '../ui/feedback.tsx';
+import { ClearFilters, FilterFields, parametersOf } from '../ui/filters.tsx';
+import { formatTimesIn, Time } from '../ui/format.tsx';
+import { Page } from '../ui/page.tsx';
+import { Table, type Column } from '../ui/table.tsx';
+import './decisions.css';
+import { MessageLink } from './link.tsx';
+
+type Decision = Schema<'PastDecision'>;
+
+const TEXTS = { id: 'Id begins with', rule: 'Matched rule', reply: 'Reply contains', text: 'Message contains' };
+const TIMES = { since: 'From', before: 'Before' };
+const FILTERS = Object.keys({ ...TEXTS, ...TIMES });
+
+const COLUMNS: Column<Decision>[] = [
+  { title: 'Time', width: 186, cell: (it) => <Time at={it.time} millis /> },
+  { title: 'Id', width: 200, cell: (it) => <MessageLink id={it.message_id} client={it.client} /> },
+  { title: 'Reply', cell: (it) => it.reply && stringify(it.reply) },
+  { title: 'Matched', width: 190, cell: (it) => it.matched.join(', ') },
+  { title: 'Message', cell: (it) => it.preview },
+];
+
+export function DecisionsPage() {
+  const filter = parametersOf(FILTERS);
+  const inputs = [JSON.stringify(filter)];
+  const notes = useMemo(() => new Set<string>(), inputs);
+  const list = usePages<Decision>(async (cursor) => {
+    const page = await api('get', '/api/v1/decisions', { query: { ...filter, cursor }, verbatim: true });
+    if (!cursor) notes.clear();
+    page.notes.forEach((note) => notes.add(note));
+    return page;
+  }, inputs);
+  const refresh = (
+    <Button icon="retry" onClick={list.reload}>
+      Refresh
+    </Button>
+  );
+  return (
+    <Page title="Decisions" description="What the rules have decided, the newest first." actions={refresh} fill>
+      <div class="row letter-filters decision-filters">
+        <FilterFields texts={TEXTS} times={TIMES} />
+        <ClearFilters names={FILTERS} />
+      </div>
+      <Loaded from={list}>
+        {(rows) => (
+          <Table
+            label="Decisions"
+            columns={COLUMNS}
+            rows={rows}
+            rowKey={(it) => `${it.time} ${it.client} ${it.message_id}`}
+            onRowClick={(it) => navigate(['messages', it.message_id], { client: it.client })}
+            onEnd={list.more}
+            empty={<Empty title={Object.keys(filter).length > 0 ? 'No decision matches' : 'No decisions are stored'} />}
+          />
+        )}
+      </Loaded>
+      {[...notes].map((note) => (
+        <p key={note} class="muted small">
+          Note: {formatTimesIn(note)}.
+        </p>
+      ))}
+    </Page>
+  );
+}

@@ -1,0 +1,111 @@
+// Tests the pages that explain past decisions.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import {
+  assertAccessible,
+  button,
+  link,
+  openConsole,
+  picture,
+  see,
+  startBrowser,
+  startNode,
+  until,
+  visit,
+} from './harness.mjs';
+
+const CATALOG = `
+  window per_card { key card  over 1h  sum spent: amount }
+  window per_pair { key [card, shop]  over 1h }
+  rule hide { priority 3  when pin is present  remove pin }
+  rule deny { priority 2  when per_card.spent > 1000  reply { decision: "deny" }  stop }
+  rule often { priority 1  when per_pair.count > 1000  emit "often" }
+  rule allow { reply { decision: "allow" } }`;
+
+let node;
+let browser;
+
+before(async () => {
+  browser = await startBrowser();
+  node = await startNode();
+  await node.apply(CATALOG);
+  const denied = { message_id: '<b>a/1', card: 'card-4200', shop: 's', amount: 1500, pin: 'pin-secret' };
+  await node.call('POST', 'messages', denied);
+  const payment = (_, n) => ({ message_id: `p${n}`, card: `card-${n}`, shop: 's', amount: 5 });
+  await node.call('POST', 'messages', Array.from({ length: 250 }, payment));
+  await until('all are stored', async () => (await node.call('GET', 'decisions?limit=1000')).items.length === 251);
+});
+
+after(() => Promise.all([browser?.close(), node?.stop()]));
+
+const open = (t, path, key = node.key) => openConsole(t, browser, `${node.url}#/${path}`, key);
+const table = (page) => page.getByRole('table', { name: 'Decisions' });
+const listed = (page, count) =>
+  until(`${count} rows`, async () => (await table(page).getAttribute('aria-rowcount')) === String(count + 1));
+
+async function filter(page, label, text) {
+  await page.getByLabel(label, { exact: true }).fill(text);
+  await page.getByLabel(label, { exact: true }).blur();
+}
+
+test('finds a denied payment, and shows its reply and payload before the reasons', async (t) => {
+  const page = await open(t, 'decisions', await node.newKey('vera', 'viewer'));
+  await listed(page, 100);
+  await assertAccessible(page);
+  await picture(page, 'decisions');
+  await page.getByRole('group', { name: 'Decisions' }).evaluate((it) => it.scrollTo(0, it.scrollHeight));
+  await listed(page, 200);
+  await filter(page, 'Id begins with', 'p24');
+  await listed(page, 11);
+  await filter(page, 'Before', '2020-01-01T00:00');
+  await see(page, 'No decision matches');
+  await button(page, 'Clear').click();
+  await filter(page, 'Reply contains', 'deny');
+  await listed(page, 1);
+  await link(page, '<b>a/1').click();
+
+  await see(page.getByRole('group', { name: 'Reply' }), 'deny');
+  await see(page.getByRole('group', { name: 'Payload' }), 'card-4200');
+  await see(page, 'is not stored: /pin');
+  await see(page, 'per_card.spent = 1500');
+  assert.equal(await page.getByText('pin-secret').count(), 0);
+  assert.deepEqual((await page.locator('main h2').allTextContents()).slice(0, 3), ['Reply', 'Payload', 'Why']);
+  await assertAccessible(page);
+  await picture(page, 'decision');
+  await button(page, 'All rules').click();
+  await link(page, 'often').waitFor();
+  await link(page, 'deny').click();
+  await page.getByRole('tab', { name: 'Matches' }).click();
+  await link(page, 'Decisions in which this rule has matched').click();
+  await listed(page, 1);
+});
+
+test('looks up a window by its key', async (t) => {
+  const page = await open(t, 'rules/window/per_card');
+  await page.getByLabel('card', { exact: true }).fill('card-4200');
+  await button(page, 'Look up').click();
+  await see(page.getByRole('tabpanel'), '1500');
+  await assertAccessible(page);
+  await picture(page, 'window');
+
+  await visit(page, 'rules/window/per_pair');
+  await page.getByLabel('shop', { exact: true }).fill('s');
+  await page.getByLabel('card', { exact: true }).fill('card-7');
+  await button(page, 'Look up').click();
+  await see(page.getByRole('tabpanel').locator('dd'), /^1$/);
+});
+
+// This test is the last one, because the catalog needs approvals afterwards.
+test('replays a proposal that deletes a rule, and links to the changed decision', async (t) => {
+  await node.call('POST', 'catalog/approval?required=true');
+  const { proposal } = await node.call('DELETE', 'rules/deny');
+  const page = await open(t, `proposals/${proposal.proposal_id}`, await node.newKey('bob', 'approver'));
+
+  await button(page, 'Replay').click();
+
+  await see(page, 'This would have changed 1 of 251 decisions');
+  await assertAccessible(page);
+  await picture(page, 'proposal-replay');
+  await link(page, '<b>a/1').click();
+  await see(page.getByRole('group', { name: 'Reply' }), 'deny');
+});

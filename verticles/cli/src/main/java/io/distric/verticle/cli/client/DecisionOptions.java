@@ -1,0 +1,70 @@
+package io.distric.verticle.cli.client;
+
+import io.distric.client.Client;
+import io.distric.client.DecisionQuery;
+import io.distric.client.model.DecisionPage;
+import io.distric.client.model.PastDecision;
+import io.distric.verticle.cli.session.CliException;
+import io.distric.verticle.cli.session.Terminal;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that only {@code distric message list} has. */
+final class DecisionOptions {
+
+  @Option(
+      names = "--before",
+      paramLabel = "TIME",
+      description = "Where to end, written like --since (only list).")
+  private @Nullable String before;
+
+  @Option(
+      names = "--rule",
+      paramLabel = "ID",
+      description = "Only messages that this rule has matched (only list).")
+  private @Nullable String rule;
+
+  @Option(
+      names = "--reply",
+      paramLabel = "TEXT",
+      description = "Only messages whose reply contains this text (only list).")
+  private @Nullable String reply;
+
+  @Option(
+      names = "--text",
+      paramLabel = "TEXT",
+      description = "Only messages that contain this text (only list).")
+  private @Nullable String text;
+
+  boolean isGiven() {
+    return before != null || rule != null || reply != null || text != null;
+  }
+
+  /** Adds the conditions of these options to a query. */
+  DecisionQuery narrow(DecisionQuery query) throws CliException {
+    return query
+        .before(before == null ? null : PastMessages.time("--before", before))
+        .rule(rule)
+        .reply(reply)
+        .text(text);
+  }
+
+  /** Prints up to {@code count} decisions, one per line, and then the notes. */
+  static void print(Client client, DecisionQuery query, long count, Terminal terminal) {
+    Set<String> notes = new LinkedHashSet<>();
+    long left = count;
+    @Nullable String cursor = null;
+    do {
+      DecisionPage page = client.messages().decisions(query, (int) Math.min(left, 1000), cursor);
+      for (PastDecision decision : page.items()) {
+        terminal.print(decision.json().toString());
+        left--;
+      }
+      notes.addAll(page.notes());
+      cursor = page.next().orElse(null);
+    } while (cursor != null && left > 0);
+    notes.forEach(note -> terminal.err().println("note: " + note));
+  }
+}
