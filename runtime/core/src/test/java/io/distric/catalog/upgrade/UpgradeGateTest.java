@@ -354,6 +354,22 @@ final class UpgradeGateTest {
   }
 
   @Test
+  void shouldRefuseUncountUntilTheUpgradeIsFinished() {
+    // given
+    String yaml = "{windows: [{name: w, over: 1h}], rules: [{id: r, actions: [{uncount: w}]}]}";
+    harness.level = 6;
+
+    // when
+    Problem problem = harness.refused(bundle(yaml));
+    harness.level = 7;
+    harness.done(bundle(yaml));
+
+    // then
+    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code(), problem.detail());
+    assertTrue(problem.detail().contains("uncount"), problem.detail());
+  }
+
+  @Test
   void shouldAcceptAMacroWithTheNameOfANewFunctionDuringAnUpgrade() {
     // given
     harness.level = 5;
