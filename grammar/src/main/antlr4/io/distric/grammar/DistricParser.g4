@@ -28,7 +28,7 @@ declaration
   | SCHEMA id (MATCH expr)? (KEY path)? LEFT_BRACE fieldDeclaration* RIGHT_BRACE # schema
   | CONST id ASSIGN expr                                                    # constantValue
   | LIST id ASSIGN expr                                                     # namedList
-  | TABLE id (FROM plainText)? KEY id (COMMA id)* (ROWS expr | LIVE)?        # table
+  | TABLE id (FROM plainText)? KEY id (COMMA id)* keyMatch? (ROWS expr | LIVE)? # table
   | MACRO id (LEFT_PARENTHESIS (id (COMMA id)*)? RIGHT_PARENTHESIS)? ASSIGN expr # macro
   | RULE id plainText? LEFT_BRACE ruleClause* RIGHT_BRACE                   # rule_
   | CHAIN id plainText? LEFT_BRACE chainClause* RIGHT_BRACE                 # chain
@@ -41,6 +41,9 @@ declaration
   ;
 
 modelInput: fieldName COLON expr COMMA?;
+
+/** Such as "by prefix". The reader checks the words, so that they are no keywords. */
+keyMatch: NAME NAME;
 
 decisionClause
   : (WHEN | NAME) LEFT_BRACE fieldDeclaration* RIGHT_BRACE                  # decisionColumns

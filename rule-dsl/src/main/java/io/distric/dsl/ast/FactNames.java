@@ -1,5 +1,7 @@
 package io.distric.dsl.ast;
 
+import java.util.List;
+
 /**
  * The first names of paths that read a window or a live table, after these were resolved. Such a
  * name begins with half of a surrogate pair, which neither a rule file nor a message can contain.
@@ -11,6 +13,11 @@ public final class FactNames {
   private static final char TABLE = '\ud801';
   private static final char DECISION = '\ud802';
 
+  /** The marks of live tables, in the order of {@link KeyMatch}. */
+  private static final String TABLES = TABLE + "\ud810\ud811\ud812";
+
+  private static final List<KeyMatch> MATCHES = List.of(KeyMatch.values());
+
   private FactNames() {}
 
   /** Returns the name for a read such as {@code per_card} or {@code failures[user]}. */
@@ -19,7 +26,16 @@ public final class FactNames {
   }
 
   public static String ofTable(String table) {
-    return TABLE + table;
+    return ofTable(table, KeyMatch.EXACT);
+  }
+
+  public static String ofTable(String table, KeyMatch match) {
+    return TABLES.charAt(MATCHES.indexOf(match)) + table;
+  }
+
+  /** Returns how the table with such a name is searched. */
+  public static KeyMatch match(String table) {
+    return MATCHES.get(TABLES.indexOf(table.charAt(0)));
   }
 
   /** Returns the name of the function that evaluates a decision table or a trained model. */
@@ -36,7 +52,7 @@ public final class FactNames {
   }
 
   public static boolean isTable(String name) {
-    return !name.isEmpty() && name.charAt(0) == TABLE;
+    return !name.isEmpty() && TABLES.indexOf(name.charAt(0)) >= 0;
   }
 
   /** Returns the read or the table of such a name, as authors write it. */

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param from CSV or xlsx file with the rows, relative to the source; empty if the source contains
  *     the rows
  * @param keys names of the columns that form the key, at least one
+ * @param by how a value is compared with the keys
  * @param live whether the rows are changed through the API, and are not a part of the catalog
  * @param rows the rows, in order; empty until the file has been read
  */
@@ -18,6 +19,7 @@ public record Table(
     String name,
     Optional<String> from,
     List<String> keys,
+    KeyMatch by,
     boolean live,
     List<Expr.MapOf> rows,
     Comments comments,
@@ -28,6 +30,18 @@ public record Table(
     keys = List.copyOf(keys);
     // CompactRows is immutable too, and a copy would need ten times the memory.
     rows = rows instanceof CompactRows ? rows : List.copyOf(rows);
+  }
+
+  /** A table whose keys must be equal to the value. */
+  public Table(
+      String name,
+      Optional<String> from,
+      List<String> keys,
+      boolean live,
+      List<Expr.MapOf> rows,
+      Comments comments,
+      Span span) {
+    this(name, from, keys, KeyMatch.EXACT, live, rows, comments, span);
   }
 
   /** A table of the catalog whose key is one column. */
@@ -53,10 +67,10 @@ public record Table(
 
   @Override
   public Table withComments(Comments others) {
-    return new Table(name, from, keys, live, rows, others, span);
+    return new Table(name, from, keys, by, live, rows, others, span);
   }
 
   public Table withRows(List<Expr.MapOf> others) {
-    return new Table(name, from, keys, live, others, comments, span);
+    return new Table(name, from, keys, by, live, others, comments, span);
   }
 }

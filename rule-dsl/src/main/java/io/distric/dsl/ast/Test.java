@@ -65,6 +65,14 @@ public record Test(
     this(name, at, givens, mocks, expectations, Comments.NONE, span);
   }
 
+  /** Returns the rows that all clauses give to a live table. */
+  public List<Expr.MapOf> rowsOf(String table) {
+    return rows.stream()
+        .filter(it -> it.table().equals(table))
+        .flatMap(it -> it.rows().stream())
+        .toList();
+  }
+
   @Override
   public Test withComments(Comments others) {
     return new Test(name, at, rows, givens, mocks, expectations, others, span);

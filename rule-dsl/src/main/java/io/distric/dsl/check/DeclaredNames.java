@@ -33,7 +33,7 @@ final class DeclaredNames {
 
   private final Set<String> lists = new TreeSet<>();
   private final Map<String, List<String>> tables = new HashMap<>();
-  private final Map<String, List<String>> tableKeys = new HashMap<>();
+  private final Map<String, TableKey> tableKeys = new HashMap<>();
   private final Map<String, WindowDefinition> windows = new HashMap<>();
   private final Macros macros;
   private final Set<String> endpoints = new TreeSet<>();
@@ -63,7 +63,7 @@ final class DeclaredNames {
         model.declarations(kind).forEach(it -> constants.put(it.name(), Kind.MAP));
       }
     }
-    model.tables().forEach(table -> tableKeys.put(table.name(), table.keys()));
+    model.tables().forEach(table -> tableKeys.put(table.name(), TableKey.of(table)));
     model.decisions().forEach(decision -> decisions.add(decision.name()));
     model.models().forEach(trained -> models.add(trained.name()));
     model.connections().forEach(connection -> connections.add(connection.name()));
@@ -125,9 +125,8 @@ final class DeclaredNames {
     return scores.contains(name);
   }
 
-  /** The key columns of a table; empty if there is no table with this name. */
-  List<String> keys(String table) {
-    return tableKeys.getOrDefault(table, List.of());
+  TableKey key(String table) {
+    return tableKeys.getOrDefault(table, TableKey.NONE);
   }
 
   boolean isWindow(String name) {

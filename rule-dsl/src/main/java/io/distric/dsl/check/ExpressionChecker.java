@@ -3,6 +3,7 @@ package io.distric.dsl.check;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.expand.ListExpression;
+import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.mvel.MvelExpression;
@@ -110,7 +111,7 @@ final class ExpressionChecker {
   }
 
   private Kind path(Expr.Path path) {
-    if (path.segments().size() > 1 && scope.keys(path.head()).size() > 1) {
+    if (path.segments().size() > 1 && scope.key(path.head()).values() > 1) {
       wrongKey(path, path.head());
     }
     return scope.kind(path);
@@ -118,18 +119,22 @@ final class ExpressionChecker {
 
   private Kind at(Expr.At at) {
     if (at.target() instanceof Expr.Path table && table.segments().size() == 1) {
-      int columns = scope.keys(table.head()).size();
+      TableKey key = scope.key(table.head());
+      int columns = key.values();
       boolean computed = at.key() instanceof Expr.Call call && call.function().equals("row_key");
       boolean listed = computed || at.key() instanceof Expr.ListOf;
       if (columns > 1 && !(listed && SubExpressions.of(at.key()).size() == columns)) {
         wrongKey(at, table.head());
+      }
+      if (listed) {
+        key.refuseIfSearched(table, "by a list", diagnostics);
       }
     }
     return checkAll(List.of(at.target(), at.key()));
   }
 
   private void wrongKey(Expr row, String table) {
-    List<String> keys = scope.keys(table);
+    List<String> keys = scope.key(table).columns();
     diagnostics.error(
         DiagnosticCode.TABLE_KEYS,
         row.span(),
@@ -252,6 +257,8 @@ final class ExpressionChecker {
 
   private Kind call(Expr.Call call) {
     if (call.function().equals(MvelExpression.FUNCTION)) {
+      ReadPaths.of(call)
+          .forEach(it -> scope.key(it.head()).refuseIfSearched(it, "in mvel(…)", diagnostics));
       return new MvelChecker(scope, diagnostics).check(call);
     }
     if (ListExpression.isOne(call)

@@ -2,6 +2,7 @@ package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Table;
@@ -72,10 +73,19 @@ final class FactChecker {
 
   private static void checkRows(Test test, Model model, ItemDiagnostics diagnostics) {
     List<Table> live = model.tables().stream().filter(Table::live).toList();
+    for (Table table : live.stream().filter(it -> it.by() != KeyMatch.EXACT).toList()) {
+      // Ranges in different clauses can overlap too.
+      List<Expr.MapOf> rows = test.rowsOf(table.name());
+      if (!rows.isEmpty()) {
+        TableChecker.check(table.withRows(rows), diagnostics);
+      }
+    }
     for (Test.Rows rows : test.rows()) {
       Optional<Table> table = live.stream().filter(it -> it.name().equals(rows.table())).findAny();
       if (table.isPresent()) {
-        TableChecker.check(table.get().withRows(rows.rows()), diagnostics);
+        table
+            .filter(it -> it.by() == KeyMatch.EXACT)
+            .ifPresent(it -> TableChecker.check(it.withRows(rows.rows()), diagnostics));
       } else {
         diagnostics.error(
             DiagnosticCode.NOT_LIVE,

@@ -98,13 +98,13 @@ final class MacroScope implements Scope {
   }
 
   @Override
-  public List<String> keys(String name) {
+  public TableKey key(String name) {
     if (!kinds.containsKey(name)) {
-      return around.keys(name);
+      return around.key(name);
     }
     return arguments.get(name) instanceof Expr.Path table && table.segments().size() == 1
-        ? caller.keys(table.head())
-        : List.of();
+        ? caller.key(table.head())
+        : TableKey.NONE;
   }
 
   @Override

@@ -124,8 +124,8 @@ record RuleScope(
   }
 
   @Override
-  public List<String> keys(String name) {
-    return lets.containsKey(name) ? List.of() : declared.keys(name);
+  public TableKey key(String name) {
+    return lets.containsKey(name) ? TableKey.NONE : declared.key(name);
   }
 
   @Override

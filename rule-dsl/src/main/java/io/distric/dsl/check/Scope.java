@@ -54,9 +54,9 @@ interface Scope {
     return Optional.empty();
   }
 
-  /** The key columns of the table with a name; empty if the name means something else. */
-  default List<String> keys(String name) {
-    return List.of();
+  /** The key of the table with a name; {@link TableKey#NONE} if the name means something else. */
+  default TableKey key(String name) {
+    return TableKey.NONE;
   }
 
   /** The type of a window's value; any type if the names mean something else. */

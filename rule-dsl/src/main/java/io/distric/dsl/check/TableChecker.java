@@ -2,12 +2,17 @@ package io.distric.dsl.check;
 
 import io.distric.dsl.ast.CompactRows;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.expand.TableRows;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.window.BadKeyException;
+import io.distric.dsl.window.KeyIndex;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -25,10 +30,58 @@ final class TableChecker {
   private TableChecker() {}
 
   static void check(Table table, ItemDiagnostics diagnostics) {
+    checkSearchedKeys(table, diagnostics);
     if (table.rows().isEmpty() && table.from().isPresent()) {
       reportNoRows(table, diagnostics);
     } else if (!(table.rows() instanceof CompactRows rows && rows.hasUniqueKeys(table.keys()))) {
       checkRows(table, diagnostics);
+    }
+  }
+
+  private static void checkSearchedKeys(Table table, ItemDiagnostics diagnostics) {
+    if (table.by() == KeyMatch.EXACT || !hasItsColumns(table, diagnostics)) {
+      return;
+    }
+    Map<String, Integer> positions = new LinkedHashMap<>();
+    for (int i = 0; i < table.rows().size(); i++) {
+      int position = i;
+      TableRows.key(table, table.rows().get(i))
+          .ifPresent(it -> positions.putIfAbsent(it, position));
+    }
+    var _ =
+        KeyIndex.of(
+            table.by(),
+            positions.keySet(),
+            (key, bad) -> report(table, positions.getOrDefault(key, 0), bad, diagnostics));
+  }
+
+  private static boolean hasItsColumns(Table table, ItemDiagnostics diagnostics) {
+    boolean isRange = table.by() == KeyMatch.RANGE;
+    if (table.keys().size() == (isRange ? 2 : 1)) {
+      return true;
+    }
+    diagnostics.error(
+        DiagnosticCode.SEARCHED_KEY,
+        table.span(),
+        "table '%s' is searched by %s, which needs %s, but it has %d"
+            .formatted(
+                table.name(),
+                table.by().word(),
+                isRange ? "two key columns" : "one key column",
+                table.keys().size()),
+        isRange
+            ? "name the columns of both ends: key low, high by range"
+            : "name only the column with the " + table.by().word());
+    return false;
+  }
+
+  private static void report(Table table, int row, BadKeyException bad, ItemDiagnostics to) {
+    if (to.errors() < ERRORS_MAX) {
+      to.error(
+          DiagnosticCode.SEARCHED_KEY,
+          table.rows() instanceof CompactRows ? table.span() : table.rows().get(row).span(),
+          "in row %d of table '%s', %s".formatted(row + 1, table.name(), bad.getMessage()),
+          bad.hint());
     }
   }
 

@@ -1,6 +1,7 @@
 package io.distric.dsl.editor;
 
 import io.distric.dsl.ast.Decision;
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Test;
 import io.distric.dsl.editor.Proposal.Kind;
 import io.distric.dsl.value.Builtin;
@@ -118,12 +119,20 @@ public final class Completer {
           proposals.words(Vocabulary.DECLARATIONS, Kind.KEYWORD, 8);
         }
       }
-      case "table" -> proposals.keywords(0, "from", "key", "live");
+      case "table" -> inTable();
       case "schedule" -> proposals.keywords(0, "zone", "run", "with");
       case "zone" -> proposals.keywords(0, "run");
       case "run" -> proposals.workflows();
       case "package" -> proposals.keywords(0, "version");
       default -> {}
+    }
+  }
+
+  private void inTable() {
+    if (context.before().equals("by")) {
+      proposals.keywords(0, KeyMatch.WORDS.toArray(String[]::new));
+    } else {
+      proposals.keywords(0, "from", "key", "by", "live");
     }
   }
 

@@ -3,6 +3,7 @@ package io.distric.dsl.expand;
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.FactNames;
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
@@ -50,7 +51,7 @@ public final class Expansion {
     model.macros().forEach(macro -> macros.put(macro.name(), macro));
     model.tables().stream().map(Table::name).forEach(tables::add);
     model.tables().stream()
-        .filter(table -> table.keys().size() > 1)
+        .filter(table -> table.keys().size() > 1 && table.by() == KeyMatch.EXACT)
         .map(Table::name)
         .forEach(tablesWithSeveralKeys::add);
   }

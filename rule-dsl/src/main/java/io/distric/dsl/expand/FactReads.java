@@ -3,6 +3,7 @@ package io.distric.dsl.expand;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.Segment;
 import io.distric.dsl.ast.FactNames;
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Table;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,16 +29,14 @@ public final class FactReads {
   public static final int KEY_PARTS_MAX = 200;
 
   private final Map<String, WindowDefinition> windows = new LinkedHashMap<>();
+  private final Map<String, KeyMatch> matches = new LinkedHashMap<>();
   private final Set<String> liveTables;
 
   /** Takes the windows and live tables of a model, whose macros must have no errors. */
   public FactReads(Model model) {
     WindowDefinition.all(model).forEach(window -> windows.put(window.name(), window));
-    liveTables =
-        model.tables().stream()
-            .filter(Table::live)
-            .map(Table::name)
-            .collect(Collectors.toUnmodifiableSet());
+    model.tables().stream().filter(Table::live).forEach(it -> matches.put(it.name(), it.by()));
+    liveTables = Set.copyOf(matches.keySet());
   }
 
   public List<WindowDefinition> windows() {
@@ -47,6 +45,11 @@ public final class FactReads {
 
   public Set<String> liveTables() {
     return liveTables;
+  }
+
+  /** Returns the name that a live table has in resolved rules. */
+  public String factName(String table) {
+    return FactNames.ofTable(table, matches.getOrDefault(table, KeyMatch.EXACT));
   }
 
   /** Whether a name is that of a window or a live table. */
@@ -116,7 +119,7 @@ public final class FactReads {
           && table.segments().size() == 1
           && liveTables.contains(table.head())
           && let(table, visible) < 0) {
-        Expr rows = fact(FactNames.ofTable(table.head()), List.of(), table.span());
+        Expr rows = fact(factName(table.head()), List.of(), table.span());
         return new Expr.At(rows, resolved(key, visible), span);
       }
       if (expr instanceof Expr.Call call && call.function().equals(MvelExpression.FUNCTION)) {
@@ -137,7 +140,7 @@ public final class FactReads {
       }
       if (window == null) {
         return liveTables.contains(path.head())
-            ? fact(FactNames.ofTable(path.head()), rest, path.span())
+            ? fact(factName(path.head()), rest, path.span())
             : path;
       }
       Optional<Expr> key = constantKey(window, rest).map(it -> new Expr.Literal(it, path.span()));

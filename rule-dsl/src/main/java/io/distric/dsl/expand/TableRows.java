@@ -6,6 +6,7 @@ import io.distric.dsl.ast.Table;
 import io.distric.dsl.value.JsonWriter;
 import io.distric.dsl.value.TextFunctions;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.window.SearchedRows;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 
@@ -14,8 +15,13 @@ public final class TableRows {
 
   private TableRows() {}
 
-  /** Returns a table as a map from keys to rows, so that {@code fx[currency]} is a hash lookup. */
+  /** Returns a table as a map in which {@code fx[currency]} finds the row for a value. */
   public static Value.Fields of(Table table) {
+    return SearchedRows.of(table.by(), byKey(table));
+  }
+
+  /** Returns a table as a hash map from the keys, as they are written, to the rows. */
+  public static Value.Fields byKey(Table table) {
     if (table.rows() instanceof CompactRows compact && compact.hasUniqueKeys(table.keys())) {
       return new Value.Fields(new RowsByKey(compact));
     }

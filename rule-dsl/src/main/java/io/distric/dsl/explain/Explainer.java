@@ -194,7 +194,7 @@ public final class Explainer {
   /** Rules read windows like fields of the message, and live tables like other tables. */
   private Fields withFacts(Fields message, Facts facts) {
     reads.liveTables().stream()
-        .map(FactNames::ofTable)
+        .map(reads::factName)
         .forEach(name -> shared.put(name, facts.value(name)));
     LinkedHashMap<String, Value> fields = new LinkedHashMap<>(message.fields());
     facts.windows().fields().forEach((name, it) -> fields.put(FactNames.ofWindow(name), it));

@@ -150,7 +150,8 @@ public final class LanguagePrinter {
             + PrintedNames.id(table.name())
             + table.from().map(f -> " from " + TextLiterals.literal(f)).orElse("")
             + " key "
-            + table.keys().stream().map(PrintedNames::id).collect(Collectors.joining(", "));
+            + table.keys().stream().map(PrintedNames::id).collect(Collectors.joining(", "))
+            + table.by().written().map(" by "::concat).orElse("");
     if (table.live() || (table.rows().isEmpty() && table.from().isPresent())) {
       lines.line(table.live() ? head + " live" : head);
       return;

@@ -100,7 +100,8 @@ public final class ModelPrinter {
                 "key",
                 table.keys().size() == 1
                     ? new Value.Text(table.key())
-                    : new Value.Items(MapBuilder.texts(table.keys())));
+                    : new Value.Items(MapBuilder.texts(table.keys())))
+            .putIfPresent("by", table.by().written().map(Value.Text::new));
     if (table.live()) {
       return builder.put("live", Value.Bool.TRUE).done();
     }

@@ -2,6 +2,7 @@ package io.distric.dsl.read;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.read.mapping.BadCell;
@@ -181,7 +182,11 @@ public final class CsvTables {
       return empty(table, file, headerLine);
     }
     Table filled = table.withRows(rows.build());
-    content.forEach(column -> doubts.addAll(column.doubts()));
+    // The checker refuses each network and range that it cannot read.
+    boolean checksKeys = table.by() == KeyMatch.NETWORK || table.by() == KeyMatch.RANGE;
+    content.stream()
+        .filter(column -> !(checksKeys && table.keys().contains(column.name())))
+        .forEach(column -> doubts.addAll(column.doubts()));
     doubts.forEach(it -> warning(table, file.place(it.line()), it.found(), it.hint()));
     return filled;
   }
@@ -200,6 +205,7 @@ public final class CsvTables {
         table.name(),
         Optional.empty(),
         table.keys(),
+        table.by(),
         false,
         List.of(),
         table.comments(),

@@ -55,6 +55,8 @@ public enum DiagnosticCode {
   NEVER_FITS("R251", "the value never fits the comparison or its place"),
   TIME_AS_TEXT("R252", "times or durations are used as texts"),
   INPUT_CAN_BE_MISSING("R258", "a required input of a workflow gets a value that can be missing"),
+  SEARCHED_KEY("R283", "a prefix, network or range of a table is invalid, or overlaps another one"),
+  TABLE_NEEDS_LOAD("R284", "after a change, a live table does not find its rows"),
   MODEL_FILE("R289", "the file of a model cannot be used"),
   MODEL_INPUTS("R290", "the inputs of a model do not fit its file"),
 

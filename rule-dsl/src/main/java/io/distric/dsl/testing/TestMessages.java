@@ -1,6 +1,5 @@
 package io.distric.dsl.testing;
 
-import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Sender;
@@ -13,9 +12,10 @@ import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
-import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
+import io.distric.dsl.window.FixedRows;
+import io.distric.dsl.window.LiveRows;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,20 +32,17 @@ final class TestMessages {
   private final Matcher matcher;
   private final TestExpressions expressions;
   private final LocalWindows windows = new LocalWindows();
-  private final Map<String, Value> tables = new HashMap<>();
+  private final LiveRows liveRows;
 
   TestMessages(Model model, Matcher matcher, Test test, TestExpressions expressions) {
     this.model = model;
     this.matcher = matcher;
     this.expressions = expressions;
+    Map<String, Value.Fields> tables = new HashMap<>();
     for (Table table : model.tables().stream().filter(Table::live).toList()) {
-      List<Expr.MapOf> rows =
-          test.rows().stream()
-              .filter(it -> it.table().equals(table.name()))
-              .flatMap(it -> it.rows().stream())
-              .toList();
-      tables.put(table.name(), TableRows.of(table.withRows(rows)));
+      tables.put(table.name(), TableRows.byKey(table.withRows(test.rowsOf(table.name()))));
     }
+    this.liveRows = new FixedRows(tables);
   }
 
   /** Counts a message once, and evaluates the rules for it. */
@@ -61,7 +58,7 @@ final class TestMessages {
           .fields()
           .forEach((name, counted) -> values.merge(name, counted, TestMessages::joined));
     }
-    Facts facts = new Facts(new Value.Fields(values), this::row);
+    Facts facts = new Facts(new Value.Fields(values), liveRows);
     Matches matches = matcher.newMatches();
     Observation seen = Observation.of(matcher, message, type, sender, now, facts, matches);
     windows.uncount(matches.uncounts());
@@ -78,7 +75,7 @@ final class TestMessages {
   /** Evaluates a request that passes no rule of the model, but the given ones. */
   Observation direct(List<Rule> rules, byte[] data, Sender sender, long now)
       throws MalformedMessage {
-    Facts facts = new Facts(new Value.Fields(new LinkedHashMap<>()), this::row);
+    Facts facts = new Facts(new Value.Fields(new LinkedHashMap<>()), liveRows);
     return Observation.of(expressions.compile(rules), data, Optional.empty(), sender, now, facts);
   }
 
@@ -99,9 +96,5 @@ final class TestMessages {
     return from.equals(Sender.WORKFLOWS)
         ? new Sender(from, List.of())
         : EndpointSettings.withDeclaredRoles(Sender.ofEndpoint(from), model);
-  }
-
-  private Value row(String table, String key) {
-    return Paths.field(tables.getOrDefault(table, Value.Missing.MISSING), key);
   }
 }

@@ -22,7 +22,7 @@ public record Facts(Value.Fields windows, LiveRows rows) {
   public Value value(String name) {
     String written = FactNames.written(name);
     return FactNames.isTable(name)
-        ? new Value.Fields(new LiveTable(written, rows))
+        ? new Value.Fields(new LiveTable(written, FactNames.match(name), rows))
         : Paths.field(windows, written);
   }
 }

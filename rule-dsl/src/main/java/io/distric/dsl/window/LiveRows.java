@@ -1,5 +1,6 @@
 package io.distric.dsl.window;
 
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.value.Value;
 
 /** Finds the rows of live tables. Called while rules are evaluated, so it must not block. */
@@ -16,4 +17,12 @@ public interface LiveRows {
    * @param key the key as text; the key of the number 978 is "978"
    */
   Value row(String table, String key);
+
+  /**
+   * Returns the row for a value in a table that is searched in some way. Rules call this method. By
+   * default it leaves the search to {@link #row(String, String)}; {@link FixedRows} does it.
+   */
+  default Value row(String table, KeyMatch match, String value) {
+    return row(table, value);
+  }
 }

@@ -1,5 +1,6 @@
 package io.distric.dsl.window;
 
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.value.Value;
 import java.util.AbstractMap;
 import java.util.Map;
@@ -11,16 +12,18 @@ import org.jspecify.annotations.Nullable;
 final class LiveTable extends AbstractMap<String, Value> implements SequencedMap<String, Value> {
 
   private final String name;
+  private final KeyMatch match;
   private final LiveRows rows;
 
-  LiveTable(String name, LiveRows rows) {
+  LiveTable(String name, KeyMatch match, LiveRows rows) {
+    this.match = match;
     this.name = name;
     this.rows = rows;
   }
 
   @Override
   public @Nullable Value get(@Nullable Object key) {
-    return key instanceof String text && rows.row(name, text) instanceof Value.Fields row
+    return key instanceof String text && rows.row(name, match, text) instanceof Value.Fields row
         ? row
         : null;
   }

@@ -1,5 +1,6 @@
 package io.distric.dsl.window;
 
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.value.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,9 +18,16 @@ public final class RecordedRows implements LiveRows {
   /**
    * A lookup.
    *
+   * @param key the value for which the rule has asked
    * @param row missing if the table had no row for the key
    */
-  public record Read(String table, String key, Value row) {}
+  public record Read(String table, KeyMatch match, String key, Value row) {
+
+    /** A lookup of an exact key. */
+    public Read(String table, String key, Value row) {
+      this(table, KeyMatch.EXACT, key, row);
+    }
+  }
 
   public RecordedRows(LiveRows source) {
     this.source = source;
@@ -27,8 +35,15 @@ public final class RecordedRows implements LiveRows {
 
   @Override
   public Value row(String table, String key) {
+    return row(table, KeyMatch.EXACT, key);
+  }
+
+  @Override
+  public Value row(String table, KeyMatch match, String value) {
     return reads
-        .computeIfAbsent(List.of(table, key), _ -> new Read(table, key, source.row(table, key)))
+        .computeIfAbsent(
+            List.of(table, value),
+            _ -> new Read(table, match, value, source.row(table, match, value)))
         .row();
   }
 

@@ -3,6 +3,7 @@ package io.distric.dsl.editor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.OptionWord;
 import io.distric.dsl.value.Builtin;
 import java.io.IOException;
@@ -55,6 +56,7 @@ final class KeywordsTest {
     for (Builtin builtin : Builtin.values()) {
       known.add(FunctionDocs.name(builtin));
     }
+    known.addAll(KeyMatch.WORDS);
     // Words with a meaning only in tests, options and wait steps, and units.
     known.addAll(Set.of("completed", "failed", "compensated", "cancelled", "open", "started"));
     known.addAll(Set.of("exponential", "fixed", "prefer", "require", "secret", "signal", "mvel"));

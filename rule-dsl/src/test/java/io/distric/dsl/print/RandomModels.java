@@ -6,6 +6,7 @@ import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
 import io.distric.dsl.ast.Header;
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Options;
@@ -66,8 +67,11 @@ final class RandomModels {
     return new Table(
         exprs.name(),
         maybe(exprs::text),
-        exprs.name(),
+        List.of(exprs.name()),
+        KeyMatch.values()[random.nextInt(KeyMatch.values().length)],
+        false,
         exprs.list(() -> new Expr.MapOf(exprs.entries(1), Span.NONE)),
+        Comments.NONE,
         Span.NONE);
   }
 

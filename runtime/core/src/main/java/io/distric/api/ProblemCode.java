@@ -397,6 +397,11 @@ public enum ProblemCode implements ProblemKind {
       "Load cannot be finished",
       "The load is finished already, or does not have the expected number of rows. A load without a"
           + " new part for 10 minutes is dropped."),
+  RANGES_OVERLAP(
+      5320,
+      409,
+      "Ranges overlap",
+      "A range of a live table overlaps another one. Shorten or delete one of them."),
   ROW_CHANGED(
       5034,
       412,

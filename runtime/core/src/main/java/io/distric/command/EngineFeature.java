@@ -318,6 +318,9 @@ public enum EngineFeature {
   /** The log {@code facts} checks the condition of a change of a row. */
   CONDITIONAL_ROWS(7),
 
+  /** Tables can be searched by prefix, network or range, and live ranges cannot overlap. */
+  SEARCHED_TABLES(7),
+
   /** A load that lacks memory replaces the unfinished loads of its table. */
   LOADS_REPLACE_LOADS(7),
 

@@ -36,6 +36,9 @@ public sealed interface FactsOutcome {
    */
   record RowDiffers(String state) implements FactsOutcome {}
 
+  /** A row was refused, because its range overlaps another one. Both keys are as stored. */
+  record Overlap(String key, String other) implements FactsOutcome {}
+
   /** A load was not finished, because it has another number of rows than expected. */
   record LoadDiffers(int rows) implements FactsOutcome {}
 

@@ -7,7 +7,8 @@ import java.util.Arrays;
 /**
  * A row of a live table.
  *
- * @param key the key as text; for several key columns a JSON list of texts
+ * @param key the key as text; for several key columns a JSON list of texts; for networks and ranges
+ *     see {@link io.distric.dsl.window.StoredKeys}
  * @param json the cells as a JSON object, including those of the key; must not be changed
  * @param expiresAt milliseconds since the epoch, or {@link #NEVER}
  */

@@ -130,6 +130,24 @@ public final class SortedRows {
     return at < 0 ? null : page.rows[at];
   }
 
+  /** Returns the greatest key that is less than a text, also if its row has expired. */
+  @Nullable String keyBefore(String text) {
+    if (pages.isEmpty()) {
+      return null;
+    }
+    int number = pageOf(text);
+    int found = pages.get(number).search(text);
+    int at = found < 0 ? ~found : found;
+    if (at > 0) {
+      return pages.get(number).rows[at - 1].key();
+    }
+    if (number == 0) {
+      return null;
+    }
+    LiveRow[] earlier = pages.get(number - 1).rows;
+    return earlier[earlier.length - 1].key();
+  }
+
   /** Returns the rows whose keys are greater than a text, in their order. */
   public Stream<LiveRow> after(String key) {
     return pages.subList(pageOf(key), pages.size()).stream()

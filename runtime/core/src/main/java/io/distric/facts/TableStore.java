@@ -3,6 +3,7 @@ package io.distric.facts;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.EngineFeature;
+import io.distric.dsl.window.RangeKeys;
 import io.distric.facts.FactsOutcome.OpenLoad;
 import io.distric.facts.TableCommand.ChangeIf;
 import io.distric.facts.TableCommand.Delete;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
 
 /** The live tables, and the loads that will replace their rows. A part of {@link FactsState}. */
 final class TableStore {
@@ -70,24 +72,48 @@ final class TableStore {
   }
 
   FactsOutcome apply(TableCommand command, long bytesMax, int level) {
+    return apply(command, now, bytesMax, level);
+  }
+
+  private FactsOutcome apply(TableCommand command, long at, long bytesMax, int level) {
     SortedRows rows = tables.rows(command.table());
     FactsOutcome outcome =
         switch (command) {
-          case Put(String table, LiveRow row) -> {
-            SortedRows next = rows.with(List.of(row));
-            yield fits(rows, next, bytesMax) ? replace(table, next) : full();
-          }
+          case Put put -> put(put, at, bytesMax, level);
           case Delete(String table, String key) -> replace(table, rows.without(key));
           case ChangeIf(RowCondition condition, long time, RowChange change) ->
               condition
                   .check(
                       Optional.ofNullable(rows.find(change.key())).filter(it -> it.isAliveAt(time)))
-                  .orElseGet(() -> apply(change, bytesMax, level));
+                  .orElseGet(() -> apply(change, time, bytesMax, level));
           case LoadPart part -> add(part, bytesMax, level);
           case FinishLoad finish -> finish(finish);
         };
     count();
     return outcome;
+  }
+
+  /** A new range replaces the ranges that overlap it and have expired. */
+  private FactsOutcome put(Put put, long time, long bytesMax, int level) {
+    SortedRows rows = tables.rows(put.table());
+    SortedRows next = rows.with(List.of(put.row()));
+    LiveRow other = overlapping(put.row(), next, level);
+    while (other != null) {
+      if (other.isAliveAt(time)) {
+        return new FactsOutcome.Overlap(put.key(), other.key());
+      }
+      next = next.without(other.key());
+      other = overlapping(put.row(), next, level);
+    }
+    return fits(rows, next, bytesMax) ? replace(put.table(), next) : full();
+  }
+
+  private static @Nullable LiveRow overlapping(LiveRow row, SortedRows rows, int level) {
+    if (!EngineFeature.SEARCHED_TABLES.isIn(level) || !RangeKeys.isRange(row.key())) {
+      return null;
+    }
+    String other = RangeKeys.overlapping(row.key(), rows::keyBefore);
+    return other == null ? null : rows.find(other);
   }
 
   private boolean fits(SortedRows before, SortedRows after, long bytesMax) {
@@ -107,6 +133,12 @@ final class TableStore {
       return new FactsOutcome.LoadFinished();
     }
     SortedRows next = load.rows.with(part.rows());
+    for (LiveRow row : part.rows()) {
+      LiveRow other = overlapping(row, next, level);
+      if (other != null) {
+        return new FactsOutcome.Overlap(row.key(), other.key());
+      }
+    }
     if (!fits(load.rows, next, bytesMax) && EngineFeature.LOADS_REPLACE_LOADS.isIn(level)) {
       dropOtherLoads(part, bytes + next.bytes() - load.rows.bytes() - bytesMax);
     }

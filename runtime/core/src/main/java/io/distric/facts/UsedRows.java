@@ -1,6 +1,8 @@
 package io.distric.facts;
 
 import io.distric.access.Sha256;
+import io.distric.dsl.value.Functions;
+import io.distric.dsl.value.Network;
 import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.LiveRows;
@@ -21,7 +23,8 @@ public final class UsedRows {
   private UsedRows() {}
 
   /**
-   * Returns the rows by the hashes of table and key, without the cells of the key.
+   * Returns the rows by the hashes of table and key, without the cells of the key if they tell the
+   * value that was looked up.
    *
    * @param keyColumns the key columns of each table
    */
@@ -31,11 +34,31 @@ public final class UsedRows {
     for (RecordedRows.Read read : reads) {
       if (secret.length > 0 && read.row() instanceof Value.Fields(var cells)) {
         LinkedHashMap<String, Value> others = new LinkedHashMap<>(cells);
-        keyColumns.getOrDefault(read.table(), List.of()).forEach(others::remove);
+        List<String> columns = keyColumns.getOrDefault(read.table(), List.of());
+        if (tellsValue(read, columns)) {
+          columns.forEach(others::remove);
+        }
         rows.put(hash(read.table(), read.key(), secret), new Value.Fields(others));
       }
     }
     return new Value.Fields(rows);
+  }
+
+  private static boolean tellsValue(RecordedRows.Read read, List<String> columns) {
+    List<String> key =
+        columns.stream()
+            .map(column -> Functions.text(Paths.field(read.row(), column)))
+            .map(cell -> cell instanceof Value.Text(var text) ? text : "")
+            .toList();
+    return switch (read.match()) {
+      case EXACT -> true;
+      case PREFIX -> key.contains(read.key());
+      case NETWORK ->
+          key.stream()
+              .map(Network::parse)
+              .anyMatch(it -> it != null && it.equals(Network.parse(read.key())));
+      case RANGE -> key.stream().distinct().count() == 1;
+    };
   }
 
   /** Returns the rows of {@link #of} for the rules. */

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Commented;
 import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Header;
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Table;
@@ -100,10 +101,25 @@ record DeclarationBuilder(ClauseParts parts, ClauseComments comments) {
         parts.name(tree.id(0)),
         Optional.ofNullable(tree.plainText()).map(parts::text),
         parts.names(tree.id().subList(1, tree.id().size())),
+        tree.keyMatch() == null ? KeyMatch.EXACT : keyMatch(tree.keyMatch()),
         tree.LIVE() != null,
         tree.expr() == null ? List.of() : rows(tree),
         comments.byClause(),
         parts.span(tree));
+  }
+
+  private KeyMatch keyMatch(DistricParser.KeyMatchContext tree) {
+    boolean hasBy = tree.NAME(0).getText().equals("by");
+    Optional<KeyMatch> match = KeyMatch.find(tree.NAME(1).getText()).filter(_ -> hasBy);
+    if (match.isEmpty()) {
+      parts.report(
+          DiagnosticCode.BAD_VALUE,
+          tree.NAME(hasBy ? 1 : 0).getSymbol(),
+          "'%s %s' cannot follow the key of a table"
+              .formatted(tree.NAME(0).getText(), tree.NAME(1).getText()),
+          "write by prefix, by network or by range; commas separate the columns of a key");
+    }
+    return match.orElse(KeyMatch.EXACT);
   }
 
   private List<Expr.MapOf> rows(DistricParser.TableContext tree) {

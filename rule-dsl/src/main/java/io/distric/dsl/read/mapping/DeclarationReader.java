@@ -3,6 +3,7 @@ package io.distric.dsl.read.mapping;
 import io.distric.dsl.ast.Chain;
 import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Schedule;
 import io.distric.dsl.ast.Schema;
@@ -22,7 +23,7 @@ record DeclarationReader(
     OptionsReader options) {
 
   static final Set<String> SCHEMA = Keys.of("name", "fields", "match", "key");
-  static final Set<String> TABLE = Keys.of("name", "from", "key", "rows", "live");
+  static final Set<String> TABLE = Keys.of("name", "from", "key", "by", "rows", "live");
   static final Set<String> MACRO = Keys.of("name", "parameters", "expr");
   static final Set<String> CHAIN = Keys.of("id", "title", "mode", "edges");
   static final Set<String> SCHEDULE =
@@ -62,6 +63,11 @@ record DeclarationReader(
         section.requiredName("name", "the table"),
         section.get("from").map(n -> context.text(n, "from")),
         keys(section),
+        section
+            .get("by")
+            .flatMap(n -> context.word(n, "by", KeyMatch.WORDS))
+            .flatMap(KeyMatch::find)
+            .orElse(KeyMatch.EXACT),
         live,
         section.get("rows").map(this::rows).orElse(List.of()),
         Comments.NONE,

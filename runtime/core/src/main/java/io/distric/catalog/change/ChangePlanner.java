@@ -401,6 +401,7 @@ public final class ChangePlanner {
 
   private void checkWindows(CatalogChange change, Model model) throws RefusedException {
     diagnostics.addAll(WindowEdits.emptied(baseModel, model, files));
+    diagnostics.addAll(WindowEdits.searchedOtherwise(baseModel, model, files));
     if (WindowEdits.isRollback(change)) {
       diagnostics.addAll(WindowEdits.declaredAgain(baseModel, model, files));
     }

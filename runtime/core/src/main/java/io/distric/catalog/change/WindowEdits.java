@@ -3,6 +3,7 @@ package io.distric.catalog.change;
 import io.distric.catalog.item.CatalogFault;
 import io.distric.catalog.item.ItemKey;
 import io.distric.catalog.item.ItemKind;
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Table;
@@ -38,6 +39,30 @@ final class WindowEdits {
                       + " full"));
     }
     return warnings;
+  }
+
+  /** Returns a warning for each live table whose keys get another stored form. */
+  static List<Diagnostic> searchedOtherwise(Model before, Model after, Map<ItemKey, String> files) {
+    return after.tables().stream()
+        .filter(table -> before.tables().stream().anyMatch(old -> losesRows(old, table)))
+        .map(
+            table ->
+                CatalogFault.TABLE_NEEDS_LOAD.at(
+                    files.getOrDefault(new ItemKey(ItemKind.TABLE, table.name()), CATALOG),
+                    table.span(),
+                    "live table '%s' finds none of its present rows, because its 'by' changed"
+                        .formatted(table.name()),
+                    "load it again; to avoid a gap, declare and load a table with another name"))
+        .toList();
+  }
+
+  private static boolean losesRows(Table old, Table table) {
+    List<KeyMatch> asWritten = List.of(KeyMatch.EXACT, KeyMatch.PREFIX);
+    return old.live()
+        && table.live()
+        && old.name().equals(table.name())
+        && old.by() != table.by()
+        && !asWritten.containsAll(List.of(old.by(), table.by()));
   }
 
   static boolean isRollback(CatalogChange change) {

@@ -12,6 +12,7 @@ import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Endpoint;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schedule;
@@ -104,6 +105,7 @@ public record Construct(
               Configured.class,
               it -> it.settings().stream().anyMatch(one -> one.word() == SettingWord.STDDEV)),
           item(EngineFeature.FACTS_LOG, "'live'", Table.class, Table::live),
+          item(EngineFeature.SEARCHED_TABLES, "'by'", Table.class, it -> it.by() != KeyMatch.EXACT),
           item(
               EngineFeature.MORE_EXPRESSIONS,
               "a key of several columns",

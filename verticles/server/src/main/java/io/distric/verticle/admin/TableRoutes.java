@@ -5,6 +5,7 @@ import io.distric.codec.JsonText;
 import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.window.StoredKeys;
 import io.distric.facts.LiveRow;
 import io.distric.facts.RowCondition;
 import io.distric.verticle.RefusedException;
@@ -59,6 +60,7 @@ public final class TableRoutes implements Routes {
         continue;
       }
       out.object().name("name").text(table.name()).name("key").texts(table.key());
+      table.by().written().ifPresent(word -> out.name("by").text(word));
       out.name("declared").bool(!table.key().isEmpty());
       out.name("rows").number(table.rows()).name("bytes").number(table.bytes()).endObject();
     }
@@ -197,7 +199,7 @@ public final class TableRoutes implements Routes {
   }
 
   private static JsonText write(JsonText out, LiveRow row) {
-    out.object().name("key").text(row.key()).name("row").raw(row.json());
+    out.object().name("key").text(StoredKeys.written(row.key())).name("row").raw(row.json());
     if (row.expiresAt() != LiveRow.NEVER) {
       out.name("expires_at").time(row.expiresAt());
     }

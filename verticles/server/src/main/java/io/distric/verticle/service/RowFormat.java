@@ -1,11 +1,14 @@
 package io.distric.verticle.service;
 
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.JsonWriter;
 import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.TextFunctions;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.window.BadKeyException;
+import io.distric.dsl.window.StoredKeys;
 import io.distric.facts.LiveRow;
 import io.distric.verticle.RefusedException;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +21,7 @@ import java.util.List;
  *
  * @param columns the key columns of the table
  */
-record RowFormat(String table, List<String> columns) {
+record RowFormat(String table, List<String> columns, KeyMatch by) {
 
   private static final int KEY_CHARS_MAX = 512;
   private static final int ROW_BYTES_MAX = 16 << 10;
@@ -104,6 +107,11 @@ record RowFormat(String table, List<String> columns) {
               .formatted(what, KEY_CHARS_MAX, String.join(" and ", columns)),
           "key");
     }
-    return text;
+    try {
+      return StoredKeys.of(by, text);
+    } catch (BadKeyException bad) {
+      throw RefusedException.badParameter(
+          "%s does not fit table '%s': %s".formatted(what, table, bad.sentence()), "key");
+    }
   }
 }

@@ -4,16 +4,20 @@ import io.distric.api.ProblemCode;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
 import io.distric.command.EngineFeature;
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.window.RangeKeys;
+import io.distric.dsl.window.StoredKeys;
 import io.distric.facts.FactsLog;
 import io.distric.facts.FactsOutcome;
 import io.distric.facts.FactsOutcome.OpenLoad;
 import io.distric.facts.LiveRow;
 import io.distric.facts.LiveTables;
 import io.distric.facts.RowCondition;
+import io.distric.facts.SortedRows;
 import io.distric.facts.TableCommand;
 import io.distric.facts.TableCommand.RowChange;
 import io.distric.replica.ReplicaGroup;
@@ -70,7 +74,7 @@ public final class Tables {
    *
    * @param key its key columns; none if the table has rows, but the catalog does not declare it
    */
-  public record Summary(String name, List<String> key, int rows, long bytes) {}
+  public record Summary(String name, List<String> key, KeyMatch by, int rows, long bytes) {}
 
   /** A change of rows, which blocks. */
   @FunctionalInterface
@@ -92,14 +96,20 @@ public final class Tables {
   /** Lists the tables that are declared or have rows, sorted by their names. */
   public List<Summary> list() {
     LiveTables tables = current();
-    Map<String, List<String>> keys = new TreeMap<>();
-    tables.byName().keySet().forEach(name -> keys.put(name, List.of()));
-    declared(catalogs.get()).forEach(table -> keys.put(table.name(), table.keys()));
-    List<Summary> all = new ArrayList<>();
-    keys.forEach(
-        (name, key) ->
-            all.add(new Summary(name, key, tables.rows(name).size(), tables.rows(name).bytes())));
-    return all;
+    Map<String, Summary> all = new TreeMap<>();
+    tables
+        .byName()
+        .forEach(
+            (name, rows) ->
+                all.put(
+                    name, new Summary(name, List.of(), KeyMatch.EXACT, rows.size(), rows.bytes())));
+    for (Table table : declared(catalogs.get())) {
+      SortedRows rows = tables.rows(table.name());
+      all.put(
+          table.name(),
+          new Summary(table.name(), table.keys(), table.by(), rows.size(), rows.bytes()));
+    }
+    return List.copyOf(all.values());
   }
 
   /** Returns the rows with greater keys than a text, in their order. */
@@ -126,7 +136,8 @@ public final class Tables {
 
   /** Changes a row if it meets a condition. Returns the number of rows in the table. */
   private int changeIf(RowCondition condition, RowChange change) throws InterruptedException {
-    if (condition.equals(RowCondition.NONE)) {
+    // The condition carries the time, at which a range that overlaps may have expired.
+    if (condition.equals(RowCondition.NONE) && !RangeKeys.isRange(change.key())) {
       return submit(change);
     }
     if (!checksConditions()) {
@@ -155,6 +166,18 @@ public final class Tables {
     }
   }
 
+  /** The log reaches its level shortly after the catalog. Until then it would accept overlaps. */
+  private void requireOverlapCheck(RowFormat format) throws InterruptedException {
+    BooleanSupplier checks = () -> EngineFeature.SEARCHED_TABLES.isIn(log.machine().level());
+    if (format.by() != KeyMatch.RANGE || checks.getAsBoolean()) {
+      return;
+    }
+    awaitLevel();
+    if (!checks.getAsBoolean()) {
+      throw new RefusedException(FactsLog.unreachable("it does not check ranges yet"));
+    }
+  }
+
   private boolean checksConditions() {
     return EngineFeature.CONDITIONAL_ROWS.isIn(log.machine().level());
   }
@@ -180,7 +203,9 @@ public final class Tables {
               .formatted(LiveRow.EXPIRY_FIELD),
           LiveRow.EXPIRY_FIELD);
     }
-    LiveRow row = format(table).row(key, cells, expiry(ttl));
+    RowFormat format = format(table);
+    LiveRow row = format.row(key, cells, expiry(ttl));
+    requireOverlapCheck(format);
     requireDiskSpace();
     var _ = changeIf(condition, new TableCommand.Put(table, row));
     return row;
@@ -205,6 +230,7 @@ public final class Tables {
     List<LiveRow> part = new ArrayList<>(rows.size());
     rows.forEach(row -> part.add(loaded(format, row, expiresAt, "row " + (part.size() + 1))));
     part.forEach(row -> refuseRounded(row.key()));
+    requireOverlapCheck(format);
     requireDiskSpace();
     return submit(new TableCommand.LoadPart(table, load, part));
   }
@@ -263,7 +289,7 @@ public final class Tables {
     List<Table> live = declared(catalog);
     return live.stream()
         .filter(table -> table.name().equals(name))
-        .map(table -> new RowFormat(name, table.keys()))
+        .map(table -> new RowFormat(name, table.keys(), table.by()))
         .findFirst()
         .orElseThrow(
             () ->
@@ -306,6 +332,14 @@ public final class Tables {
               ProblemCode.ROW_CHANGED.problem(
                   "table '%s' %s, so nothing was changed; read the row again, and repeat the change"
                       .formatted(command.table(), state)));
+      case FactsOutcome.Overlap(String key, String other) ->
+          throw new RefusedException(
+              ProblemCode.RANGES_OVERLAP.problem(
+                  "table '%s' is unchanged, because %s"
+                      .formatted(
+                          command.table(),
+                          RangeKeys.overlap(StoredKeys.written(other), StoredKeys.written(key))
+                              .sentence())));
       case FactsOutcome.Rows(int rows) -> rows;
       case FactsOutcome.LoadDiffers(int rows) ->
           throw new RefusedException(

@@ -2,6 +2,7 @@ package io.distric.client.model;
 
 import io.distric.client.json.JsonMap;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A table whose rows are changed through the API.
@@ -18,6 +19,11 @@ public record LiveTable(JsonMap json) implements View {
   /** The key columns; none unless the table is declared. */
   public List<String> key() {
     return json.texts("key");
+  }
+
+  /** How rules search the table: "prefix", "network" or "range"; empty for equal keys. */
+  public Optional<String> by() {
+    return json.findText("by");
   }
 
   /** Whether the catalog declares the table. Otherwise it only has rows from an earlier version. */

@@ -6,6 +6,7 @@ import io.distric.dsl.value.Builtin;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.window.FixedRows;
 import io.distric.dsl.window.LiveRows;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.Terminal;
@@ -110,7 +111,13 @@ final class FactOptions {
 
   /** Reads the files of {@code --rows}. */
   LiveRows rows(Model model, Terminal terminal) throws IOException, CliException {
-    Map<String, Value> tables = new HashMap<>();
+    return new FixedRows(tables(model, terminal));
+  }
+
+  /** Returns the rows in the files of {@code --rows}, by table and key. */
+  Map<String, Value.Fields> tables(Model model, Terminal terminal)
+      throws IOException, CliException {
+    Map<String, Value.Fields> tables = new HashMap<>();
     for (int i = 0; i < rows.size(); i += 2) {
       String table = rows.get(i);
       if (tables.put(
@@ -119,7 +126,7 @@ final class FactOptions {
         throw CliException.usage("--rows names table '" + table + "' twice; use one file for it");
       }
     }
-    return (table, key) -> Paths.field(tables.getOrDefault(table, Value.Missing.MISSING), key);
+    return tables;
   }
 
   private static @Nullable BigDecimal millis(Value value) {

@@ -10,6 +10,7 @@ import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.window.FixedRows;
 import io.distric.dsl.window.LiveRows;
 import io.distric.verticle.authoring.Replay;
 import io.distric.verticle.authoring.ReplayReport;
@@ -31,7 +32,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -161,32 +162,29 @@ public final class ReplayCommand implements CliCommand {
     List<Table> live = new ArrayList<>(fresh.tables());
     live.addAll(old.tables());
     live.removeIf(table -> !table.live());
-    LiveRows files = facts.rows(Model.EMPTY.withTables(live), terminal);
+    Map<String, Value.Fields> tables = facts.tables(Model.EMPTY.withTables(live), terminal);
     List<String> onNode = new ArrayList<>();
     if (!live.isEmpty() && (since != null || against == null)) {
       node.client().tables().list().forEach(table -> onNode.add(table.name()));
     }
-    Map<String, Map<String, Value>> loaded = new HashMap<>();
     for (String name : new TreeSet<>(live.stream().map(Table::name).toList())) {
       String source = "is empty; give its rows with --rows";
       if (facts.hasRows(name)) {
         source = "has the rows of --rows";
       } else if (onNode.contains(name)) {
-        Map<String, Value> rows = currentRows(name, terminal);
-        loaded.put(name, rows);
+        LinkedHashMap<String, Value> rows = currentRows(name, terminal);
+        tables.put(name, new Value.Fields(rows));
         source = "has the %d current rows of the node, not those of then".formatted(rows.size());
       }
       notes.add("live table '%s' %s".formatted(name, source));
     }
-    return (table, key) -> {
-      Map<String, Value> rows = loaded.get(table);
-      return rows == null ? files.row(table, key) : rows.getOrDefault(key, Value.Missing.MISSING);
-    };
+    return new FixedRows(tables);
   }
 
-  private Map<String, Value> currentRows(String table, Terminal terminal) throws CliException {
+  private LinkedHashMap<String, Value> currentRows(String table, Terminal terminal)
+      throws CliException {
     Progress progress = new Progress(terminal, "read %d rows of " + table);
-    Map<String, Value> rows = new HashMap<>();
+    LinkedHashMap<String, Value> rows = new LinkedHashMap<>();
     for (Row row : node.client().tables().rows(table).pageSize(1000)) {
       rows.put(row.key(), Json.trusted(row.cells().toString().getBytes(StandardCharsets.UTF_8)));
       progress.show(rows.size());

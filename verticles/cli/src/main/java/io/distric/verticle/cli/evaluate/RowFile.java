@@ -2,6 +2,7 @@ package io.distric.verticle.cli.evaluate;
 
 import io.distric.catalog.folder.TableFiles;
 import io.distric.dsl.ast.Comments;
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.expand.TableRows;
@@ -21,6 +22,8 @@ import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.TextFunctions;
 import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.window.BadKeyException;
+import io.distric.dsl.window.KeyIndex;
 import io.distric.facts.LiveRow;
 import io.distric.verticle.cli.session.CliException;
 import java.io.IOException;
@@ -31,9 +34,11 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -62,7 +67,7 @@ final class RowFile {
 
   private RowFile() {}
 
-  static Value read(Model model, String name, Path file, Consumer<String> warnings)
+  static Value.Fields read(Model model, String name, Path file, Consumer<String> warnings)
       throws IOException, CliException {
     List<Table> live = model.tables().stream().filter(Table::live).toList();
     Optional<Table> table = live.stream().filter(it -> it.name().equals(name)).findFirst();
@@ -80,6 +85,7 @@ final class RowFile {
     read(
         name,
         table.get().keys(),
+        table.get().by(),
         file,
         warnings,
         (key, row, line) -> {
@@ -92,7 +98,22 @@ final class RowFile {
             lines.putIfAbsent(key, line);
           }
         });
+    checkKeys(table.get().by(), rows.keySet(), file);
     return new Value.Fields(rows);
+  }
+
+  /** Refuses prefixes, networks and ranges that are invalid or overlap. */
+  private static void checkKeys(KeyMatch by, Collection<String> keys, Path file)
+      throws IOException {
+    if (by == KeyMatch.EXACT) {
+      return;
+    }
+    List<BadKeyException> faults = new ArrayList<>();
+    var _ = KeyIndex.of(by, new LinkedHashSet<>(keys), (_, bad) -> faults.add(bad));
+    if (!faults.isEmpty()) {
+      String more = faults.size() == 1 ? "" : " (%d keys are refused)".formatted(faults.size());
+      throw new IOException(file + ": " + faults.getFirst().sentence() + more);
+    }
   }
 
   private static Value withoutExpiry(Value row) {
@@ -110,7 +131,8 @@ final class RowFile {
    *
    * @param warnings gets a line for each kind of cell that is probably misread
    */
-  static List<String> forLoad(String name, List<String> keys, Path file, Consumer<String> warnings)
+  static List<String> forLoad(
+      String name, List<String> keys, KeyMatch by, Path file, Consumer<String> warnings)
       throws IOException {
     List<Row> rows = new ArrayList<>();
     List<String> expired = new ArrayList<>();
@@ -118,6 +140,7 @@ final class RowFile {
     read(
         name,
         keys,
+        by,
         file,
         warnings,
         (key, row, line) -> {
@@ -131,6 +154,7 @@ final class RowFile {
     if (!expired.isEmpty()) {
       warnings.accept("warning: %d rows have expired, and are left out".formatted(expired.size()));
     }
+    checkKeys(by, rows.stream().map(Row::key).toList(), file);
     Row[] sorted = rows.toArray(Row[]::new);
     // The sort is stable, so the later of two rows with the same key is reported.
     Arrays.parallelSort(sorted, (one, other) -> one.key().compareTo(other.key()));
@@ -173,10 +197,10 @@ final class RowFile {
   }
 
   private static void read(
-      String name, List<String> keys, Path file, Consumer<String> warnings, Sink sink)
+      String name, List<String> keys, KeyMatch by, Path file, Consumer<String> warnings, Sink sink)
       throws IOException {
     Table table =
-        new Table(name, Optional.empty(), keys, true, List.of(), Comments.NONE, Span.NONE);
+        new Table(name, Optional.empty(), keys, by, true, List.of(), Comments.NONE, Span.NONE);
     String path = file.toString().toLowerCase(Locale.ROOT);
     if (OTHER_SPREADSHEETS.stream().anyMatch(path::endsWith)) {
       throw new IOException(file + ": this format cannot be read; save it as xlsx or CSV");
@@ -199,6 +223,7 @@ final class RowFile {
             live.name(),
             Optional.of(name),
             live.keys(),
+            live.by(),
             false,
             List.of(),
             live.comments(),
@@ -214,7 +239,7 @@ final class RowFile {
     }
     read.diagnostics()
         .forEach(it -> warnings.accept("warning: " + it.message() + "; " + it.hint()));
-    return TableRows.of(read.model().tables().getFirst());
+    return TableRows.byKey(read.model().tables().getFirst());
   }
 
   private static void jsonLines(Table table, Path file, Sink sink) throws IOException {

@@ -4,6 +4,7 @@ import io.distric.client.Tables;
 import io.distric.client.json.Json;
 import io.distric.client.model.LiveTable;
 import io.distric.client.model.Row;
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.source.Suggestion;
 import io.distric.facts.LiveRow;
 import io.distric.task.run.TaskDuration;
@@ -176,16 +177,19 @@ public final class TableCommand implements CliCommand {
     Table table = new Table("TABLE", "KEY", "ROWS", "BYTES");
     for (LiveTable it : all) {
       String columns = it.isDeclared() ? String.join(", ", it.key()) : "(not declared)";
-      table.row(it.name(), columns, Long.toString(it.rows()), Long.toString(it.bytes()));
+      String by = it.by().map(" by "::concat).orElse("");
+      table.row(it.name(), columns + by, Long.toString(it.rows()), Long.toString(it.bytes()));
     }
     table.print(terminal);
   }
 
   private void load(Tables tables, String table, Terminal terminal)
       throws CliException, IOException {
+    LiveTable declared = declared(tables, table);
+    KeyMatch by = declared.by().flatMap(KeyMatch::find).orElse(KeyMatch.EXACT);
     List<String> rows =
         RowFile.forLoad(
-            table, columns(tables, table), Path.of(String.valueOf(file)), terminal::printError);
+            table, declared.key(), by, Path.of(String.valueOf(file)), terminal::printError);
     if (rows.isEmpty()) {
       throw CliException.usage(
           "%s has no rows; to delete all rows, use 'distric table clear %s'"
@@ -206,7 +210,7 @@ public final class TableCommand implements CliCommand {
             : "table '%s' has %d row%s".formatted(table, count, count == 1 ? "" : "s"));
   }
 
-  private static List<String> columns(Tables tables, String table) throws CliException {
+  private static LiveTable declared(Tables tables, String table) throws CliException {
     List<LiveTable> declared = tables.list().stream().filter(LiveTable::isDeclared).toList();
     List<String> names = declared.stream().map(LiveTable::name).toList();
     if (!names.contains(table)) {
@@ -218,6 +222,6 @@ public final class TableCommand implements CliCommand {
                       ? "declare one as in: table blocked key card live"
                       : Suggestion.hint(table, names)));
     }
-    return declared.get(names.indexOf(table)).key();
+    return declared.get(names.indexOf(table));
   }
 }

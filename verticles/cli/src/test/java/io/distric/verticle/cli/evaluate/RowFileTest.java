@@ -3,6 +3,7 @@ package io.distric.verticle.cli.evaluate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.distric.dsl.ast.KeyMatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,8 @@ final class RowFileTest {
     List<String> warnings = new ArrayList<>();
 
     // when
-    List<String> read = RowFile.forLoad("blocked", List.of("card"), file, warnings::add);
+    List<String> read =
+        RowFile.forLoad("blocked", List.of("card"), KeyMatch.EXACT, file, warnings::add);
 
     // then
     assertEquals(
@@ -83,6 +85,6 @@ final class RowFileTest {
   }
 
   private static List<String> forLoad(Path file) throws IOException {
-    return RowFile.forLoad("blocked", List.of("card"), file, _ -> {});
+    return RowFile.forLoad("blocked", List.of("card"), KeyMatch.EXACT, file, _ -> {});
   }
 }

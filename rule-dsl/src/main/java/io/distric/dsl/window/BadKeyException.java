@@ -1,0 +1,24 @@
+package io.distric.dsl.window;
+
+/** A key does not fit its table. The message says what is wrong. */
+public final class BadKeyException extends Exception {
+
+  private static final long serialVersionUID = 1L;
+
+  private final String hint;
+
+  BadKeyException(String message, String hint) {
+    super(message, null, false, false);
+    this.hint = hint;
+  }
+
+  /** What to do next. */
+  public String hint() {
+    return hint;
+  }
+
+  /** The message with the hint. */
+  public String sentence() {
+    return getMessage() + "; " + hint;
+  }
+}
