@@ -14,7 +14,7 @@ public record StartReceipt(String workflow, Effect effect, UUID instance) {
 
   private static final Effect[] EFFECTS = Effect.values();
 
-  /** What a run has done. Ordinals are part of the stored format: only append. */
+  /** The effect of a start. Ordinals are part of the stored format: only append. */
   public enum Effect {
     /** The instance is new. Its start can be delayed. */
     STARTED,

@@ -103,7 +103,7 @@ public record CellDoubts(CellValues values, Notation notation) {
     return ofTexts(text, cell);
   }
 
-  /** Finds an address with a prefix length, which stands for its whole network. */
+  /** Warns of a cell such as 10.1.2.3/8, which matches the whole network 10.0.0.0/8. */
   private static Optional<BadCell> ofNetwork(Range range) {
     String text = range.single() instanceof Value.Text(var written) ? written : "";
     int slash = text.indexOf('/');

@@ -104,7 +104,7 @@ final class InsertedSteps {
     return earlier;
   }
 
-  /** A switch stands for the steps in its branches too, and a wait for its block. */
+  /** The id of a switch also names the steps in its branches; that of a wait, its block. */
   private boolean isNamed(PlanNode node, List<String> ids) {
     if (node.work() instanceof PlanNode.Block block) {
       return isNamed(plan.node(block.owner()), ids);

@@ -64,7 +64,7 @@ final class MoveRig {
     long version = definitions.getFirst().version();
     Command.MoveInstance move =
         new Command.MoveInstance(world.instance(), version, definitions, sender, options);
-    // The effects of the move are told from earlier ones by their time.
+    // Advance the clock, so that only the effects of the move have the newest time.
     world.rig.now++;
     byte[] before = EngineRig.snapshot(world.rig.engine);
     MovePreview preview = world.rig.engine.previewMoves(List.of(move), world.rig.now).getFirst();

@@ -60,7 +60,7 @@ final class TrialRun {
     }
   }
 
-  /** What the runs of one test share. */
+  /** All workflow runs of one test share these objects. */
   record Context(TrialCatalog catalog, WorkflowTrials.Script script, TrialMessages messages) {}
 
   /**

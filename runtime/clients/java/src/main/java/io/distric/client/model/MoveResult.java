@@ -24,7 +24,7 @@ public record MoveResult(JsonMap json) implements View {
     return json.text("status");
   }
 
-  /** What the move does at once. Without a dry run: as predicted immediately before it. */
+  /** Returns the immediate effects of the move. They are predicted just before it. */
   public List<MoveEffect> effects() {
     return json.objects("effects", MoveEffect::new);
   }
