@@ -81,7 +81,7 @@ record JsonPart(String text, boolean isNumber, List<JsonPart> items, Map<String,
     return items.stream().map(JsonPart::text).toList();
   }
 
-  /** The name of the category that this part stands for. */
+  /** Returns this text or number as the name of a category. */
   String category() {
     return isNumber ? ModelInputs.nameOfNumber(text) : text;
   }

@@ -7,7 +7,7 @@ import java.util.function.DoubleUnaryOperator;
 /** A model of gradient-boosted trees. It is immutable, and computes what its library computes. */
 public final class TreeModel {
 
-  /** What a model predicts. */
+  /** The kind of result that a model computes. */
   public enum Output {
     /** The probability of the second of two classes. */
     PROBABILITY,
@@ -78,7 +78,7 @@ public final class TreeModel {
     return inputs.count();
   }
 
-  /** What the model predicts. */
+  /** Returns the kind of the result. */
   public Output output() {
     return output;
   }
