@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.Expansion;
@@ -157,9 +158,15 @@ final class CatalogShapes {
   }
 
   /** Returns the shape of a task's result. The type of a worker replaces a built-in one. */
-  ValueShape result(String type) {
-    TaskDescription task = ofWorkers.get(type);
-    return task == null ? StepShapes.result(type) : StepShapes.reported(task);
+  ValueShape result(Step.Task step) {
+    TaskDescription task = ofWorkers.get(step.type());
+    if (task != null) {
+      return StepShapes.reported(task);
+    }
+    return DecisionSteps.name(step.type(), step.params())
+        .flatMap(this::decided)
+        .map(StepShapes::decided)
+        .orElseGet(() -> StepShapes.result(step.type()));
   }
 
   /** The shape of a score, constant, list, table or window; empty for other names. */

@@ -71,6 +71,10 @@ public final class Checker {
     checker.check(model, fresh);
     if (checker.diagnostics.stream().noneMatch(found -> found.severity() == Severity.ERROR)) {
       new CatalogShapes(checker.declared, sources, checker.diagnostics, tasks).check(model, fresh);
+      for (Workflow workflow : model.workflows()) {
+        new DecisionSteps(model, checker.diagnosticsOf(Sources.Part.WORKFLOW, workflow.id()))
+            .check(workflow);
+      }
     }
     return List.copyOf(checker.diagnostics);
   }

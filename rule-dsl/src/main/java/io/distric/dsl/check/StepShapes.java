@@ -61,6 +61,13 @@ final class StepShapes {
         known, task.origin().isHideable() ? ValueShape.Others.RARE : ValueShape.Others.NONE);
   }
 
+  /** The result of a task that evaluates a decision with a known shape. */
+  static ValueShape decided(ValueShape value) {
+    return fields(
+        Map.of("value", value.asJson(), "catalog_version", ValueShape.of(Kind.NUMBER)),
+        ValueShape.Others.RARE);
+  }
+
   /** The result of a user's task. The engine does not enforce the fields that workers report. */
   static ValueShape reported(TaskDescription task) {
     Map<String, ValueShape> known = new HashMap<>();

@@ -133,7 +133,9 @@ final class WorkflowScope implements Scope {
           path.span(),
           "workflow '%s' cannot use %s '%s'"
               .formatted(workflow.id(), declared.isDecision(head) ? "decision" : kind, head),
-          "look the value up in the rule, and pass it as a parameter");
+          declared.isDecision(head)
+              ? "evaluate it in a task of the type decision.evaluate"
+              : "look the value up in the rule, and pass it as a parameter");
     } else if (declared.isModel(head)) {
       diagnostics.error(
           DiagnosticCode.NOT_IN_WORKFLOW,

@@ -78,7 +78,7 @@ final class WorkflowShapes implements ShapeNames {
   private ValueShape declaredResult(Step step) {
     return switch (step) {
       case Step.Task task ->
-          task.type().equals(ECHO) ? ValueShape.Unknown.ANY : catalog.result(task.type());
+          task.type().equals(ECHO) ? ValueShape.Unknown.ANY : catalog.result(task);
       case Step.Wait pause -> StepShapes.declared(pause.answer().payload());
       case Step.Child child -> catalog.output(child.workflow());
       case Step.Foreach loop -> new ValueShape.Items(resultsOf(loop.steps()), true);

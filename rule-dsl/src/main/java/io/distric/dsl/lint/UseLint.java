@@ -1,5 +1,6 @@
 package io.distric.dsl.lint;
 
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Declared;
 import io.distric.dsl.ast.Effect;
@@ -19,6 +20,7 @@ import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
+import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -86,6 +88,22 @@ final class UseLint {
     if (step instanceof Step.Task task) {
       collectTable(task.type(), task.params());
       task.undo().ifPresent(undo -> collectTable(undo.type(), undo.params()));
+      collectDecision(task.type(), task.params());
+      task.undo().ifPresent(undo -> collectDecision(undo.type(), undo.params()));
+    }
+  }
+
+  /** A task that computes the name of its decision can use each one. */
+  private void collectDecision(String type, List<Expr.Entry> params) {
+    for (Expr.Entry param : params) {
+      if (!type.equals(TaskDescriptions.DECISION_EVALUATE) || !param.key().equals("decision")) {
+        continue;
+      }
+      if (param.value() instanceof Expr.Literal(Value.Text(var name), _)) {
+        used.add(name);
+      } else {
+        model.decisions().stream().map(Decision::name).forEach(used::add);
+      }
     }
   }
 

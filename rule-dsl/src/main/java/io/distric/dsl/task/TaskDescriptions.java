@@ -28,10 +28,14 @@ public final class TaskDescriptions {
   /** Type of the task that passes a message to the rules. */
   public static final String MESSAGE_SEND = "message.send";
 
+  /** Type of the task that evaluates a decision. */
+  public static final String DECISION_EVALUATE = "decision.evaluate";
+
   /** All descriptions, ordered by type. */
   public static final List<TaskDescription> ALL =
       Stream.of(
               core(),
+              List.of(decision()),
               HttpDescriptions.all(),
               MessageDescriptions.all(),
               SqlDescriptions.all(),
@@ -72,6 +76,20 @@ public final class TaskDescriptions {
         .map(TaskDescription::origin)
         .filter(it -> it != TaskDescription.Origin.PACKAGE && it != TaskDescription.Origin.PLUGIN)
         .isPresent();
+  }
+
+  private static TaskDescription decision() {
+    return TaskDescription.of(
+            DECISION_EVALUATE,
+            TaskDescription.Origin.COORDINATOR,
+            "Evaluates a decision of the catalog.")
+        .required("decision", TEXT, "name of the decision")
+        .required(
+            "inputs",
+            TaskDescription.Shape.MAP,
+            "the fields that the decision reads, in place of a message")
+        .result("value", ANY, "what a rule reads by the name of the decision; can be missing")
+        .result("catalog_version", NUMBER, "the version of the catalog that was used");
   }
 
   private static List<TaskDescription> core() {

@@ -357,6 +357,9 @@ public enum EngineFeature {
   /** The cells of decision tables can have expressions. */
   COMPUTED_CELLS(7),
 
+  /** The task {@code decision.evaluate} is built in, see {@link TaskOwners}. */
+  DECISION_TASKS(7),
+
   /** Endpoints can have the schemes {@code svix}, {@code slack} and {@code shopify}. */
   MORE_SCHEMES(7),
 

@@ -2,6 +2,7 @@ package io.distric.command;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Marks the task types that belong to users although a built-in task has their name. The marks are
@@ -27,16 +28,28 @@ public final class TaskOwners {
           "table.delete",
           "table.put");
 
+  /** The built-in task types that begin with {@link EngineFeature#DECISION_TASKS}. */
+  public static final List<String> LATER_TYPES = List.of("decision.evaluate");
+
+  /** All built-in task types whose names users can have. */
+  public static final List<String> ALL =
+      Stream.concat(TYPES.stream(), LATER_TYPES.stream()).toList();
+
   private static final String PREFIX = "own-task-type/";
 
   /** Exists after an upgrade, until a leader has marked the types that the catalog uses. */
   private static final String UNDECIDED = "own-task-types-undecided";
 
+  /** The same for {@link #LATER_TYPES}. */
+  private static final String LATER_UNDECIDED = UNDECIDED + "-7";
+
   private TaskOwners() {}
 
   /** Whether the built-in task of a type can run, according to a partition's level and values. */
   public static boolean allowsBuiltIn(String type, int level, Map<String, byte[]> values) {
-    return EngineFeature.TASK_OWNERS.isIn(level) && !isUndecided(values) && !isMarked(type, values);
+    EngineFeature feature =
+        LATER_TYPES.contains(type) ? EngineFeature.DECISION_TASKS : EngineFeature.TASK_OWNERS;
+    return feature.isIn(level) && !isUndecided(type, values) && !isMarked(type, values);
   }
 
   /** Whether a type belongs to users. */
@@ -46,7 +59,25 @@ public final class TaskOwners {
 
   /** Whether the catalog can use types of users that have no mark yet. */
   public static boolean isUndecided(Map<String, byte[]> values) {
-    return values.containsKey(UNDECIDED);
+    return values.containsKey(UNDECIDED) || values.containsKey(LATER_UNDECIDED);
+  }
+
+  /** Whether the catalog can use this type as that of a user, although it has no mark yet. */
+  public static boolean isUndecided(String type, Map<String, byte[]> values) {
+    return values.containsKey(LATER_TYPES.contains(type) ? LATER_UNDECIDED : UNDECIDED);
+  }
+
+  /** Returns the commands that end the time in which marks can be missing. */
+  public static List<Command> decided(Map<String, byte[]> values) {
+    return Stream.of(UNDECIDED, LATER_UNDECIDED)
+        .filter(values::containsKey)
+        .<Command>map(key -> new Command.SetValue(key, null, null))
+        .toList();
+  }
+
+  /** Returns the command that begins this time for {@link #LATER_TYPES}. */
+  public static Command.SetValue laterUndecided() {
+    return new Command.SetValue(LATER_UNDECIDED, new byte[] {1}, null);
   }
 
   /** Returns the command that sets or removes the mark of a type. */

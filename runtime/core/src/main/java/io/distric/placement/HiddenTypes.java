@@ -49,7 +49,7 @@ final class HiddenTypes {
 
   /** Hides the built-in type with a name in all sessions, if a session has its own. */
   void update(String name, Collection<WorkerSession> sessions) {
-    boolean builtIn = TaskOwners.TYPES.contains(name);
+    boolean builtIn = TaskOwners.ALL.contains(name);
     String owner = null;
     for (WorkerSession session : sessions) {
       WorkerSession.Type type = session.types.get(name);

@@ -1,5 +1,6 @@
 package io.distric.workflow.decide;
 
+import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaskOwners;
@@ -40,20 +41,24 @@ final class LevelProcessor {
     decision.change(
         state.header, new StateHeader.LevelRaised(level, List.copyOf(plans.values()), instances));
     if (EngineFeature.TASK_OWNERS.isIn(level) && !state.has(EngineFeature.TASK_OWNERS)) {
-      markOwnTaskTypes(decision, state);
+      markOwnTaskTypes(decision, state, TaskOwners.TYPES, TaskOwners.undecided(true));
+    }
+    if (EngineFeature.DECISION_TASKS.isIn(level) && !state.has(EngineFeature.DECISION_TASKS)) {
+      markOwnTaskTypes(decision, state, TaskOwners.LATER_TYPES, TaskOwners.laterUndecided());
     }
   }
 
   /** Workflows of older releases cannot mean the built-in tasks that begin with this level. */
-  private static void markOwnTaskTypes(Decision decision, EngineState state) {
+  private static void markOwnTaskTypes(
+      Decision decision, EngineState state, List<String> types, Command.SetValue undecided) {
     if (state.level == EngineFeature.LEVEL_MIN && state.definitions.size() == 0) {
       // The partition is new.
       return;
     }
     Set<String> used = state.definitions.taskTypes();
-    TaskOwners.TYPES.stream()
+    types.stream()
         .filter(used::contains)
         .forEach(type -> decision.change(state.values, TaskOwners.mark(type, true)));
-    decision.change(state.values, TaskOwners.undecided(true));
+    decision.change(state.values, undecided);
   }
 }

@@ -212,6 +212,26 @@ final class UpgradeGateTest {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "rules: [{id: r, when: {expr: a ** 2 > 1}, actions: [{emit: e}]}]",
+        "rules: [{id: r, when: {expr: sqrt(a) > 1}, actions: [{emit: e}]}]",
+        "decisions: [{name: d, when: {a: int}, then: {p: int}, hit: all, rows: [{p: {expr: a}}]}]"
+      })
+  void shouldRefusePowersAndComputedCellsUntilTheUpgradeIsFinished(String yaml) {
+    // given
+    harness.level = 6;
+
+    // when
+    Problem problem = harness.refused(bundle(yaml));
+    harness.level = 7;
+    harness.done(bundle(yaml));
+
+    // then
+    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code(), problem.detail());
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"batch: {quiet: 5m}", "cooldown: 1h", "on_running: postpone, delay: 1m"})
   void shouldRefuseCombinedStartsUntilTheUpgradeIsFinished(String options) {
     // given

@@ -74,7 +74,7 @@ final class TaskReferenceTest {
   @Test
   void shouldRememberTheOwnerOfEveryNameThatUsersCanHave() {
     for (TaskDescription task : TaskDescriptions.ALL) {
-      assertEquals(task.origin().isHideable(), TaskOwners.TYPES.contains(task.type()), task.type());
+      assertEquals(task.origin().isHideable(), TaskOwners.ALL.contains(task.type()), task.type());
     }
   }
 

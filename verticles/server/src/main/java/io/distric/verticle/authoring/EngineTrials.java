@@ -5,6 +5,7 @@ import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.compile.DecisionEvaluator;
 import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.testing.WorkflowTrials;
 import io.distric.task.run.TaskRegistry;
@@ -36,7 +37,9 @@ public final class EngineTrials implements WorkflowTrials {
     var execute = NodeConfig.defaults().execute();
     TaskRunner core =
         new TaskRunner(TaskRegistry.load(execute), execute.resultBytesMax(), Tracing.OFF);
-    this.catalog = new TrialCatalog(workflows, ActiveConnections.of(model), signals, core);
+    this.catalog =
+        new TrialCatalog(
+            workflows, ActiveConnections.of(model), signals, core, new DecisionEvaluator(model, 0));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.distric.verticle.authoring;
 
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.compile.DecisionEvaluator;
 import io.distric.protocol.TaskReferences;
 import io.distric.task.run.TaskRunner;
 import java.util.Map;
@@ -16,4 +17,5 @@ record TrialCatalog(
     Map<String, Workflow> workflows,
     Map<String, TaskReferences.Connection> connections,
     Set<String> ruleSignals,
-    TaskRunner core) {}
+    TaskRunner core,
+    DecisionEvaluator decisions) {}

@@ -2,6 +2,7 @@ package io.distric.verticle.authoring;
 
 import io.distric.api.Event;
 import io.distric.command.Command;
+import io.distric.dsl.compile.DecisionEvaluator;
 import io.distric.dsl.expand.SecretCalls;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.dsl.task.TaskDescriptions;
@@ -224,12 +225,24 @@ final class TrialRun {
       // The message causes log entries, which must not begin before this one has been followed.
       return new Report(now, () -> context.messages.send(assignment, depth, now));
     }
+    if (assignment.type().equals(TaskDescriptions.DECISION_EVALUATE)) {
+      return new Report(now, results.noted(decide(assignment, now)));
+    }
     if (assignment.type().equals(SLEEP)) {
       return sleepReport(assignment, now);
     }
     throw new UntestableException(
         "task '%s' is of type %s, which has no mock and is no core task; add mock %s => …"
             .formatted(assignment.step(), assignment.type(), assignment.type()));
+  }
+
+  private Command decide(Assignment task, long now) {
+    return switch (catalog.decisions().evaluate(Json.trusted(task.input()), now)) {
+      case DecisionEvaluator.Decided decided ->
+          new Command.CompleteTask(task.task(), task.attempt(), decided.result());
+      case DecisionEvaluator.Refused(String reason) ->
+          new Command.FailTask(task.task(), task.attempt(), "bad_input", reason, false);
+    };
   }
 
   private Optional<String> secret(String name) throws IOException {

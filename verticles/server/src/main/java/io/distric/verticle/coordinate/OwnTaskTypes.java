@@ -56,7 +56,7 @@ final class OwnTaskTypes {
   boolean withhold(EngineGauges state) {
     Map<String, byte[]> stored = values.get();
     Set<String> types = new HashSet<>();
-    for (String type : TaskOwners.TYPES) {
+    for (String type : TaskOwners.ALL) {
       // Unused slots of the coordinator would take a share of each entry from the workers.
       boolean needed = state.tasksByType().containsKey(type);
       if (needed ? !allows(type, state, stored) : !isReadyWithoutTasks(type, state, stored)) {
@@ -99,10 +99,12 @@ final class OwnTaskTypes {
     Set<String> own = new HashSet<>(workers.replacedTypes());
     boolean decides = TaskOwners.isUndecided(stored) && catalogs.isLoaded();
     if (decides) {
-      typesOfCatalog().stream().filter(type -> !released.contains(type)).forEach(own::add);
+      typesOfCatalog().stream()
+          .filter(type -> !released.contains(type) && TaskOwners.isUndecided(type, stored))
+          .forEach(own::add);
     }
     List<Command> changes = new ArrayList<>();
-    for (String type : TaskOwners.TYPES) {
+    for (String type : TaskOwners.ALL) {
       boolean marked = TaskOwners.isMarked(type, stored);
       boolean wanted = own.contains(type) || (marked && !released.contains(type));
       if (marked != wanted) {
@@ -110,7 +112,7 @@ final class OwnTaskTypes {
       }
     }
     // An entry with marks can fail while the next one succeeds. So the marks are stored first.
-    return decides && changes.isEmpty() ? List.of(TaskOwners.undecided(false)) : changes;
+    return decides && changes.isEmpty() ? TaskOwners.decided(stored) : changes;
   }
 
   private Set<String> typesOfCatalog() {

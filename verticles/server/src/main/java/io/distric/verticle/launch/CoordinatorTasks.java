@@ -1,6 +1,7 @@
 package io.distric.verticle.launch;
 
 import io.distric.access.Client;
+import io.distric.catalog.CatalogReference;
 import io.distric.config.NodeConfig;
 import io.distric.task.HideableTask;
 import io.distric.tracing.Tracing;
@@ -9,6 +10,7 @@ import io.distric.verticle.ingest.source.MessageSendTask;
 import io.distric.verticle.ingest.source.SourceIngest;
 import io.distric.verticle.process.EventLoops;
 import io.distric.verticle.process.OpenResources;
+import io.distric.verticle.service.DecisionTask;
 import io.distric.verticle.service.TableTask;
 import io.distric.verticle.service.Tables;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -17,7 +19,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Starts the task types that a coordinator runs itself, because they change the cluster. */
+/** Starts the task types that a coordinator runs itself, because they use or change the cluster. */
 record CoordinatorTasks(
     NodeConfig config,
     EventLoops loops,
@@ -25,13 +27,15 @@ record CoordinatorTasks(
     MeterRegistry registry,
     Tracing tracing) {
 
-  void start(String node, Tables tables) throws IOException, InterruptedException {
+  void start(String node, Tables tables, CatalogReference catalogs)
+      throws IOException, InterruptedException {
     SourceIngest ingest =
         new SourceIngest(
             config, "workflows", Client.named(MessageSendTask.CLIENT, List.of()), true, registry);
     resources.add("ingest of workflows", loops.deploy(ingest));
     List<HideableTask> tasks = new ArrayList<>(TableTask.all(tables));
     tasks.add(new MessageSendTask(ingest));
+    tasks.add(new DecisionTask(catalogs, InstantSource.system()));
     resources.add(
         "tasks of the coordinator",
         loops.deploy(

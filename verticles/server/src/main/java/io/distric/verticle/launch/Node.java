@@ -419,7 +419,7 @@ public final class Node implements RunningNode {
       health.register("partition-" + p, () -> GroupHealth.of(coordinator));
     }
     new CoordinatorTasks(config, loops, resources, registry, tracing)
-        .start(identity.nodeId(), tables);
+        .start(identity.nodeId(), tables, catalog.reference());
     if (config.execute().capacity() > 0) {
       ExecuteVerticle worker =
           new ExecuteVerticle(

@@ -1,0 +1,106 @@
+package io.distric.dsl.compile;
+
+import io.distric.dsl.ast.Dialects;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.expand.DecisionStep;
+import io.distric.dsl.match.DecoderLimits;
+import io.distric.dsl.match.MalformedMessage;
+import io.distric.dsl.match.Matcher;
+import io.distric.dsl.match.Matches;
+import io.distric.dsl.match.MessageView;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Paths;
+import io.distric.dsl.value.Value;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Computes the task {@code decision.evaluate} for one version of a catalog, on nodes and in tests.
+ * A decision is compiled when the first task needs it. Any thread.
+ */
+public final class DecisionEvaluator {
+  /** The check of the catalog has already refused the dialects that are not allowed. */
+  private static final MatcherCompiler COMPILER =
+      new MatcherCompiler(DecoderLimits.STANDARD, new Dialects(true));
+
+  private final Model model;
+  private final long version;
+  private final Map<String, Compiled> compiled = new ConcurrentHashMap<>();
+
+  /** How a task ends. */
+  public sealed interface Outcome {}
+
+  /** The result of the task, as a JSON object in UTF-8. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  public record Decided(byte[] result) implements Outcome {}
+
+  /** The task cannot use its parameters. */
+  public record Refused(String reason) implements Outcome {}
+
+  private sealed interface Compiled {}
+
+  private record Unusable(String reason) implements Compiled {}
+
+  private record Ready(Matcher matcher) implements Compiled {}
+
+  /** Takes a checked model. */
+  public DecisionEvaluator(Model model, long version) {
+    this.model = model;
+    this.version = version;
+  }
+
+  /** The version of the catalog. */
+  public long version() {
+    return version;
+  }
+
+  /**
+   * Evaluates the decision that the parameters of a task name.
+   *
+   * @param now the value of {@code now()}, in milliseconds since the epoch
+   */
+  public Outcome evaluate(Value parameters, long now) {
+    if (!(Paths.field(parameters, "decision") instanceof Value.Text(String name))) {
+      return new Refused("decision must be the name of a decision");
+    }
+    if (!(Paths.field(parameters, "inputs") instanceof Value.Fields inputs)) {
+      return new Refused("inputs must be a map");
+    }
+    if (model.decisions().stream().noneMatch(it -> it.name().equals(name))) {
+      return new Refused("version " + version + " of the catalog has no decision '" + name + "'");
+    }
+    return switch (compiled.computeIfAbsent(name, this::compile)) {
+      case Unusable(var reason) -> new Refused(reason);
+      case Ready(var matcher) -> decide(name, matcher, Json.write(inputs), now);
+    };
+  }
+
+  private Compiled compile(String name) {
+    DecisionStep step = new DecisionStep(model, name);
+    return step.obstacle()
+        .<Compiled>map(
+            why -> new Unusable("decision '" + name + "' " + why + ", so only rules can use it"))
+        .orElseGet(() -> new Ready(COMPILER.compile(step.model(), version)));
+  }
+
+  private Outcome decide(String name, Matcher matcher, byte[] inputs, long now) {
+    MessageView view = matcher.newView();
+    Matches matches = matcher.newMatches();
+    try {
+      view.readData(inputs, 0, inputs.length, now, null);
+      matcher.match(view, matches);
+    } catch (MalformedMessage e) {
+      return new Refused("decision '" + name + "' cannot use its inputs: " + e.getMessage());
+    }
+    Value value =
+        Paths.field(Json.trusted(Objects.requireNonNull(matches.reply())), DecisionStep.VALUE);
+    LinkedHashMap<String, Value> result = new LinkedHashMap<>();
+    if (!(value instanceof Value.Missing)) {
+      result.put(DecisionStep.VALUE, value);
+    }
+    result.put("catalog_version", Value.Num.of(version));
+    return new Decided(Json.write(new Value.Fields(result)));
+  }
+}
