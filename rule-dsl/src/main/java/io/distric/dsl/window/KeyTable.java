@@ -140,6 +140,16 @@ final class KeyTable {
     return expired;
   }
 
+  /** Removes a key, and the copy of {@link #keepSpare}. */
+  void reset(WindowAccess key) {
+    for (long keyHigh : new long[] {key.keyHigh(), ~key.keyHigh()}) {
+      int entry = find(keyHigh, key.keyLow());
+      if (entry != NONE) {
+        remove(entry);
+      }
+    }
+  }
+
   void evictOldest() {
     removeOldest();
     evicted++;
@@ -198,7 +208,10 @@ final class KeyTable {
   }
 
   private void removeOldest() {
-    int entry = oldest;
+    remove(oldest);
+  }
+
+  private void remove(int entry) {
     int bucket = hashes[entry] & buckets.length - 1;
     if (buckets[bucket] == entry) {
       buckets[bucket] = chain[entry];

@@ -6,7 +6,11 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,19 +34,30 @@ final class KeyTotals {
   private final Value[] previous;
   private long count;
 
+  /** The hashes of each {@code distinct} by its position, if two records can share values. */
+  private final @Nullable Map<Integer, Set<Long>> shared;
+
   /**
    * Adds up the steps of a record.
    *
+   * @param filled the record of the key in a fill, or null
    * @param record null if the key has no messages
    * @param oldestStep earlier steps have expired
    */
-  KeyTotals(WindowShape shape, byte @Nullable [] record, long oldestStep) {
+  KeyTotals(
+      WindowShape shape, byte @Nullable [] filled, byte @Nullable [] record, long oldestStep) {
     aggregates = shape.aggregates();
     numbers = new BigDecimal[aggregates.size()];
     squares = new BigDecimal[aggregates.size()];
     counts = new long[aggregates.size()];
     previous = new Value[aggregates.size()];
     Arrays.fill(previous, Value.Missing.MISSING);
+    shared = filled == null || record == null ? null : new HashMap<>();
+    add(filled, oldestStep);
+    add(record, oldestStep);
+  }
+
+  private void add(byte @Nullable [] record, long oldestStep) {
     if (record != null) {
       ByteReader in = new ByteReader(record, KeyRecord.STEP_COUNT);
       long newest = KeyRecord.newestStep(record);
@@ -120,8 +135,8 @@ final class KeyTotals {
     for (int i = 0; i < numbers.length; i++) {
       if (aggregates.get(i) == Aggregate.DISTINCT) {
         for (long left = in.number(); left > 0; left--) {
-          in.skip(Long.BYTES);
-          counts[i] += KeyRecord.step(newest, in.octet()) >= oldestStep ? 1 : 0;
+          long hash = in.word();
+          counts[i] += KeyRecord.step(newest, in.octet()) >= oldestStep && isNew(i, hash) ? 1 : 0;
         }
       } else if (aggregates.get(i) == Aggregate.PREVIOUS) {
         boolean held = KeyRecord.step(newest, in.octet()) >= oldestStep;
@@ -130,6 +145,10 @@ final class KeyTotals {
         previous[i] = held ? value : Value.Missing.MISSING;
       }
     }
+  }
+
+  private boolean isNew(int aggregate, long hash) {
+    return shared == null || shared.computeIfAbsent(aggregate, _ -> new HashSet<>()).add(hash);
   }
 
   private Value value(int i) {
@@ -142,7 +161,7 @@ final class KeyTotals {
               ? exact
               : new Value.Num(number.divide(BigDecimal.valueOf(counts[i]), MathContext.DECIMAL128));
       case MIN, MAX -> exact;
-      case DISTINCT -> Value.Num.of(counts[i]);
+      case DISTINCT -> Value.Num.of(Math.min(counts[i], Aggregate.DISTINCT_MAX));
       case PREVIOUS -> previous[i];
       case STDDEV -> deviation(counts[i], number, squares[i]);
       case EARLIEST, LATEST -> StoredTimes.time(number);

@@ -14,13 +14,23 @@ import java.util.Optional;
 /** The span of time that a window holds. */
 public sealed interface WindowPeriod {
 
+  /** Returns a time at which a message has left the window, in milliseconds since the epoch. */
+  long end(long timeMillis);
+
   /** The current step and the 59 steps before it. A step is a sixtieth of the length. */
-  record Sliding(long lengthMillis) implements WindowPeriod {}
+  record Sliding(long lengthMillis) implements WindowPeriod {
+
+    @Override
+    public long end(long timeMillis) {
+      return timeMillis + lengthMillis;
+    }
+  }
 
   /** The current hour, day, week, month or year in a time zone. */
   record Calendar(Unit unit, ZoneId zone) implements WindowPeriod {
 
     /** Returns the end of the period that contains a time, in milliseconds since the epoch. */
+    @Override
     public long end(long timeMillis) {
       ZonedDateTime time = Instant.ofEpochMilli(timeMillis).atZone(zone);
       LocalDate day = time.toLocalDate();

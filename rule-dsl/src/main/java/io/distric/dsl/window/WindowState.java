@@ -3,9 +3,12 @@ package io.distric.dsl.window;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,10 +22,13 @@ import org.jspecify.annotations.Nullable;
  * <p>A message from a clock that is far ahead replaces all steps of its key. With {@link
  * TimeBounds}, the state keeps a spare copy of these steps, and returns to it when the clock is
  * right again.
+ *
+ * <p>The keys of a {@link #fill} are kept apart from the counted ones, and each read adds up both.
  */
 public final class WindowState {
 
   private final TreeMap<Long, KeyTable> windows = new TreeMap<>();
+  private final TreeMap<Long, KeyTable> fills = new TreeMap<>();
   private final ByteWriter buffer = new ByteWriter();
 
   /**
@@ -110,12 +116,16 @@ public final class WindowState {
     byte[] stored = table == null ? null : table.valid(access, bounds.latest());
     long step = shape.step(timeMillis);
     long newest = stored == null ? step : Math.max(step, KeyRecord.newestStep(stored));
+    KeyTable fill = fills.isEmpty() ? null : fills.get(shape.id());
+    byte[] filled = fill == null ? null : fill.get(access.keyHigh(), access.keyLow());
+    newest = filled == null ? newest : Math.max(newest, KeyRecord.newestStep(filled));
     boolean tooLate = step <= newest - WindowShape.STEPS;
     byte[] old = tooLate ? null : stored;
+    byte[] past = tooLate ? null : filled;
     long oldestStep = (tooLate ? step : newest) - WindowShape.STEPS + 1;
     byte[] inputs = access.inputs();
     if (inputs == null) {
-      KeyTotals read = new KeyTotals(shape, old, oldestStep);
+      KeyTotals read = new KeyTotals(shape, past, old, oldestStep);
       return shape.detailed() ? read.toBytes(read, timeMillis, buffer) : read.toBytes(buffer);
     }
     byte[] updated = KeyUpdate.counted(old, access, inputs, step, buffer);
@@ -127,13 +137,40 @@ public final class WindowState {
       }
       target.put(updated);
     }
-    KeyTotals totals = new KeyTotals(shape, updated, oldestStep);
+    KeyTotals totals = new KeyTotals(shape, past, updated, oldestStep);
     if (!shape.detailed() && !shape.aggregates().contains(Aggregate.PREVIOUS)) {
       return totals.toBytes(buffer);
     }
-    KeyTotals before = new KeyTotals(shape, old, oldestStep);
+    KeyTotals before = new KeyTotals(shape, past, old, oldestStep);
     totals.takePrevious(before);
     return shape.detailed() ? totals.toBytes(before, timeMillis, buffer) : totals.toBytes(buffer);
+  }
+
+  /** Whether a window has counted a message. */
+  public boolean has(long windowId) {
+    return windows.containsKey(windowId);
+  }
+
+  /**
+   * Adds earlier messages to a window, in place of those of the last call.
+   *
+   * @param past has counted these messages, and must not be used for this window afterwards
+   */
+  public void fill(long windowId, WindowState past) {
+    fills.compute(windowId, (_, _) -> past.windows.get(windowId));
+  }
+
+  /** Forgets the messages of a key, also those of a fill. */
+  public void reset(WindowAccess key) {
+    Stream.of(windows, fills)
+        .flatMap(tables -> Stream.ofNullable(tables.get(key.window().id())))
+        .forEach(table -> table.reset(key));
+  }
+
+  private Collection<KeyTable> tables() {
+    return fills.isEmpty()
+        ? windows.values()
+        : Stream.concat(windows.values().stream(), fills.values().stream()).toList();
   }
 
   /**
@@ -146,7 +183,7 @@ public final class WindowState {
    */
   public int expire(long beforeMillis, int keysMax) {
     int removed = 0;
-    for (KeyTable table : windows.values()) {
+    for (KeyTable table : tables()) {
       while (removed < keysMax && table.expireOldest(beforeMillis)) {
         removed++;
       }
@@ -171,13 +208,19 @@ public final class WindowState {
    * @return the number of removed keys
    */
   public int evict(long bytesMax) {
+    return evict(bytesMax, _ -> {});
+  }
+
+  /** Does the same as {@link #evict(long)}, and reports the id of the window of each key. */
+  public int evict(long bytesMax, LongConsumer losers) {
     int removed = 0;
     for (; bytes() > Math.max(0, bytesMax); removed++) {
-      KeyTable largest = windows.firstEntry().getValue();
-      for (KeyTable table : windows.values()) {
+      KeyTable largest = tables().iterator().next();
+      for (KeyTable table : tables()) {
         largest = table.bytes() > largest.bytes() ? table : largest;
       }
       largest.evictOldest();
+      losers.accept(largest.usage().window().id());
     }
     return removed;
   }
@@ -185,6 +228,7 @@ public final class WindowState {
   /** Removes all windows except those with the given {@link WindowShape#id ids}. */
   public void retain(Set<Long> windowIds) {
     windows.keySet().retainAll(windowIds);
+    fills.keySet().retainAll(windowIds);
   }
 
   /** Returns the window with an id; null if it has counted nothing, or was removed. */
@@ -196,7 +240,7 @@ public final class WindowState {
   /** Returns the estimated memory of all windows. */
   public long bytes() {
     long bytes = 0;
-    for (KeyTable table : windows.values()) {
+    for (KeyTable table : tables()) {
       bytes += table.bytes();
     }
     return bytes;
@@ -204,12 +248,12 @@ public final class WindowState {
 
   /** Returns the number of keys in all windows. */
   public long keys() {
-    return windows.values().stream().mapToLong(KeyTable::size).sum();
+    return tables().stream().mapToLong(KeyTable::size).sum();
   }
 
   /** Returns a checksum of all keys and their values. It takes no time for each key. */
   public long checksum() {
-    return windows.values().stream().mapToLong(KeyTable::checksum).sum();
+    return tables().stream().mapToLong(KeyTable::checksum).sum();
   }
 
   /** Returns the size of each window that has counted a message. */
@@ -220,6 +264,11 @@ public final class WindowState {
   /** Returns a copy that shares the data of the keys. It takes eight bytes for each key. */
   public Snapshot snapshot() {
     return new Snapshot(windows.values().stream().map(KeyTable::copy).toList());
+  }
+
+  /** Returns a copy of the keys of the fills, which {@link #snapshot} leaves out. */
+  public Snapshot snapshotOfFills() {
+    return new Snapshot(fills.values().stream().map(KeyTable::copy).toList());
   }
 
   private static byte[] readSized(DataInput in) throws IOException {

@@ -395,8 +395,8 @@ public enum ProblemCode implements ProblemKind {
       5033,
       409,
       "Load cannot be finished",
-      "The load is finished already, or does not have the expected number of rows. A load without a"
-          + " new part for 10 minutes is dropped."),
+      "The load of a table or the fill of a window is finished already, lacks parts, or cannot be"
+          + " taken for the reason in the detail. It is dropped after 10 minutes without a part."),
   RANGES_OVERLAP(
       5320,
       409,

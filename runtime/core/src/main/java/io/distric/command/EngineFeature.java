@@ -360,6 +360,9 @@ public enum EngineFeature {
   /** The task {@code decision.evaluate} is built in, see {@link TaskOwners}. */
   DECISION_TASKS(7),
 
+  /** The log {@code facts} records when each window began, and takes fills and resets of keys. */
+  WINDOW_FILLS(7),
+
   /** Endpoints can have the schemes {@code svix}, {@code slack} and {@code shopify}. */
   MORE_SCHEMES(7),
 

@@ -8,6 +8,7 @@ import io.distric.dsl.window.WindowShape;
 import io.distric.dsl.window.WindowState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Remembers what a message has added to reversible windows, so that an {@link Uncount} subtracts
@@ -56,15 +57,20 @@ final class Contributions {
     return windows;
   }
 
-  /** Takes a message out of some windows and returns it to the others. Returns its new values. */
-  static byte[] settle(byte[] values, List<Long> uncounted, WindowState state) {
+  /**
+   * Takes a message out of some windows and returns it to the others. Returns its new values.
+   *
+   * @param wasReset whether a key was reset after it had counted the message
+   */
+  static byte[] settle(
+      byte[] values, List<Long> uncounted, WindowState state, Predicate<WindowAccess> wasReset) {
     WireWriter out = new WireWriter(values.length);
     for (WireReader in = new WireReader(values); in.remaining() > 0; ) {
       long id = in.i64();
       boolean flag = in.flag();
       byte[] bytes = in.bytes();
       out.i64(id);
-      out.flag(id == MARK ? settle(new WireReader(bytes), flag, uncounted, state) : flag);
+      out.flag(id == MARK ? settle(new WireReader(bytes), flag, uncounted, state, wasReset) : flag);
       out.bytes(bytes);
     }
     return out.toByteArray();
@@ -72,13 +78,20 @@ final class Contributions {
 
   /** Returns whether the window holds the message afterwards. */
   private static boolean settle(
-      WireReader in, boolean held, List<Long> uncounted, WindowState state) {
+      WireReader in,
+      boolean held,
+      List<Long> uncounted,
+      WindowState state,
+      Predicate<WindowAccess> wasReset) {
     long window = in.i64();
     boolean holds = !uncounted.contains(window);
     WindowShape shape = holds == held ? null : state.shape(window);
     if (shape != null) {
       WindowAccess access =
           new WindowAccess(shape, in.i64(), in.i64(), in.signed(), in.bytesOrNull());
+      if (wasReset.test(access)) {
+        return holds;
+      }
       if (holds) {
         state.apply(access, in.signed());
       } else {

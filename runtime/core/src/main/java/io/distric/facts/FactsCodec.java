@@ -24,6 +24,7 @@ public final class FactsCodec {
   /** Precedes a command that counts, with the ids of its reversible windows. */
   private static final int REVERSIBLE = 9;
 
+  private static final int WINDOW = 11;
   private static final int MAINTAIN_WITH_LEVEL = 106;
 
   /** Bytes of a message, and of an access, without their texts and inputs. */
@@ -45,6 +46,10 @@ public final class FactsCodec {
         case Uncount uncount -> {
           out.u8(UNCOUNT);
           uncount.write(out);
+        }
+        case WindowCommand change -> {
+          out.u8(WINDOW);
+          change.write(out);
         }
         case TableCommand change -> {
           out.u8(TABLE);
@@ -110,7 +115,7 @@ public final class FactsCodec {
   }
 
   /** The first access to a window in a command carries the shape, and later ones its number. */
-  private static void write(WireWriter out, WindowAccess access, List<WindowShape> shapes) {
+  static void write(WireWriter out, WindowAccess access, List<WindowShape> shapes) {
     int number = 0;
     while (number < shapes.size() && !shapes.get(number).equals(access.window())) {
       number++;
@@ -163,6 +168,7 @@ public final class FactsCodec {
       case REVERSIBLE -> reversible(in);
       case UNCOUNT -> Uncount.read(in);
       case KEEP -> new Keep(in.i64(), in.signed(), in.bytes());
+      case WINDOW -> WindowCommand.read(in);
       case TABLE -> TableCommand.read(in);
       default -> throw in.unknown("command " + tag);
     };
@@ -187,7 +193,7 @@ public final class FactsCodec {
         client, id, origin, bodyHash, receivedAt, time, in.list(1, () -> access(in, shapes)));
   }
 
-  private static WindowAccess access(WireReader in, List<WindowShape> shapes) {
+  static WindowAccess access(WireReader in, List<WindowShape> shapes) {
     int number = in.varintIn(0, shapes.size());
     if (number == shapes.size()) {
       shapes.add(WindowShape.fromBytes(in.bytes()));

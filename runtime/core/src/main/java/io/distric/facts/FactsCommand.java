@@ -5,7 +5,12 @@ import java.util.List;
 /** A command of the log {@code facts}. An entry has one or more. */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public sealed interface FactsCommand
-    permits FactsCommand.Maintain, FactsCommand.Count, FactsCommand.Keep, Uncount, TableCommand {
+    permits FactsCommand.Maintain,
+        FactsCommand.Count,
+        FactsCommand.Keep,
+        Uncount,
+        WindowCommand,
+        TableCommand {
 
   /**
    * The regular command of the leader: sets the limits, and frees expired data. Only this command

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The state machine of the log {@code facts}. Thread-safe: a reader waits while an entry is
@@ -117,6 +118,11 @@ public final class FactsMachine implements LogMachine {
   /** Returns the values that a message would get on this replica. Counts nothing. */
   public synchronized WindowValues preview(WindowedMessage message) {
     return state.windows.preview(message, state.moment());
+  }
+
+  /** Returns the time for which a window has all messages; empty if the log has not recorded it. */
+  public synchronized Optional<Coverage> coverage(long window) {
+    return state.windows.history().coverage(window);
   }
 
   /** Returns the messages that this replica keeps. */

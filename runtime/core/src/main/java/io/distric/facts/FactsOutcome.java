@@ -45,6 +45,21 @@ public sealed interface FactsOutcome {
   /** A command was refused, because its load is finished. */
   record LoadFinished() implements FactsOutcome {}
 
+  /** A part of a fill, or its end, was applied. The counts include the earlier parts. */
+  record Filled(FillCounts counts, Coverage window) implements FactsOutcome {}
+
+  /** A part of a fill, or its end, was refused. */
+  enum FillRefused implements FactsOutcome {
+    /** The window counted messages before its beginning was recorded. */
+    BEGINNING_UNKNOWN,
+    /** The fill is finished already. */
+    FINISHED,
+    /** Earlier parts are missing or were dropped. */
+    INTERRUPTED,
+    /** The fill was dropped, because it exceeds {@link FactsLimits#windowBytes}. */
+    NO_ROOM
+  }
+
   /**
    * The result of {@link FactsCommand.Maintain}.
    *

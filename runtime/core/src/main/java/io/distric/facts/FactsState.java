@@ -27,6 +27,7 @@ final class FactsState {
   private static final int WINDOWS = 2;
   private static final int KEPT = 3;
   private static final int TABLES = 4;
+  private static final int HISTORY = 11;
   private static final int LEVEL = 106;
   private static final int BUFFER_BYTES = 1 << 16;
   private static final FactsOutcome DONE = new FactsOutcome.Done();
@@ -55,6 +56,7 @@ final class FactsState {
         uncount.messages().forEach(windows::uncount);
         yield DONE;
       }
+      case WindowCommand change -> windows.apply(change, limits, moment());
       case TableCommand change -> tables.apply(change, limits.tableBytes(), level);
       case FactsCommand.Keep keep -> {
         kept.apply(keep, windows.sequence(), limits);
@@ -74,13 +76,13 @@ final class FactsState {
   }
 
   FactsGauges gauges(long index) {
-    long windowBytes = windows.state().bytes();
+    long windowBytes = windows.state().bytes() + windows.history().openBytes();
     long idBytes = windows.ids().bytes();
     long hash =
         ((windows.hash() * 31 + windows.state().checksum()) * 31 + idBytes) * 31 + kept.bytes();
     return new FactsGauges(
         index,
-        hash * 31 + tables.checksum(),
+        hash * 31 + tables.checksum() + windows.history().checksum(),
         limits,
         windows.state().keys(),
         windowBytes,
@@ -98,6 +100,9 @@ final class FactsState {
     sections.put(WINDOWS, windows.copy());
     sections.put(KEPT, kept.copy());
     sections.put(TABLES, tables.copy());
+    if (!windows.history().isEmpty()) {
+      sections.put(HISTORY, windows.history().copy(windows.state()));
+    }
     int levelThen = level;
     if (levelThen > LEVEL_MIN) {
       sections.put(LEVEL, out -> out.write(levelThen));
@@ -132,6 +137,7 @@ final class FactsState {
         case WINDOWS -> state.windows.restore(in);
         case KEPT -> state.kept.restore(in);
         case TABLES -> state.tables.restore(in);
+        case HISTORY -> state.windows.history().restore(in, state.windows.state());
         case LEVEL -> state.level = in.readUnsignedByte();
         default ->
             throw new IOException(

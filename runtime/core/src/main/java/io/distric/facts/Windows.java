@@ -13,6 +13,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ final class Windows {
   private static final int EXPIRED_MAX = 10_000;
 
   private final CountedIds ids = new CountedIds();
+  private final WindowHistory history = new WindowHistory();
   private final WireWriter buffer = new WireWriter(256);
   private WindowState state = new WindowState();
   private long sequence;
@@ -40,6 +42,10 @@ final class Windows {
 
   WindowState state() {
     return state;
+  }
+
+  WindowHistory history() {
+    return history;
   }
 
   CountedIds ids() {
@@ -76,11 +82,23 @@ final class Windows {
               : ids.findAlsoGenerated(message);
       TimeBounds bounds = moment.bounds(message.receivedAt());
       boolean isNew = first == null && message.origin() != WindowedMessage.Origin.ACCEPTED;
+      if (isNew && moment.has(EngineFeature.WINDOW_FILLS)) {
+        noteBeginning(message);
+      }
       values.add(isNew ? count(message, bounds, count.reversible()) : read(message, first, bounds));
     }
     shrink(
         limits, count.messages().isEmpty() ? evictedAt : count.messages().getLast().receivedAt());
     return new FactsOutcome.Counted(values);
+  }
+
+  private void noteBeginning(WindowedMessage message) {
+    for (WindowAccess access : message.accesses()) {
+      if (access.counts()) {
+        history.counting(
+            access.window().id(), message.receivedAt(), access.time(message.time()), state);
+      }
+    }
   }
 
   private WindowValues count(WindowedMessage message, TimeBounds bounds, List<Long> reversible) {
@@ -109,7 +127,11 @@ final class Windows {
       ids.replace(
           message.owner(),
           counted,
-          Contributions.settle(counted.values(), message.windows(), state));
+          Contributions.settle(
+              counted.values(),
+              message.windows(),
+              state,
+              key -> history.resets().hasRemoved(key, message.sequence())));
     }
   }
 
@@ -157,6 +179,23 @@ final class Windows {
     return null;
   }
 
+  FactsOutcome apply(WindowCommand command, FactsLimits limits, Moment moment) {
+    return switch (command) {
+      case WindowCommand.Reset(WindowAccess key) -> {
+        state.reset(key);
+        history.reset(key, sequence);
+        yield new FactsOutcome.Done();
+      }
+      case WindowCommand.FillPart part ->
+          history.add(
+              part, moment.now(), limits.latenessMillis(), limits.windowBytes() - state.bytes());
+      case WindowCommand.FinishFill finish -> {
+        catalogVersion = Math.max(catalogVersion, finish.catalogVersion());
+        yield history.finish(finish, state);
+      }
+    };
+  }
+
   /**
    * Drops removed windows and expired data. Returns false if more data has expired.
    *
@@ -165,8 +204,13 @@ final class Windows {
   boolean apply(FactsCommand.Maintain maintain, long latest) {
     // A coordinator with a newer catalog may have counted in a window that the leader lacks.
     if (maintain.catalogVersion() >= catalogVersion) {
-      state.retain(new TreeSet<>(maintain.windows()));
+      Set<Long> windows = new TreeSet<>(maintain.windows());
+      state.retain(windows);
+      if (EngineFeature.WINDOW_FILLS.isIn(maintain.level())) {
+        history.retain(windows, maintain.wall(), state);
+      }
     }
+    history.dropIdle(maintain.now());
     FactsLimits limits = maintain.limits();
     state.postponeAfter(latest, EXPIRED_MAX);
     int keys = state.expire(maintain.now() - limits.latenessMillis(), EXPIRED_MAX);
@@ -177,7 +221,8 @@ final class Windows {
   }
 
   private void shrink(FactsLimits limits, long now) {
-    int keys = state.evict(limits.windowBytes());
+    history.makeRoom(limits.windowBytes() - state.bytes());
+    int keys = state.evict(limits.windowBytes(), window -> history.lost(window, now));
     evicted += keys;
     evictedAt = keys > 0 ? now : evictedAt;
     ids.shrink(limits, now);

@@ -132,6 +132,7 @@ final class EntrancesTest {
       Set.of(
           """
           clearTable putRow deleteRow loadRows finishLoad discardDeadLetters replayMessages assistEditor
+          resetWindowKey fillWindow finishFill
           createRule putRule deleteRule createWorkflow putWorkflow deleteWorkflow createSchedule
           putSchedule deleteSchedule putDescriptor deleteDescriptor applyCatalog approveProposal
           rejectProposal withdrawProposal requireApproval changeInEmergency rollbackCatalog rollbackItems

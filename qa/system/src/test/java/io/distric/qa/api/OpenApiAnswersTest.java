@@ -72,6 +72,10 @@ final class OpenApiAnswersTest {
       200 GET /api/v1/decisions
       400 GET /api/v1/decisions?before=never
       400 GET /api/v1/decisions?cursor=1
+      200 POST /api/v1/windows/per_kind/fills/a?part=0 {"messages": []}
+      200 POST /api/v1/windows/per_kind/fills/a/finish?parts=1&since=2026-01-15T12:00:00Z
+      200 POST /api/v1/windows/per_kind/reset {"key": ["a"]}
+      200 GET /api/v1/windows
       200 GET /api/v1/stored-messages
       400 GET /api/v1/stored-messages?since=never
       200 PUT /api/v1/tables/blocked/rows/4111?ttl=1h {"reason": "stolen"}

@@ -78,8 +78,8 @@ final class WindowsNodeTest {
                         : it.getValue("matched"))
             .map(String::valueOf)
             .toList());
-    assertEquals("count: 3\nspent: 7\n", run(node, 0, "window show per_card batch"));
-    assertEquals("count: 1\n", run(node, 0, "window show pairs batch 4"));
+    assertTrue(run(node, 0, "window show per_card batch").startsWith("count: 3\nspent: 7\nnote"));
+    assertTrue(run(node, 0, "window show pairs batch 4").startsWith("count: 1\nnote"));
     assertTrue(run(node, 1, "window show pairs batch").contains("one value for each field"));
   }
 

@@ -157,6 +157,11 @@ public final class Client {
     return new Tables(transport);
   }
 
+  /** Fills time windows, and resets their keys. */
+  public Windows windows() {
+    return new Windows(transport);
+  }
+
   /** Returns the calls for webhooks. */
   public Webhooks webhooks() {
     return new Webhooks(transport);

@@ -28,7 +28,6 @@ import io.distric.verticle.cli.client.ScheduleCommand;
 import io.distric.verticle.cli.client.SourceCommand;
 import io.distric.verticle.cli.client.TokenCommand;
 import io.distric.verticle.cli.client.WebhookCommand;
-import io.distric.verticle.cli.client.WindowCommand;
 import io.distric.verticle.cli.client.WorkCommand;
 import io.distric.verticle.cli.client.WorkflowCommand;
 import io.distric.verticle.cli.demo.DemoCommand;
@@ -39,6 +38,7 @@ import io.distric.verticle.cli.evaluate.EvalCommand;
 import io.distric.verticle.cli.evaluate.ExplainCommand;
 import io.distric.verticle.cli.evaluate.ReplayCommand;
 import io.distric.verticle.cli.evaluate.TableCommand;
+import io.distric.verticle.cli.evaluate.WindowCommand;
 import io.distric.verticle.cli.load.EchoCommand;
 import io.distric.verticle.cli.load.LoadCommand;
 import io.distric.verticle.cli.local.LocalClusterCommand;
@@ -90,7 +90,7 @@ enum CommandName {
   EMERGENCY("Catalog", "disable rules or roll back without approval", EmergencyCommand::new),
   MESSAGE("Messages", "send messages and print events", MessageCommand::new),
   TABLE("Messages", "read and change the rows of live tables", TableCommand::new),
-  WINDOW("Messages", "show the values of a time window", WindowCommand::new),
+  WINDOW("Messages", "read, fill and reset time windows", WindowCommand::new),
   SOURCE("Messages", "show sources such as Kafka, and refused records", SourceCommand::new),
   WORKFLOW("Work", "start, show and watch workflows", WorkflowCommand::new),
   INSTANCE("Work", "list, cancel, retry and signal workflow instances", WorkCommand::instances),

@@ -1,5 +1,6 @@
 package io.distric.verticle.admin;
 
+import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
 import io.distric.codec.JsonText;
 import io.distric.dsl.value.Json;
@@ -13,7 +14,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.time.InstantSource;
 import java.util.List;
 
-/** Route that shows the values of a key of a time window. Thread-safe. */
+/** Routes that list time windows, and show the values of a key. Thread-safe. */
 public final class WindowRoutes implements Routes {
 
   private final FactsReads facts;
@@ -29,7 +30,24 @@ public final class WindowRoutes implements Routes {
 
   @Override
   public void bind(Handlers handlers) {
+    handlers.on("listWindows", call -> reads.json(call, this::list));
     handlers.on("getWindow", this::show);
+  }
+
+  private JsonText list() {
+    ActiveCatalog catalog = catalogs.get();
+    facts.catchUp();
+    JsonText out = new JsonText(256).object().name("windows").list();
+    for (String name : FactsReads.windows(catalog)) {
+      out.object().name("window").text(name);
+      facts.completeness(catalog, name, clock.millis()).ifPresent(it -> write(out, it));
+      out.endObject();
+    }
+    return out.endList().endObject();
+  }
+
+  private static void write(JsonText out, FactsReads.Completeness known) {
+    out.name("complete_since").time(known.since()).name("complete").bool(known.complete());
   }
 
   private void show(Call call) {
@@ -41,12 +59,14 @@ public final class WindowRoutes implements Routes {
 
   private JsonText json(String name, List<String> key) {
     long now = clock.millis();
-    Value values = facts.window(catalogs.get(), name, key, now);
+    ActiveCatalog catalog = catalogs.get();
+    Value values = facts.window(catalog, name, key, now);
     JsonText out = new JsonText(256).object();
     out.name("window").text(name);
     out.name("key").texts(key);
     out.name("at").time(now);
     out.name("values").raw(Json.write(values));
+    facts.completeness(catalog, name, now).ifPresent(it -> write(out, it));
     return out.endObject();
   }
 }

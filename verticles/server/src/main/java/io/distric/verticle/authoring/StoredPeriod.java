@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lines each message as the JSON of a {@link StoredMessage}, which takes the least memory
  * @param notes sentences that say which messages are missing
+ * @param hasGap whether messages of the period were deleted, or are missing on the node
  */
-public record StoredPeriod(List<String> lines, List<String> notes) {
+public record StoredPeriod(List<String> lines, List<String> notes, boolean hasGap) {
 
   /** Memory of a message in addition to its text. */
   private static final int OVERHEAD_BYTES = 300;
@@ -46,11 +47,13 @@ public record StoredPeriod(List<String> lines, List<String> notes) {
     List<Entry> kept = new ArrayList<>();
     List<String> notes = new ArrayList<>();
     Set<List<Object>> seen = new HashSet<>();
+    boolean hasGap = false;
     long room = bytesMax;
     @Nullable String cursor = null;
     do {
       StoredPage page = pages.apply(cursor);
       notes.addAll(page.notes());
+      hasGap |= page.hasGap();
       for (StoredMessage message : page.items()) {
         Entry entry =
             new Entry(
@@ -73,7 +76,7 @@ public record StoredPeriod(List<String> lines, List<String> notes) {
       cursor = page.next().orElse(null);
     } while (cursor != null);
     noteGaps(kept, notes);
-    return Optional.of(new StoredPeriod(merge(journals, kept), notes));
+    return Optional.of(new StoredPeriod(merge(journals, kept), notes, hasGap));
   }
 
   /**

@@ -53,6 +53,7 @@ public enum OperationScope {
       """
       explainMessage listStoredMessages getWindow tryMessage replayMessages assistEditor
       listDecisions replayProposal
+      listWindows resetWindowKey fillWindow finishFill
       listItems getItem listRuleStatistics listRules createRule getRule putRule deleteRule
       listWorkflows createWorkflow putWorkflow deleteWorkflow
       listSchedules createSchedule getSchedule putSchedule deleteSchedule

@@ -57,6 +57,7 @@ import io.distric.verticle.admin.TableRoutes;
 import io.distric.verticle.admin.TaskLimitRoutes;
 import io.distric.verticle.admin.TaskTypeRoute;
 import io.distric.verticle.admin.WebhookRoutes;
+import io.distric.verticle.admin.WindowChangeRoutes;
 import io.distric.verticle.admin.WindowRoutes;
 import io.distric.verticle.admin.WorkerRoutes;
 import io.distric.verticle.admin.WorkerSupply;
@@ -106,6 +107,7 @@ import io.distric.verticle.service.Signals;
 import io.distric.verticle.service.StoredMessages;
 import io.distric.verticle.service.Tables;
 import io.distric.verticle.service.Webhooks;
+import io.distric.verticle.service.WindowCorrections;
 import io.distric.verticle.service.WorkflowMoves;
 import io.distric.verticle.stream.EventStreams;
 import io.distric.verticle.stream.StreamParts;
@@ -144,6 +146,7 @@ record ClientServers(
     PartitionGateway gateway,
     FactsLog facts,
     Tables tables,
+    WindowCorrections windows,
     CatalogService catalog,
     TaskRegistry tasks,
     UnmatchedMessages unmatched,
@@ -414,6 +417,7 @@ record ClientServers(
         schedules,
         new PauseRoutes(pausedWork(), instances, reading, reads),
         new TableRoutes(tables, reads),
+        new WindowChangeRoutes(windows, reads),
         new WindowRoutes(new FactsReads(facts), catalog.reference(), reads),
         new MessageRoutes(
             gateway, partitions.history(), unmatched, new FactsReads(facts), explainer, config),

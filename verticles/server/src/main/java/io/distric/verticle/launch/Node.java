@@ -52,6 +52,7 @@ import io.distric.verticle.service.FactsUpkeep;
 import io.distric.verticle.service.PartitionGateway;
 import io.distric.verticle.service.PartitionLog;
 import io.distric.verticle.service.Tables;
+import io.distric.verticle.service.WindowCorrections;
 import io.distric.workflow.PartitionEngine;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -231,8 +232,7 @@ public final class Node implements RunningNode {
     CompletableFuture<Boolean> folderRead = rules.watch(catalog, identity.nodeId());
     disk.start(loops.vertx(), health, missing -> partitions.retain(folder, missing));
     watch(replicas);
-    startFacts(cluster, partitions, replicas, catalog);
-    tables = new Tables(facts, catalog.reference(), disk);
+    startFacts(cluster, partitions, replicas, catalog, disk);
     deployWorkflowEngine(cluster, partitions, replicas, catalog, disk, tasks);
     Sources sources = new Sources(partitions, gateway);
     NodeStatus status = new NodeStatus(config, identity, catalog, replicas, upgrade);
@@ -248,6 +248,7 @@ public final class Node implements RunningNode {
             gateway,
             facts,
             tables,
+            WindowCorrections.of(config, facts, catalog.reference(), table, disk),
             catalog,
             tasks,
             unmatched,
@@ -350,13 +351,18 @@ public final class Node implements RunningNode {
   }
 
   private void startFacts(
-      Cluster cluster, Partitions partitions, Replicas replicas, CatalogService catalog) {
+      Cluster cluster,
+      Partitions partitions,
+      Replicas replicas,
+      CatalogService catalog,
+      DiskWatch disk) {
     CatalogReference catalogs = catalog.reference();
     IntSupplier level = () -> partitions.machine(ClusterTable.PARTITION).gauges().level();
     BooleanSupplier upgraded = () -> EngineFeature.FACTS_LOG.isIn(level.getAsInt());
     FactsCreation creation =
         new FactsCreation(partitions.facts(), replicas, table, catalogs, identity, upgraded);
     facts = creation.log();
+    tables = new Tables(facts, catalogs, disk);
     NodeFacts work =
         new NodeFacts(
             facts,

@@ -10,8 +10,10 @@ import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
 import io.distric.dsl.window.LiveRows;
+import io.distric.dsl.window.WindowCodec;
 import io.distric.dsl.window.WindowHasher;
 import io.distric.dsl.window.WindowShape;
+import io.distric.facts.Coverage;
 import io.distric.facts.FactsLog;
 import io.distric.facts.KeptMessage;
 import io.distric.facts.KeptMessages;
@@ -20,6 +22,7 @@ import io.distric.facts.WindowedMessage;
 import io.distric.verticle.FailureText;
 import io.distric.verticle.RefusedException;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -83,27 +86,61 @@ public final class FactsReads {
 
   /** Returns the values of a key of a window at a time. */
   public Value window(ActiveCatalog catalog, String name, List<String> key, long time) {
-    WindowPlan plan = catalog.matcher().windows();
-    if (plan.keySize(name) < 0) {
-      List<String> names = plan.shapes().stream().map(WindowShape::name).sorted().toList();
-      throw new RefusedException(
-          ProblemCode.WINDOW_NOT_FOUND.problem(
-              "catalog version %d has no window '%s'; %s"
-                  .formatted(
-                      catalog.version(),
-                      name,
-                      names.isEmpty() ? "it has no windows" : Suggestion.hint(name, names))));
-    }
+    var _ = shape(catalog, name);
     catchUp();
-    WindowRequest request =
-        plan.lookup(name, key, time, hasher())
-            .orElseThrow(
-                () ->
-                    RefusedException.badParameter(
-                        "window '%s' needs one value for each field of its key: %d, but the request has %d"
-                            .formatted(name, plan.keySize(name), key.size()),
-                        "key"));
+    WindowRequest request = lookup(catalog, name, key, time);
     return Objects.requireNonNull(values(request, "", "", time).fields().get(name));
+  }
+
+  /**
+   * The time from which a window has all messages.
+   *
+   * @param since milliseconds since the epoch
+   * @param complete whether the window reaches back no further
+   */
+  public record Completeness(long since, boolean complete) {}
+
+  /** Returns since when a window has all messages, as far as this node knows. */
+  public Optional<Completeness> completeness(ActiveCatalog catalog, String name, long time) {
+    List<String> anyKey = Collections.nCopies(catalog.matcher().windows().keySize(name), "");
+    WindowCodec window = lookup(catalog, name, anyKey, time).names().getFirst().window();
+    return log.machine()
+        .coverage(window.shape().id())
+        .map(Coverage::completeSince)
+        .map(since -> new Completeness(since, window.period().end(since - 1) <= time));
+  }
+
+  /** Returns the sorted names of the windows of a catalog. */
+  public static List<String> windows(ActiveCatalog catalog) {
+    return catalog.matcher().windows().shapes().stream().map(WindowShape::name).sorted().toList();
+  }
+
+  static WindowShape shape(ActiveCatalog catalog, String name) {
+    for (WindowShape shape : catalog.matcher().windows().shapes()) {
+      if (shape.name().equals(name)) {
+        return shape;
+      }
+    }
+    List<String> names = windows(catalog);
+    throw new RefusedException(
+        ProblemCode.WINDOW_NOT_FOUND.problem(
+            "catalog version %d has no window '%s'; %s"
+                .formatted(
+                    catalog.version(),
+                    name,
+                    names.isEmpty() ? "it has no windows" : Suggestion.hint(name, names))));
+  }
+
+  WindowRequest lookup(ActiveCatalog catalog, String name, List<String> key, long time) {
+    WindowPlan plan = catalog.matcher().windows();
+    return plan.lookup(name, key, time, hasher())
+        .orElseThrow(
+            () ->
+                RefusedException.badParameter(
+                    ("window '%s' needs one value for each field of its key: %d, but the request"
+                            + " has %d")
+                        .formatted(name, plan.keySize(name), key.size()),
+                    "key"));
   }
 
   private WindowHasher hasher() {
@@ -158,7 +195,7 @@ public final class FactsReads {
    * If the cluster has no log, nothing was counted yet. Waits while the log is new, or changes its
    * leader.
    */
-  void catchUp() {
+  public void catchUp() {
     long deadline = System.nanoTime() + LEADER_WAIT_NANOS;
     while (log.isInUse()) {
       try {

@@ -90,6 +90,10 @@ public final class StoredMessages {
     catchUp();
     if (cursor == null) {
       page.notes.addAll(unstored());
+      page.gap = !config.journal().messages();
+      if (config.facts().keptBytesMax().bytes() == 0) {
+        page.noteGap("no messages are kept for their windows, because facts.keptBytesMax is 0");
+      }
     }
     return page.read();
   }
@@ -166,16 +170,22 @@ public final class StoredMessages {
     private final List<String> notes = new ArrayList<>();
     private final long since;
     private final Cursor start;
+    private boolean gap;
 
     Page(long since, Cursor start) {
       this.since = since;
       this.start = start;
     }
 
+    void noteGap(String note) {
+      notes.add(note);
+      gap = true;
+    }
+
     JsonText read() throws IOException {
       out.object().name("items").list();
       Cursor next = start.source() < journals.size() ? journal() : kept();
-      out.endList().name("notes").texts(notes);
+      out.endList().name("notes").texts(notes).name("gap").bool(gap);
       return out.name("next").text(next == null ? null : next.text()).endObject();
     }
 
@@ -191,11 +201,11 @@ public final class StoredMessages {
             return new Cursor(start.until(), start.source() + 1, 0);
           }
           index = batches.getLast().index() + 1;
-        } catch (EventJournal.GapException gap) {
-          notes.add(
+        } catch (EventJournal.GapException missing) {
+          noteGap(
               "this node lacks the entries %d to %d of partition %d; another coordinator may have them"
-                  .formatted(gap.from(), gap.to() - 1, start.source()));
-          index = gap.to();
+                  .formatted(missing.from(), missing.to() - 1, start.source()));
+          index = missing.to();
         }
       }
       return new Cursor(start.until(), start.source(), index);
@@ -204,7 +214,7 @@ public final class StoredMessages {
     private long first(EventJournal journal) throws IOException {
       long oldest = journal.firstIndex();
       if (oldest > 1 && timeAt(journal, oldest) > since) {
-        notes.add(
+        noteGap(
             ("the journal of partition %d begins after the start of the period; see"
                     + " journal.retention and journal.retentionBytes")
                 .formatted(start.source()));
@@ -249,7 +259,7 @@ public final class StoredMessages {
       KeptMessages kept = facts.kept();
       long from = Math.max(since, start.at());
       if (kept.droppedUntil() > 0 && kept.droppedUntil() >= from) {
-        notes.add(
+        noteGap(
             ("messages with a reply, a window or a live row were deleted up to %s; see"
                     + " facts.keptBytesMax")
                 .formatted(Instant.ofEpochMilli(kept.droppedUntil())));

@@ -20,8 +20,6 @@ import io.distric.facts.RowCondition;
 import io.distric.facts.SortedRows;
 import io.distric.facts.TableCommand;
 import io.distric.facts.TableCommand.RowChange;
-import io.distric.replica.ReplicaGroup;
-import io.distric.verticle.FailureText;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.StorageLimits;
 import java.time.Duration;
@@ -31,11 +29,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -149,7 +145,7 @@ public final class Tables {
     Change checked =
         () -> {
           Optional<FactsOutcome> refusal = condition.check(find(change.table(), change.key()));
-          return refusal.isPresent() ? refusal.get() : outcome(change);
+          return refusal.isPresent() ? refusal.get() : FactsWrites.submit(log, change);
         };
     return rowsAfter(change, locked(changes.writeLock(), checked));
   }
@@ -321,7 +317,7 @@ public final class Tables {
   }
 
   private int submit(TableCommand command) throws InterruptedException {
-    return rowsAfter(command, locked(changes.readLock(), () -> outcome(command)));
+    return rowsAfter(command, locked(changes.readLock(), () -> FactsWrites.submit(log, command)));
   }
 
   /** Returns the number of rows, or throws the refusal of a command. */
@@ -357,7 +353,11 @@ public final class Tables {
                           log.machine().gauges().limits().tableBytes(),
                           command.table(),
                           loads.isEmpty() ? "" : waitFor(loads.getFirst()))));
-      case FactsOutcome.Done _, FactsOutcome.Maintained _, FactsOutcome.Counted _ ->
+      case FactsOutcome.Filled _,
+          FactsOutcome.FillRefused _,
+          FactsOutcome.Done _,
+          FactsOutcome.Maintained _,
+          FactsOutcome.Counted _ ->
           throw new IllegalStateException("a command for a table has the outcome " + outcome);
     };
   }
@@ -365,40 +365,5 @@ public final class Tables {
   private static String waitFor(OpenLoad load) {
     return "the unfinished load '%s' of table '%s' uses %d bytes, and is dropped in about %d min unless it continues; wait for this, "
         .formatted(load.id(), load.table(), load.bytes(), Math.ceilDiv(load.millisLeft(), 60_000));
-  }
-
-  /** Waits while the log is being created, or changes its leader. */
-  private FactsOutcome outcome(TableCommand command) throws InterruptedException {
-    long deadline = System.nanoTime() + LEADER_WAIT.toNanos();
-    while (true) {
-      String why = "the cluster has not created it yet";
-      try {
-        // The limits come with the secret.
-        if (log.machine().secret().length > 0) {
-          return log.submit(List.of(command)).get().getFirst();
-        }
-      } catch (ExecutionException failed) {
-        why = notAccepted(Objects.requireNonNullElse(failed.getCause(), failed));
-      }
-      if (!log.expectsLeader() || System.nanoTime() - deadline > 0) {
-        throw new RefusedException(FactsLog.unreachable(why));
-      }
-      TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
-    }
-  }
-
-  /** Returns why the log has no leader. Throws an exception for other failures. */
-  private static String notAccepted(Throwable cause) {
-    return switch (cause) {
-      case ReplicaGroup.NotLeadingException _ -> FailureText.of(cause);
-      case ReplicaGroup.EntryTooLargeException _ ->
-          throw new RefusedException(
-              ProblemCode.BODY_TOO_LARGE.problem(
-                  "the rows need more than replica.entryBytesMax; send smaller parts"));
-      default ->
-          throw new RefusedException(
-              ProblemCode.OUTCOME_UNKNOWN.unknown(
-                  "the replicated log 'facts' has not confirmed the change; send it again", 1));
-    };
   }
 }

@@ -260,6 +260,9 @@ final class OpenApiTest {
             Stream.of(
                     "replayMessages",
                     "replayProposal",
+                    "resetWindowKey",
+                    "fillWindow",
+                    "finishFill",
                     "assistEditor",
                     "runSchedule",
                     "getActivity",

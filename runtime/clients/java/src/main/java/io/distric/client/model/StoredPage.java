@@ -21,6 +21,11 @@ public record StoredPage(JsonMap json) implements View {
     return json.texts("notes");
   }
 
+  /** Whether messages of the period were deleted or are missing on this node. */
+  public boolean hasGap() {
+    return Boolean.TRUE.equals(json.get("gap"));
+  }
+
   /** The cursor of the next page; empty on the last one. */
   public Optional<String> next() {
     return json.findText("next");

@@ -31,6 +31,11 @@ public record WindowValues(JsonMap json) implements View {
     return values().number("count");
   }
 
+  /** Since when the window has all messages. */
+  public WindowStatus status() {
+    return new WindowStatus(json);
+  }
+
   /** The count, and each named value that is not missing. */
   public JsonMap values() {
     return json.object("values");

@@ -88,7 +88,10 @@ final class FactOptions {
 
   /** Returns the time of a valid message from its field, in milliseconds since the epoch. */
   long time(byte[] message, int length) throws MalformedMessage {
-    String field = String.valueOf(timeField);
+    return time(String.valueOf(timeField), message, length);
+  }
+
+  static long time(String field, byte[] message, int length) throws MalformedMessage {
     Value value = Json.trusted(message, 0, length);
     StringBuilder pointer = new StringBuilder();
     for (String name : field.split("\\.", -1)) {

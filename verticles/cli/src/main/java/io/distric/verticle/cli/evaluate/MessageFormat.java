@@ -111,7 +111,7 @@ final class MessageFormat {
   }
 
   /** Returns the fields of an exported line; null for other lines. */
-  private static @Nullable Value envelope(byte[] line) {
+  static @Nullable Value envelope(byte[] line) {
     // Most lines are recognised here, without being parsed.
     if (!new String(line, StandardCharsets.ISO_8859_1).contains(VERSION)) {
       return null;

@@ -1,0 +1,145 @@
+package io.distric.qa.decisions;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.qa.fixtures.LocalCluster;
+import io.distric.qa.fixtures.LocalNode;
+import io.distric.verticle.cli.Console;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Fills windows and resets keys with the command line. */
+final class WindowFillsTest {
+
+  private static final String RULES =
+      """
+      schema Payment match type == "payment" { type: string, card: string, amount: int }
+      window per_card { on Payment  key card  over 1d  sum spent: amount }
+      rule hide { on Payment  priority 2  remove pin }
+      rule seen { on Payment  reply { spent: per_card.spent } }
+      """;
+
+  @TempDir private Path dir;
+
+  @Test
+  void shouldFillFromAFileReplaceTheFillAndResetAKey() throws Exception {
+    try (LocalNode node = LocalNode.start(dir, "", "ingest.validation", "strict")) {
+      // given
+      apply(node, RULES);
+      node.send(payment("4111-secret", 1).encode());
+      assertTrue(run(node, 0, "window list").matches("(?s).*per_card +no +20.*"));
+      List<String> lines = new ArrayList<>();
+      for (int i = 0; i < 5000; i++) {
+        lines.add(past("c" + i % 100, 1, 1));
+      }
+      lines.addAll(
+          List.of(past("4111-secret", 10, 2), past("4111-secret", 100, 30), past("c1", "x", 1)));
+      lines.add(past("4111-secret", 1000, -1));
+      String fill = "window fill per_card --time-field at -m " + dir.resolve("past.jsonl");
+      Files.write(dir.resolve("past.jsonl"), lines);
+
+      // when
+      run(node, 0, fill);
+      String second = run(node, 0, fill);
+
+      // then
+      assertTrue(second.contains("with 5002 messages"), second);
+      assertTrue(second.contains("1 of 5004 messages, which are from the time since"), second);
+      assertTrue(second.contains("1 of 5004 messages, which violate"), second);
+      assertEquals("count: 2\nspent: 11\n", run(node, 0, "window show per_card 4111-secret"));
+      assertTrue(node.send(payment("c1", 1).encode()).body().contains("\"spent\":51"));
+      Files.writeString(dir.resolve("past.jsonl"), past("c1", 1, 1) + "\n{}\n");
+      assertTrue(run(node, 2, fill).contains("line 2"));
+      run(node, 0, "window reset per_card 4111-secret");
+      assertEquals("count: 0\nspent: 0\n", run(node, 0, "window show per_card 4111-secret"));
+      assertEquals("count: 51\nspent: 51\n", run(node, 0, "window show per_card c1"));
+      String audit = node.get("/api/v1/audit").body();
+      assertTrue(audit.contains("done: reset a key of window per_card"), audit);
+      assertTrue(audit.contains("done: fill window per_card with messages since 20"), audit);
+      assertFalse(audit.contains("4111-secret"), audit);
+    }
+  }
+
+  @Test
+  void shouldFillFromStoredMessagesUnlessTheyLackAField() throws Exception {
+    try (LocalNode node = LocalNode.start(dir, "")) {
+      // given
+      apply(node, RULES);
+      node.send(payment("a", 1).put("pin", 7).encode());
+      node.send(payment("a", 10).encode());
+      apply(
+          node,
+          RULES
+              + "window weekly { on Payment  key card  over 7d  sum spent: amount }\n"
+              + "window pins { on Payment  key pin  over 7d }");
+      node.send(payment("a", 100).encode());
+
+      // when
+      String output = run(node, 0, "window fill weekly --since 8d");
+
+      // then
+      assertTrue(output.contains("with 2 messages"), output);
+      assertEquals("count: 3\nspent: 111\n", run(node, 0, "window show weekly a"));
+      assertTrue(run(node, 1, "window fill pins --since 8d").contains("original value of /pin"));
+      assertTrue(run(node, 4, "window fill weakly --since 8d").contains("mean weekly"));
+    }
+  }
+
+  @Test
+  void shouldRefuseAPeriodWhoseMessagesAreNotKept() throws Exception {
+    try (LocalNode node = LocalNode.start(dir, "", "facts.keptBytesMax", "1Ki")) {
+      // given
+      apply(node, RULES);
+      for (int i = 0; i < 20; i++) {
+        node.send(payment("a", i).encode());
+      }
+      LocalCluster.await(
+          "messages are deleted",
+          () -> run(node, 0, "message export --since 1h").contains("were deleted"));
+
+      // when
+      String output = run(node, 2, "window fill per_card --since 1h");
+
+      // then
+      assertTrue(output.contains("do not reach back"), output);
+    }
+  }
+
+  @Test
+  void shouldNeedAFinishedUpgrade() throws Exception {
+    try (LocalNode node = LocalNode.start(6, dir, "")) {
+      apply(node, RULES);
+      assertTrue(run(node, 5, "window reset per_card a").contains("finish-upgrade"));
+      assertTrue(run(node, 0, "window list").contains("unknown"));
+    }
+  }
+
+  private void apply(LocalNode node, String rules) throws Exception {
+    run(node, 0, "apply -f " + Files.writeString(dir.resolve("applied.distric"), rules));
+  }
+
+  private static JsonObject payment(String card, Object amount) {
+    return JsonObject.of("type", "payment", "card", card, "amount", amount);
+  }
+
+  private static String past(String card, Object amount, int hoursAgo) {
+    Instant at = Instant.now().minus(Duration.ofHours(hoursAgo));
+    return payment(card, amount).put("at", at.toString()).encode();
+  }
+
+  private static String run(LocalNode at, int code, String command) {
+    Console console = new Console();
+    int exit = console.run(command + " --url " + at.node().url());
+    assertEquals(code, exit, console::err);
+    return console.out() + console.err();
+  }
+}

@@ -1,0 +1,63 @@
+package io.distric.facts;
+
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+
+/**
+ * The time for which a window has all messages. Times are milliseconds since the epoch.
+ *
+ * @param began when the window began to count; it has counted no message that was received earlier
+ * @param earliest the window has counted no message with an earlier time; at most {@code began}
+ * @param fillable false if the window counted before its beginning was recorded
+ * @param filledSince start of the time that the fill covers; the maximum if there is no fill
+ * @param lostAt when the window last lost keys because of its memory, or 0
+ */
+public record Coverage(long began, long earliest, boolean fillable, long filledSince, long lostAt) {
+
+  static Coverage beginning(long time, boolean fillable) {
+    return new Coverage(time, time, fillable, Long.MAX_VALUE, 0);
+  }
+
+  /** The time from which the window has all messages. */
+  public long completeSince() {
+    return Math.max(lostAt, Math.min(began, filledSince));
+  }
+
+  /** Whether the window cannot have counted a message already. */
+  boolean precedes(WindowCommand.PastMessage message) {
+    return message.receivedAt() == WindowCommand.NOT_RECEIVED
+        ? message.access().time(message.time()) < earliest
+        : message.receivedAt() < began;
+  }
+
+  Coverage counting(long receivedAt, long time) {
+    return new Coverage(
+        Math.min(began, receivedAt),
+        Math.min(earliest, Math.min(receivedAt, time)),
+        fillable,
+        filledSince,
+        lostAt);
+  }
+
+  Coverage filled(long since) {
+    return new Coverage(began, earliest, fillable, since, lostAt);
+  }
+
+  Coverage losing(long time) {
+    return new Coverage(began, earliest, fillable, filledSince, time);
+  }
+
+  void write(DataOutput out) throws IOException {
+    out.writeLong(began);
+    out.writeLong(earliest);
+    out.writeBoolean(fillable);
+    out.writeLong(filledSince);
+    out.writeLong(lostAt);
+  }
+
+  static Coverage read(DataInput in) throws IOException {
+    return new Coverage(
+        in.readLong(), in.readLong(), in.readBoolean(), in.readLong(), in.readLong());
+  }
+}

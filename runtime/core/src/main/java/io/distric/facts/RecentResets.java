@@ -1,0 +1,59 @@
+package io.distric.facts;
+
+import io.distric.dsl.window.WindowAccess;
+import io.distric.replica.LogMachine;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The keys that were reset last. An {@link Uncount} of a message from before a reset must not
+ * subtract it from later messages. Guarded by the lock of the {@link FactsMachine}.
+ */
+final class RecentResets {
+
+  private static final int KEYS_MAX = 10_000;
+
+  /** The number of counted messages at the reset of each key, oldest first. */
+  private final LinkedHashMap<Key, Long> sequences = new LinkedHashMap<>();
+
+  /** The hash includes the window. */
+  private record Key(long high, long low) {}
+
+  boolean isEmpty() {
+    return sequences.isEmpty();
+  }
+
+  void add(WindowAccess key, long sequence) {
+    sequences.putLast(new Key(key.keyHigh(), key.keyLow()), sequence);
+    if (sequences.size() > KEYS_MAX) {
+      sequences.pollFirstEntry();
+    }
+  }
+
+  /** Whether a reset has removed the message with a {@link WindowValues#sequence} from a key. */
+  boolean hasRemoved(WindowAccess key, long sequence) {
+    return sequence <= sequences.getOrDefault(new Key(key.keyHigh(), key.keyLow()), 0L);
+  }
+
+  LogMachine.Snapshot copy() {
+    Map<Key, Long> then = new LinkedHashMap<>(sequences);
+    return stream -> {
+      DataOutputStream out = new DataOutputStream(stream);
+      out.writeInt(then.size());
+      for (Map.Entry<Key, Long> reset : then.entrySet()) {
+        out.writeLong(reset.getKey().high());
+        out.writeLong(reset.getKey().low());
+        out.writeLong(reset.getValue());
+      }
+    };
+  }
+
+  void restore(DataInputStream in) throws IOException {
+    for (int left = in.readInt(); left > 0; left--) {
+      sequences.put(new Key(in.readLong(), in.readLong()), in.readLong());
+    }
+  }
+}

@@ -1,0 +1,149 @@
+package io.distric.verticle.cli.evaluate;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.distric.client.Client;
+import io.distric.client.Windows;
+import io.distric.client.json.JsonMap;
+import io.distric.client.model.FillResult;
+import io.distric.client.model.StoredMessage;
+import io.distric.dsl.match.MalformedMessage;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.MalformedJson;
+import io.distric.dsl.value.Value;
+import io.distric.verticle.authoring.StoredPeriod;
+import io.distric.verticle.cli.client.PastMessages;
+import io.distric.verticle.cli.session.CliException;
+import io.distric.verticle.cli.session.Progress;
+import io.distric.verticle.cli.session.Terminal;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** Fills a window from a file or from stored messages. Confined to one thread; used once. */
+final class WindowFill {
+
+  private final Client client;
+  private final Windows.Fill fill;
+  private final Terminal terminal;
+  private final Progress progress;
+  private long first = Long.MAX_VALUE;
+  private long last;
+  private long sent;
+
+  WindowFill(Client client, String window, Terminal terminal) {
+    this.client = client;
+    this.fill = client.windows().fill(window);
+    this.terminal = terminal;
+    this.progress = new Progress(terminal, "sent %d messages");
+  }
+
+  FillResult fromStored(String since) throws CliException {
+    Instant start = PastMessages.time("--since", since);
+    StoredPeriod period = PastMessages.read(client, start.toString(), terminal);
+    if (period.hasGap()) {
+      throw CliException.usage(
+          "the stored messages do not reach back to %s: %s. Give a shorter --since, or use -m FILE"
+              .formatted(start, String.join(". ", period.notes())));
+    }
+    period.notes().forEach(this::warn);
+    for (String line : period.lines()) {
+      fill.addStored(stored(line));
+      progress.show(++sent);
+    }
+    return finish(start);
+  }
+
+  /** Reads the whole file first, so that a wrong line changes nothing. */
+  FillResult fromFile(Path file, @Nullable String timeField, @Nullable String type)
+      throws CliException, IOException {
+    try (InputStream in = file.toString().equals("-") ? terminal.in() : Files.newInputStream(file);
+        Spool spool = new Spool()) {
+      MessageLines lines = new MessageLines(in);
+      while (lines.next()) {
+        byte[] line = lines.copy();
+        long time = check(line, timeField, type, "line %d of %s".formatted(lines.number(), file));
+        first = Math.min(first, time);
+        last = Math.max(last, time);
+        spool.add(time, line);
+      }
+      if (spool.size() == 0) {
+        throw CliException.usage(file + " has no messages, so the window is unchanged");
+      }
+      for (int position : spool.sorted()) {
+        add(spool.get(position), timeField, type);
+      }
+    }
+    FillResult result = finish(Instant.ofEpochMilli(first));
+    if (last < result.until().toEpochMilli()) {
+      warn(
+          "the file ends at %s, and the window counts since %s; it lacks any messages in between"
+              .formatted(Instant.ofEpochMilli(last), result.until()));
+    }
+    return result;
+  }
+
+  /** Returns the time of a valid line. */
+  private static long check(
+      byte[] line, @Nullable String timeField, @Nullable String type, String place)
+      throws CliException {
+    try {
+      if (MessageFormat.envelope(line) != null) {
+        if (timeField != null || type != null) {
+          throw CliException.usage(
+              place + " is from 'message export'; leave out --time-field and --type");
+        }
+        return stored(new String(line, UTF_8)).time().toEpochMilli();
+      }
+      if (!(Json.parse(line) instanceof Value.Fields)) {
+        throw CliException.usage(place + " is not a JSON object");
+      }
+      if (timeField == null) {
+        throw CliException.usage(place + " has no stored time; name its field with --time-field");
+      }
+      return FactOptions.time(timeField, line, line.length);
+    } catch (MalformedJson | MalformedMessage | RuntimeException invalid) {
+      throw CliException.usage(place + " is invalid: " + invalid.getMessage());
+    }
+  }
+
+  private void add(byte[] line, @Nullable String timeField, @Nullable String type)
+      throws CliException {
+    String text = new String(line, UTF_8);
+    if (timeField == null) {
+      fill.addStored(stored(text));
+    } else {
+      fill.addJson(text, Instant.ofEpochMilli(check(line, timeField, type, "a line")), type);
+    }
+    progress.show(++sent);
+  }
+
+  private static StoredMessage stored(String line) {
+    JsonMap fields = io.distric.client.json.Json.parseObject(line);
+    return new StoredMessage(fields);
+  }
+
+  private FillResult finish(Instant since) {
+    FillResult result = fill.finish(since);
+    report(result.tooNew(), "are from the time since the window began to count");
+    report(result.withoutKey(), "have no key");
+    report(result.invalid(), "violate their schema");
+    if (result.counted() == 0) {
+      warn("no message entered the window; check its 'on' and 'where'");
+    }
+    return result;
+  }
+
+  private void report(long messages, String reason) {
+    if (messages > 0) {
+      warn("left out %d of %d messages, which %s".formatted(messages, sent, reason));
+    }
+  }
+
+  private void warn(String text) {
+    terminal.printError("warning: " + text);
+  }
+}
