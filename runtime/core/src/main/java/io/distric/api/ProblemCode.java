@@ -398,10 +398,7 @@ public enum ProblemCode implements ProblemKind {
       "The load of a table or the fill of a window is finished already, lacks parts, or cannot be"
           + " taken for the reason in the detail. It is dropped after 10 minutes without a part."),
   RANGES_OVERLAP(
-      5320,
-      409,
-      "Ranges overlap",
-      "A range of a live table overlaps another one. Shorten or delete one of them."),
+      5320, 409, "Ranges overlap", "Two ranges of a live table overlap. Shorten or delete one."),
   ROW_CHANGED(
       5034,
       412,

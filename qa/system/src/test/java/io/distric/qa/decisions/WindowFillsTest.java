@@ -95,6 +95,33 @@ final class WindowFillsTest {
   }
 
   @Test
+  void shouldNotCountALateMessageTwiceInAWindowWithItsOwnTime() throws Exception {
+    try (LocalNode node = LocalNode.start(dir, "")) {
+      // given
+      apply(
+          node,
+          """
+          window usual { key card  over 30d  time at  late 5h  stddev spread: amount }
+          rule high { priority 1  when amount > 99  reply { n: usual.count_before }  uncount usual }
+          """);
+      String late = past("a", 30, 2);
+      node.send(late);
+      Path file = dir.resolve("past.jsonl");
+      Files.write(file, List.of(late, past("a", 10, 48), past("a", 20, 3)));
+
+      // when
+      String output = run(node, 0, "window fill usual --time-field at -m " + file);
+
+      // then
+      assertTrue(output.contains("with 2 messages"), output);
+      assertTrue(node.send(past("a", 100, 0)).body().contains("\"n\":3"));
+      String values = run(node, 0, "window show usual a");
+      assertTrue(
+          values.startsWith("count: 3\nspread: 10\ndistric: note: the window is complete"), values);
+    }
+  }
+
+  @Test
   void shouldRefuseAPeriodWhoseMessagesAreNotKept() throws Exception {
     try (LocalNode node = LocalNode.start(dir, "", "facts.keptBytesMax", "1Ki")) {
       // given

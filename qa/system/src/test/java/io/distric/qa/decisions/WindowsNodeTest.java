@@ -78,8 +78,9 @@ final class WindowsNodeTest {
                         : it.getValue("matched"))
             .map(String::valueOf)
             .toList());
-    assertTrue(run(node, 0, "window show per_card batch").startsWith("count: 3\nspent: 7\nnote"));
-    assertTrue(run(node, 0, "window show pairs batch 4").startsWith("count: 1\nnote"));
+    assertTrue(
+        run(node, 0, "window show per_card batch").startsWith("count: 3\nspent: 7\ndistric: note"));
+    assertTrue(run(node, 0, "window show pairs batch 4").startsWith("count: 1\ndistric: note"));
     assertTrue(run(node, 1, "window show pairs batch").contains("one value for each field"));
   }
 
