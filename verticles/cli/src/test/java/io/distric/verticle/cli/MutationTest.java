@@ -10,6 +10,7 @@ import io.distric.dsl.check.Sources;
 import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.print.LanguagePrinter;
+import io.distric.dsl.read.CsvTables;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
@@ -133,7 +134,14 @@ final class MutationTest {
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file :
           files.filter(it -> it.toString().matches(".*\\.(distric|yaml)")).sorted().toList()) {
-        SourceText source = new SourceText(file.toString(), Files.readString(file));
+        String text = Files.readString(file);
+        Map<String, String> beside = new TreeMap<>();
+        for (String name : CsvTables.mentioned(text)) {
+          if (Files.exists(file.resolveSibling(name))) {
+            beside.put(name, Files.readString(file.resolveSibling(name)));
+          }
+        }
+        SourceText source = new SourceText(file.toString(), text, beside);
         models.add(new SourceReader().read(source).model());
       }
     }
