@@ -95,11 +95,18 @@ test('looks up a window by its key', async (t) => {
   await see(page.getByRole('tabpanel').locator('dd'), /^1$/);
 });
 
+test('lists the priorities of rules', async (t) => {
+  const page = await open(t, 'rules');
+  await see(page.getByRole('row', { name: /^hide/ }), /^3$/);
+});
+
 // This test is the last one, because the catalog needs approvals afterwards.
 test('replays a proposal that deletes a rule, and links to the changed decision', async (t) => {
   await node.call('POST', 'catalog/approval?required=true');
   const { proposal } = await node.call('DELETE', 'rules/deny');
-  const page = await open(t, `proposals/${proposal.proposal_id}`, await node.newKey('bob', 'approver'));
+  const page = await open(t, 'rules/deny', await node.newKey('bob', 'approver'));
+  assert.deepEqual((await node.call('GET', 'proposals?item=rule/allow')).proposals, []);
+  await link(page, `Proposal ${proposal.proposal_id}`).click();
 
   await button(page, 'Replay').click();
 

@@ -16,6 +16,7 @@ import { DecisionGrid } from './grid.tsx';
 import { folderOf, KINDS } from './kinds.ts';
 import { Matches } from './matches.tsx';
 import { Playground } from './playground.tsx';
+import { OpenProposals } from './proposed.tsx';
 import { DraftReplay } from './replay.tsx';
 import type { Conflict } from './save.ts';
 import { WindowLookup } from './window.tsx';
@@ -47,6 +48,7 @@ export function ItemPage({ loadError, ...subject }: Subject & { loadError?: unkn
       fill
     >
       <Problem error={store.error ?? check.error ?? (draft ? undefined : loadError)} />
+      {stored && may('listProposals') && <OpenProposals kind={kind} id={stored.id} />}
       {conflict && <ConflictNotice conflict={conflict} ready={ready} onReplace={() => store.run(conflict)} />}
       <div class="workbench">
         <Source stored={stored} draft={draft} check={check.result} onChange={editable ? change : undefined} />

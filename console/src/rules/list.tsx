@@ -13,6 +13,7 @@ import { folderOf, isKind, itemLink, itemPath, KINDS, type Kind } from './kinds.
 
 interface Listed extends Pick<Schema<'Item'>, 'id' | 'version' | 'origin' | 'updated_at'> {
   title?: string;
+  priority?: number;
   enabled?: boolean;
   shadow?: boolean;
 }
@@ -49,6 +50,7 @@ function columnsOf(kind: Kind, statistics: Map<string, Schema<'RuleStatistics'>>
   const ofRules: Column<Listed>[] = [
     { title: 'Mode', head: '', width: 90, cell: mode },
     { title: 'Title', cell: (rule) => rule.title ?? '' },
+    { title: 'Priority', width: 80, right: true, cell: (rule) => rule.priority },
     {
       title: 'Matches',
       width: 96,

@@ -80,7 +80,9 @@ function VersionPage({ number }: { number: number }) {
     },
     [from],
   );
-  const actions = version.data && may('rollbackCatalog') && (
+  const newest = useLoad(() => api('get', '/api/v1/catalog/versions', { query: { limit: 1 } }), []);
+  const isActive = newest.data?.catalog_version === number;
+  const actions = version.data && !isActive && may('rollbackCatalog') && (
     <Button icon="undo" onClick={() => setRollback({ to: number })}>
       Roll back to this version
     </Button>

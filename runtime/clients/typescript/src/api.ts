@@ -3150,7 +3150,7 @@ export interface components {
              */
             to: number;
             items: {
-                /** @description rule, workflow, decision, table, window, schema, constant, list, macro, chain, schedule, endpoint, connection or descriptor */
+                /** @description rule, workflow, decision, model, table, window, schema, constant, list, macro, chain, schedule, endpoint, connection or descriptor */
                 kind: string;
                 id: string;
             }[];
@@ -5023,7 +5023,7 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description rule, workflow, decision, table, window, schema, constant, list, macro, chain, schedule, endpoint or connection */
+                /** @description rule, workflow, decision, model, table, window, schema, constant, list, macro, chain, schedule, endpoint or connection */
                 kind: string;
             };
             cookie?: never;
@@ -5050,7 +5050,7 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description rule, workflow, decision, table, window, schema, constant, list, macro, chain, schedule, endpoint or connection */
+                /** @description rule, workflow, decision, model, table, window, schema, constant, list, macro, chain, schedule, endpoint or connection */
                 kind: string;
                 id: string;
             };
@@ -6090,7 +6090,10 @@ export interface operations {
     };
     listProposals: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description only open proposals that change this item, such as rule/large */
+                item?: string;
+            };
             header?: never;
             path?: never;
             cookie?: never;

@@ -10,6 +10,7 @@ import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogQueries;
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.change.CatalogChange;
+import io.distric.catalog.change.ProposedEdits;
 import io.distric.catalog.keys.AccessService;
 import io.distric.catalog.log.Author;
 import io.distric.codec.JsonText;
@@ -21,6 +22,7 @@ import io.distric.verticle.http.Routes;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.InstantSource;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Routes for catalog changes that need the approval of a second person. */
 final class ProposalRoutes implements Routes {
@@ -45,7 +47,7 @@ final class ProposalRoutes implements Routes {
 
   @Override
   public void bind(Handlers handlers) {
-    handlers.on("listProposals", call -> threads.json(call, this::list));
+    handlers.on("listProposals", this::list);
     handlers.on("getProposal", this::get);
     handlers.on("approveProposal", this::approve);
     handlers.on("rejectProposal", call -> decide(call, Status.REJECTED));
@@ -53,14 +55,31 @@ final class ProposalRoutes implements Routes {
     handlers.on("requireApproval", this::require);
   }
 
-  private JsonText list() {
+  private void list(Call call) {
+    String item = call.request().getParam("item");
+    if (item != null && !item.contains("/")) {
+      throw CatalogRequest.bad("item must be a kind and an id, such as rule/large");
+    }
+    threads.json(call, () -> list(item));
+  }
+
+  private JsonText list(@Nullable String item) {
     JsonText out = new JsonText(1024).object();
     out.name("approval_required").bool(access.state().approvals().required());
     out.name("proposals").list();
     for (Proposal proposal : access.state().approvals().proposals().reversed()) {
-      ProposalJson.write(out, proposal, clock.millis()).endObject();
+      if (item == null || wouldChange(proposal, item)) {
+        ProposalJson.write(out, proposal, clock.millis()).endObject();
+      }
     }
     return out.endList().endObject();
+  }
+
+  private boolean wouldChange(Proposal proposal, String item) {
+    return proposal.status(clock.millis()) == Status.OPEN
+        && proposal.content().length > 0
+        && ProposedEdits.decode(proposal.content()).edits().stream()
+            .anyMatch(edit -> item.equals(edit.key().kind().word() + "/" + edit.key().id()));
   }
 
   private void get(Call call) {

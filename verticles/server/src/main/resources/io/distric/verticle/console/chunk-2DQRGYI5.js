@@ -13,6 +13,9 @@ import{A as n}from"./chunk-GNRKFOR2.js";var i={rule:{title:"Rules",template:`rul
   row < 100 => 0
   row any => 20
 }
+`},model:{title:"Models",template:`model fraud from "fraud.json" {
+  amount: amount,
+}
 `},window:{title:"Windows",template:`window per_card { key card  over 1h }
 `},table:{title:"Tables",template:`table blocked key card live
 `},schema:{title:"Schemas",template:`schema Payment match type == "payment" {
@@ -32,4 +35,4 @@ import{A as n}from"./chunk-GNRKFOR2.js";var i={rule:{title:"Rules",template:`rul
 `},connection:{title:"Connections",template:`connection payments {
   url "https://pay.example/v1"
 }
-`}};function o(e){return e!==void 0&&Object.hasOwn(i,e)}function r(e,t){return e==="rule"?["rules",t]:["rules",e,t]}function s(e,t){return n(r(e,t))}function a(e){return e.startsWith("folder:")?e.slice(7):void 0}export{i as a,o as b,r as c,s as d,a as e};
+`}};function l(e){return e!==void 0&&Object.hasOwn(i,e)}function r(e,t){return e==="rule"?["rules",t]:["rules",e,t]}function a(e,t){return n(r(e,t))}function s(e){return e.startsWith("folder:")?e.slice(7):void 0}export{i as a,l as b,r as c,a as d,s as e};
