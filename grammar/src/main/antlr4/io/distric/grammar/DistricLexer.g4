@@ -93,6 +93,7 @@ FAULT: 'error';
 ENDPOINT: 'endpoint';
 CONNECTION: 'connection';
 DECISION: 'decision';
+INPUTS: 'inputs';
 WINDOW: 'window';
 MODEL: 'model';
 LIVE: 'live';

@@ -49,6 +49,7 @@ decisionClause
   : (WHEN | NAME) LEFT_BRACE fieldDeclaration* RIGHT_BRACE                  # decisionColumns
   | NAME cells ANSWER cells                                                 # decisionRow
   | NAME (NAME | plainText)                                                 # decisionSetting
+  | INPUTS map                                                              # decisionInputs
   ;
 
 cells: cell (COMMA cell)*;
@@ -252,7 +253,7 @@ name: reference | AND | OR | NOT | IN | IS | NULL | TRUE | FALSE;
 
 word
   : NAME | ENDPOINT | CONNECTION | DECISION | WINDOW | LIVE | SIGNAL | REPLY | ADD | REQUEST | ALLOW | LABELS
-  | MODEL | UNCOUNT | CANCEL | WHILE | FAIL
+  | MODEL | UNCOUNT | INPUTS | CANCEL | WHILE | FAIL
   ;
 
 declarationWord

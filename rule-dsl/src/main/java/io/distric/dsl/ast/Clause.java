@@ -192,7 +192,8 @@ public enum Clause {
   /** Keywords that only occur inside clauses. */
   public static final Set<String> INNER_KEYWORDS =
       Set.of(
-          "version from key rows failure compensate case else until zone no match error live request"
+          ("version from key rows failure compensate case else until zone no match error live"
+                  + " request inputs")
               .split(" "));
 
   /** Keywords that are also valid wherever a name is. */
@@ -203,7 +204,7 @@ public enum Clause {
                   .map(DeclarationKind::keyword),
               Stream.of(
                   "live", "signal", "cancel", "reply", "add", "uncount", "request", "allow",
-                  "labels", "while", "fail"))
+                  "labels", "inputs", "while", "fail"))
           .collect(Collectors.toUnmodifiableSet());
 
   /** The clauses of a rule that are actions. Each has a record in {@link Effect}. */

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param when the columns with conditions
  * @param then the columns with results
  * @param rows in order; empty until the file has been read
+ * @param dmn present if it comes from a DMN file; then it has no columns and rows
  */
 public record Decision(
     String name,
@@ -37,7 +38,8 @@ public record Decision(
     Hit hit,
     List<Row> rows,
     Comments comments,
-    Span span)
+    Span span,
+    Optional<DmnSource> dmn)
     implements Commented<Decision> {
 
   /** Maximum number of rows. */
@@ -58,13 +60,40 @@ public record Decision(
     rows = List.copyOf(rows);
   }
 
+  /** Creates a decision that does not come from a DMN file. */
+  public Decision(
+      String name,
+      String title,
+      Optional<String> from,
+      Optional<String> sheet,
+      List<Column> when,
+      List<Column> then,
+      Hit hit,
+      List<Row> rows,
+      Comments comments,
+      Span span) {
+    this(name, title, from, sheet, when, then, hit, rows, comments, span, Optional.empty());
+  }
+
   @Override
   public Decision withComments(Comments others) {
-    return new Decision(name, title, from, sheet, when, then, hit, rows, others, span);
+    return new Decision(name, title, from, sheet, when, then, hit, rows, others, span, dmn);
   }
 
   public Decision withRows(List<Row> others) {
-    return new Decision(name, title, from, sheet, when, then, hit, others, comments, span);
+    return new Decision(name, title, from, sheet, when, then, hit, others, comments, span, dmn);
+  }
+
+  public Decision withDmn(DmnSource source) {
+    return new Decision(
+        name, title, from, sheet, when, then, hit, rows, comments, span, Optional.of(source));
+  }
+
+  /** The tables that are evaluated: this one, or those of its DMN file. */
+  public List<Decision> tables() {
+    return dmn.isEmpty()
+        ? List.of(this)
+        : dmn.get().translation().map(DmnSource.Translation::tables).orElse(List.of());
   }
 
   /** The columns of {@code when}, and then those of {@code then}. */
@@ -72,8 +101,14 @@ public record Decision(
     return Stream.concat(when.stream(), then.stream()).toList();
   }
 
-  /** The expressions that give the columns of {@code when} their values. */
+  /**
+   * The expressions that give the columns of {@code when} their values. For a DMN file, the one
+   * expression that it is compiled to.
+   */
   public List<Expr> inputs() {
+    if (dmn.isPresent()) {
+      return dmn.get().translation().map(DmnSource.Translation::value).stream().toList();
+    }
     return when.stream().map(column -> column.value().orElseGet(() -> field(column))).toList();
   }
 

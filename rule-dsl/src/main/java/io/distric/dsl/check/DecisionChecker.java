@@ -2,6 +2,7 @@ package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Decision.Column;
+import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.expand.DecisionReads;
 import io.distric.dsl.expand.DecisionSpace;
@@ -17,9 +18,13 @@ record DecisionChecker(Decision decision, DeclaredNames declared, ItemDiagnostic
   private static final int OVERLAPS_MAX = 20;
 
   void check(DecisionReads reads) {
-    checkColumns();
-    checkInputs();
-    new CellChecker(decision, declared, diagnostics).check();
+    if (decision.dmn().isPresent()) {
+      checkDmn(decision.dmn().get());
+    } else {
+      checkColumns();
+      checkInputs();
+      new CellChecker(decision, declared, diagnostics).check();
+    }
     if (decision.name().equals(RuleScope.MESSAGE)) {
       error("has the name of the message", "give it another name");
     }
@@ -29,9 +34,25 @@ record DecisionChecker(Decision decision, DeclaredNames declared, ItemDiagnostic
               .formatted(decision.computes() ? "or cells " : "", DecisionReads.PARTS_MAX),
           "a column can read other decisions, but not in a cycle");
     }
-    checkRows();
+    if (decision.dmn().isEmpty()) {
+      checkRows();
+    }
     if (diagnostics.errors() == 0 && decision.hit() == Decision.Hit.UNIQUE) {
       checkOverlaps();
+    }
+  }
+
+  private void checkDmn(DmnSource dmn) {
+    ExpressionChecker expressions =
+        new ExpressionChecker(new RuleScope(declared, Optional.empty()), diagnostics);
+    dmn.inputs().forEach(input -> expressions.kind(input.value()));
+    if (dmn.translation().isEmpty()) {
+      diagnostics.error(
+          DiagnosticCode.DECISION_FILE,
+          decision.span(),
+          "the file '%s' of decision '%s' was not found"
+              .formatted(decision.from().orElse(""), decision.name()),
+          "put it into the folder of the rule file, and send both with distric apply");
     }
   }
 

@@ -2,6 +2,7 @@ package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.Decision;
+import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Macro;
 import io.distric.dsl.ast.Model;
@@ -19,6 +20,7 @@ import io.distric.dsl.source.Suggestion;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -120,9 +122,13 @@ final class DecisionUses {
   }
 
   private void checkColumn(Expr.Path path, Decision decision, ItemDiagnostics diagnostics) {
-    List<String> results = decision.then().stream().map(Decision.Column::name).toList();
+    Optional<List<String>> known =
+        decision.dmn().isEmpty()
+            ? Optional.of(decision.then().stream().map(Decision.Column::name).toList())
+            : decision.dmn().get().translation().flatMap(DmnSource.Translation::fields);
+    List<String> results = known.orElse(List.of());
     String column = path.segments().get(1) instanceof Expr.Segment.Name(var name) ? name : "[…]";
-    if (!results.contains(column)) {
+    if (known.isPresent() && !results.contains(column)) {
       diagnostics.error(
           DiagnosticCode.DECISION_READ,
           path.span(),

@@ -26,6 +26,9 @@ final class TableShapes {
 
   /** See {@link Decision#result}. */
   static ValueShape result(Decision decision) {
+    if (decision.dmn().isPresent()) {
+      return ValueShape.Unknown.ANY;
+    }
     Map<String, ValueShape> known = new LinkedHashMap<>();
     for (Decision.Column column : decision.then()) {
       Kind kind = Kind.of(column.type());

@@ -123,7 +123,11 @@ final class Environment {
 
   private CompiledDecision compiled(String name) {
     Decision decision =
-        shared.decisions().stream().filter(it -> it.name().equals(name)).findFirst().orElseThrow();
+        shared.decisions().stream()
+            .flatMap(it -> it.tables().stream())
+            .filter(it -> it.name().equals(name))
+            .findFirst()
+            .orElseThrow();
     return new CompiledDecision(decision);
   }
 

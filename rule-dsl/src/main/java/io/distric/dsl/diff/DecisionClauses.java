@@ -2,6 +2,7 @@ package io.distric.dsl.diff;
 
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.print.CellText;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.zip.CRC32;
 
 /** Compares the rows of two versions of a decision table, wherever they are written. */
 final class DecisionClauses {
@@ -39,6 +41,13 @@ final class DecisionClauses {
       }
     }
     return clauses;
+  }
+
+  /** Stands for a DMN file, which is too long to show. */
+  static String summary(String content) {
+    CRC32 checksum = new CRC32();
+    checksum.update(content.getBytes(StandardCharsets.UTF_8));
+    return "%s characters, checksum %08x".formatted(content.length(), checksum.getValue());
   }
 
   private static List<Integer> onlyIn(Decision one, Decision other) {

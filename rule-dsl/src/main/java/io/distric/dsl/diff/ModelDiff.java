@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.DeclarationKind;
 import io.distric.dsl.ast.Declared;
+import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
@@ -131,6 +132,10 @@ public final class ModelDiff {
   /** The same rows are the same decision, whether a file or the declaration contains them. */
   private static Map<String, String> head(Decision decision) {
     Map<String, String> clauses = printed(decision.withRows(List.of()));
+    decision
+        .dmn()
+        .flatMap(DmnSource::content)
+        .ifPresent(it -> clauses.put("content", DecisionClauses.summary(it)));
     if (!decision.rows().isEmpty()) {
       clauses.keySet().removeAll(Set.of("from", "sheet"));
     }

@@ -86,6 +86,8 @@ public final class Vocabulary {
           new Word("then", "The columns with results: `then { points: int }`."),
           new Word("hit", "What the matching rows give: `first`, `unique`, `all` or `sum`."),
           new Word("row", "Conditions and results: `row \"DE\", 10..<100 => 5`."),
+          new Word("use", "The name of the decision in a DMN file: `use \"Approval\"`."),
+          new Word("inputs", "The inputs of a DMN file: `inputs { Age: customer.age }`."),
           new Word("sheet", "The sheet of an xlsx file."));
 
   private static final Set<String> OPERATORS =

@@ -180,7 +180,10 @@ public final class Expansion {
         reads.arguments(decision).stream()
             .map(input -> substituted(expand(input, Set.of()), Map.of(), path.span(), Set.of()))
             .toList();
-    Expr call = new Expr.Call(FactNames.ofDecision(decision.name()), inputs, path.span());
+    Expr call =
+        decision.dmn().isPresent() && !inputs.isEmpty()
+            ? inputs.getFirst()
+            : new Expr.Call(FactNames.ofDecision(decision.name()), inputs, path.span());
     return access(call, path.segments().subList(1, path.segments().size()), path.span());
   }
 

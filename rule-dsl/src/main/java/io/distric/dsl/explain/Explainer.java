@@ -82,7 +82,9 @@ public final class Explainer {
             .sorted(Rule.ORDER)
             .toList();
     order.forEach(rule -> rules.put(rule.id(), rule));
-    model.decisions().forEach(it -> decisions.put(FactNames.ofDecision(it.name()), it));
+    model.decisions().stream()
+        .flatMap(it -> it.tables().stream())
+        .forEach(it -> decisions.put(FactNames.ofDecision(it.name()), it));
     model.models().forEach(it -> models.put(FactNames.ofDecision(it.name()), it));
     model.schemas().forEach(schema -> schemas.put(schema.name(), schema));
     this.conditional = expanded.schemas().stream().filter(s -> s.match().isPresent()).toList();

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Finds gaps, overlaps and rows without an effect in one decision table. With the policies all and
@@ -49,13 +50,41 @@ final class DecisionLint {
 
   static void check(List<Decision> decisions, LintBudget budget, Findings findings) {
     long start = decisions.isEmpty() ? 0 : budget.nanoClock().getAsLong();
-    for (Decision decision : decisions) {
+    for (Decision decision : decisions.stream().flatMap(DecisionLint::searched).toList()) {
       if (!decision.hit().takesAll()
           && !decision.when().isEmpty()
           && findings.shows(Sources.Part.DECISION, decision.name())) {
         new DecisionLint(decision, findings, budget, start).check();
       }
     }
+  }
+
+  /** The findings for the tables of a DMN file have the name and place of its declaration. */
+  private static Stream<Decision> searched(Decision decision) {
+    if (decision.dmn().isEmpty()) {
+      return Stream.of(decision);
+    }
+    return decision.dmn().get().translation().stream()
+        .flatMap(translation -> translation.searchable().stream())
+        .map(table -> placed(table, decision));
+  }
+
+  private static Decision placed(Decision table, Decision owner) {
+    List<Decision.Row> rows =
+        table.rows().stream()
+            .map(row -> new Decision.Row(row.when(), row.then(), row.line(), owner.span()))
+            .toList();
+    return new Decision(
+        owner.name(),
+        "",
+        table.from(),
+        table.sheet(),
+        table.when(),
+        table.then(),
+        table.hit(),
+        rows,
+        table.comments(),
+        owner.span());
   }
 
   private void check() {

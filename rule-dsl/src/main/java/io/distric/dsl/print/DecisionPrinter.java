@@ -3,11 +3,14 @@ package io.distric.dsl.print;
 import io.distric.dsl.ast.Cell;
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Decision.Column;
+import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Prints decision tables in the rule language, and as maps for YAML and JSON. */
@@ -22,6 +25,10 @@ final class DecisionPrinter {
         RuleText.head("decision", decision.name(), decision.title())
             + decision.from().map(file -> " from " + TextLiterals.literal(file)).orElse(""),
         () -> {
+          if (decision.dmn().isPresent()) {
+            dmn(decision.dmn().get(), lines);
+            return;
+          }
           decision
               .sheet()
               .ifPresent(
@@ -31,6 +38,30 @@ final class DecisionPrinter {
           lines.printComment("hit").line("hit " + decision.hit().word());
           lines.each("rows/", rows(decision), lines::line);
         });
+  }
+
+  private static void dmn(DmnSource dmn, LanguageLines lines) {
+    dmn.use().ifPresent(it -> lines.printComment("use").line("use " + TextLiterals.literal(it)));
+    if (!dmn.inputs().isEmpty()) {
+      lines
+          .printComment("inputs")
+          .line("inputs " + ExpressionPrinter.print(new Expr.MapOf(dmn.inputs(), Span.NONE)));
+    }
+    dmn.content()
+        .ifPresent(it -> lines.printComment("content").line("content " + TextLiterals.literal(it)));
+  }
+
+  private static Value.Fields fields(Decision decision, DmnSource dmn) {
+    return new MapBuilder()
+        .put("name", decision.name())
+        .putUnlessEmpty("title", decision.title())
+        .putIfPresent("from", decision.from().map(Value.Text::new))
+        .putIfPresent("use", dmn.use().map(Value.Text::new))
+        .putIfPresent(
+            "inputs",
+            Optional.of(dmn.inputs()).filter(it -> !it.isEmpty()).map(Parameters::entries))
+        .putIfPresent("content", dmn.content().map(Value.Text::new))
+        .done();
   }
 
   private static void columns(String word, List<Column> columns, LanguageLines lines) {
@@ -81,6 +112,9 @@ final class DecisionPrinter {
   }
 
   static Value.Fields fields(Decision decision) {
+    if (decision.dmn().isPresent()) {
+      return fields(decision, decision.dmn().get());
+    }
     List<Value> rows = new ArrayList<>();
     int expectedLine = 0;
     for (Decision.Row row : decision.rows()) {

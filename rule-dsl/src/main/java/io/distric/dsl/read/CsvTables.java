@@ -1,6 +1,7 @@
 package io.distric.dsl.read;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.ast.Model;
@@ -36,9 +37,9 @@ public final class CsvTables {
 
   private static final Pattern MENTION =
       Pattern.compile(
-          "\"([^\"\\n]{1,200}\\.(?:csv|xlsx))\""
-              + "|'([^'\\n]{1,200}\\.(?:csv|xlsx))'"
-              + "|([^\\s\"',:{}\\[\\]]{1,200}\\.(?:csv|xlsx))",
+          "\"([^\"\\n]{1,200}\\.(?:csv|dmn|xlsx))\""
+              + "|'([^'\\n]{1,200}\\.(?:csv|dmn|xlsx))'"
+              + "|([^\\s\"',:{}\\[\\]]{1,200}\\.(?:csv|dmn|xlsx))",
           Pattern.CASE_INSENSITIVE);
 
   private final Diagnostics diagnostics;
@@ -73,7 +74,8 @@ public final class CsvTables {
     }
     // Only decisions and tables read workbooks. Elsewhere, such a name is an ordinary text.
     if (!names.isEmpty() && !source.contains("decision")) {
-      names.removeIf(name -> isWorkbook(name) && !isFileOfTable(name, source));
+      names.removeIf(
+          name -> DmnSource.isDmn(name) || (isWorkbook(name) && !isFileOfTable(name, source)));
     }
     names.addAll(ModelFiles.mentioned(source));
     return names;
@@ -87,7 +89,10 @@ public final class CsvTables {
   /** Returns the position of the next extension, in capitals or not; -1 if there is none. */
   private static int suffix(String source, int from) {
     int at = source.indexOf('.', from);
-    while (at >= 0 && !isAt(source, at, ".csv") && !isAt(source, at, WORKBOOK)) {
+    while (at >= 0
+        && !isAt(source, at, ".csv")
+        && !isAt(source, at, ".dmn")
+        && !isAt(source, at, WORKBOOK)) {
       at = source.indexOf('.', at + 1);
     }
     return at;

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Decision.Column;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Schema;
+import io.distric.dsl.read.dmn.DmnFile;
 import io.distric.dsl.read.mapping.BadCell;
 import io.distric.dsl.read.mapping.CellDamage;
 import io.distric.dsl.read.mapping.CellDoubts;
@@ -29,6 +30,10 @@ record DecisionFile(Decision decision, Diagnostics diagnostics) {
   static Model fill(Model model, SourceText source, Diagnostics diagnostics) {
     List<Decision> filled = new ArrayList<>();
     for (Decision decision : model.decisions()) {
+      if (decision.dmn().isPresent()) {
+        filled.add(DmnFile.fill(decision, source.beside(), diagnostics));
+        continue;
+      }
       String content = decision.from().map(source.beside()::get).orElse(null);
       boolean needed = decision.rows().isEmpty() && !decision.columns().isEmpty();
       filled.add(

@@ -29,6 +29,12 @@ public enum DiagnosticCode {
   UNCLOSED_BRACE("R123", "a closing brace is missing"),
   CLAUSE_SYNTAX("R124", "a clause has a syntax error"),
 
+  BAD_DMN("R130", "a DMN file is invalid"),
+  DMN_UNSUPPORTED("R131", "a DMN file uses something that is not supported"),
+  DMN_NAME("R132", "a DMN file has no such decision or input"),
+  DMN_TOO_LARGE("R133", "a DMN decision is too large"),
+  DMN_OVERLAP("R134", "rules of a UNIQUE table in a DMN file overlap"),
+
   EXPRESSION_SYNTAX("R201", "an expression has a syntax error"),
   BAD_LITERAL("R202", "invalid constant"),
   EXPRESSION_TOO_LARGE("R203", "the expression is too large"),

@@ -28,7 +28,7 @@ final class DecisionProposalsTest {
       quoteCharacter = '`',
       textBlock =
           """
-          `decision d { `         | hit row sheet then when
+          `decision d { `         | hit inputs row sheet then use when
           `decision d { hit `     | all first sum unique
           `rule a { when fee.`    | note points
           """)

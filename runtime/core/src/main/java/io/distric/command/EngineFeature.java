@@ -232,6 +232,9 @@ public enum EngineFeature {
   /** The catalog can contain decision tables. */
   DECISION_TABLES(6),
 
+  /** A decision can come from a DMN file. */
+  DMN_FILES(7),
+
   /** A column of a decision table can have the type {@code ip}. */
   IP_COLUMNS(7),
 

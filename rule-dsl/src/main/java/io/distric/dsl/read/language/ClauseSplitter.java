@@ -131,6 +131,7 @@ final class ClauseSplitter {
     boolean whole =
         operand
             || (token.getType() == DistricLexer.REPLY && next == DistricLexer.LEFT_BRACE)
+            || (token.getType() == DistricLexer.INPUTS && next == DistricLexer.LEFT_BRACE)
             || token.getType() == DistricLexer.STOP;
     return word && whole && TokenTypes.canEndClause(before.getType()) && !kind.begins(before);
   }
@@ -187,7 +188,9 @@ final class ClauseSplitter {
     ENDPOINT(Configured.Kind.ENDPOINT),
     CONNECTION(Configured.Kind.CONNECTION),
     WINDOW(Configured.Kind.WINDOW),
-    DECISION(DistricParser::oneDecisionClause, Keys.of("when", "then", "hit", "row", "sheet")),
+    DECISION(
+        DistricParser::oneDecisionClause,
+        Keys.of("when", "then", "hit", "row", "sheet", "use", "inputs", "content")),
     WITHOUT_BODY(DistricParser::oneDeclaration, Set.of());
 
     @SuppressWarnings("ImmutableEnumChecker") // a reference to a method

@@ -3,6 +3,7 @@ package io.distric.dsl.read.language;
 import io.distric.dsl.ast.Cell;
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Decision.Column;
+import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.read.mapping.BadCell;
 import io.distric.dsl.read.mapping.CellDoubts;
 import io.distric.dsl.read.mapping.CellParser;
@@ -39,6 +40,9 @@ record DecisionBuilder(ClauseParts parts, ClauseComments comments) {
           "row", "row \"DE\", < 100 => 5");
 
   Decision decision(DistricParser.DecisionTableContext tree) {
+    if (tree.origin != null && DmnSource.isDmn(parts.text(tree.origin))) {
+      return new DmnBuilder(parts, comments).decision(tree);
+    }
     boolean complete = !parts.errors().found();
     Map<String, DecisionClauseContext> single = new HashMap<>();
     List<DecisionRowContext> rows = new ArrayList<>();
@@ -83,7 +87,13 @@ record DecisionBuilder(ClauseParts parts, ClauseComments comments) {
           case "sheet" -> clause instanceof DecisionSettingContext it && it.plainText() != null;
           default -> word.equals("row") && clause instanceof DecisionRowContext;
         };
-    if (!FORMS.containsKey(word)) {
+    if (DmnSource.WORDS.contains(word)) {
+      parts.report(
+          DiagnosticCode.UNKNOWN_CLAUSE,
+          clause.getStart(),
+          "'" + word + "' needs a DMN file",
+          "write decision NAME from \"NAME.dmn\" { … }");
+    } else if (!FORMS.containsKey(word)) {
       parts.report(
           DiagnosticCode.UNKNOWN_CLAUSE,
           clause.getStart(),

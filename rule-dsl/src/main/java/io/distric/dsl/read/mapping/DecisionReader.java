@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Cell;
 import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Decision.Column;
+import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.source.DiagnosticCode;
@@ -19,17 +20,24 @@ import java.util.Set;
 /** Reads a decision table from YAML or JSON. */
 record DecisionReader(ReadContext context, ParameterReader parameters) {
   static final Set<String> KEYS =
-      Keys.of("name", "title", "from", "sheet", "when", "then", "hit", "rows");
+      Keys.of(
+          "name", "title", "from", "sheet", "when", "then", "hit", "rows", "use", "inputs",
+          "content");
 
   private static final Set<String> COLUMN = Keys.of("type", "expr");
   private static final String WHAT = "the decision";
 
   Decision decision(CheckedMap section) {
+    Optional<String> from = section.get("from").map(node -> context.text(node, "from"));
+    if (from.filter(DmnSource::isDmn).isPresent()) {
+      return dmn(section, from);
+    }
+    refuse(section, DmnSource.WORDS, "needs a DMN file in 'from'");
     Decision head =
         new Decision(
             section.requiredName("name", WHAT),
             section.text("title"),
-            section.get("from").map(node -> context.text(node, "from")),
+            from,
             section.get("sheet").map(node -> context.text(node, "sheet")),
             columns(section, "when"),
             columns(section, "then"),
@@ -42,6 +50,31 @@ record DecisionReader(ReadContext context, ParameterReader parameters) {
             Comments.NONE,
             section.node().span());
     return head.withRows(section.get("rows").map(node -> rows(head, node)).orElse(List.of()));
+  }
+
+  private Decision dmn(CheckedMap section, Optional<String> from) {
+    refuse(section, List.of("sheet", "when", "then", "hit", "rows"), "does not fit a DMN file");
+    return new DmnSource(
+            section.get("use").map(node -> context.text(node, "use")),
+            parameters.entries(section, "inputs"),
+            section.get("content").map(node -> context.text(node, "content")),
+            Optional.empty())
+        .declared(
+            section.requiredName("name", WHAT), section.text("title"), from, section.node().span());
+  }
+
+  private void refuse(CheckedMap section, List<String> keys, String reason) {
+    for (String key : keys) {
+      section
+          .get(key)
+          .ifPresent(
+              node ->
+                  context.error(
+                      DiagnosticCode.CONFLICTING_KEYS,
+                      node,
+                      "'" + key + "' " + reason,
+                      "remove it"));
+    }
   }
 
   private List<Column> columns(CheckedMap section, String key) {

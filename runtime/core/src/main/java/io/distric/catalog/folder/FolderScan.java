@@ -1,5 +1,6 @@
 package io.distric.catalog.folder;
 
+import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.print.FileFormat;
 import io.distric.dsl.read.CsvTables;
 import io.distric.dsl.source.SourceText;
@@ -166,7 +167,8 @@ record FolderScan(TreeMap<String, Stamp> files, List<Path> folders, SortedSet<St
   private static boolean isTable(String name) {
     return name.toLowerCase(Locale.ROOT).endsWith(".txt")
         || name.toLowerCase(Locale.ROOT).endsWith(".csv")
-        || CsvTables.isWorkbook(name);
+        || CsvTables.isWorkbook(name)
+        || DmnSource.isDmn(name);
   }
 
   private static boolean hidden(Path file) {

@@ -54,6 +54,7 @@ public record Construct(
               Schedule.class,
               it -> CronTimes.hasLastDay(it.cron())),
           kind(EngineFeature.DECISION_TABLES, ItemKind.DECISION),
+          item(EngineFeature.DMN_FILES, "a DMN file", Decision.class, it -> it.dmn().isPresent()),
           item(
               EngineFeature.IP_COLUMNS,
               "the type ip",

@@ -56,6 +56,7 @@ final class RuleGuideTest {
     "testing.md, 7",
     "expressions.md, 1",
     "decision-tables.md, 3",
+    "dmn.md, 2",
     "decisions.md, 4",
     "models.md, 1",
     "signals.md, 5",
@@ -85,7 +86,7 @@ final class RuleGuideTest {
         case "distric" -> take(name.isEmpty() ? "rules.distric" : name, content);
         case "yaml" -> yaml(name, content);
         case "json" -> message(content);
-        case "txt", "csv", "jsonl" -> Files.writeString(folder.resolve(name), content);
+        case "txt", "csv", "xml", "jsonl" -> Files.writeString(folder.resolve(name), content);
         case "sh" -> {
           // These commands need a node.
         }

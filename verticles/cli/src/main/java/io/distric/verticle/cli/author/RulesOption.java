@@ -24,7 +24,7 @@ public final class RulesOption {
 
   @Mixin private final DialectOption dialect = new DialectOption();
 
-  List<Path> paths() {
+  public List<Path> paths() {
     return paths;
   }
 

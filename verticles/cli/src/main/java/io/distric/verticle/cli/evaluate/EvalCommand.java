@@ -1,5 +1,6 @@
 package io.distric.verticle.cli.evaluate;
 
+import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
@@ -27,7 +28,8 @@ import picocli.CommandLine.Option;
 /** {@code distric eval -f FILE|DIR -m FILE}. */
 @Command(
     description =
-        "Evaluates rules on messages without a node, and prints a line for each message."
+        "Evaluates rules or a DMN file on messages without a node, and prints a line for each"
+            + " message."
             + " Exits with 1 if a message is invalid, or if windows had to leave out messages.")
 public final class EvalCommand implements CliCommand {
 
@@ -52,6 +54,9 @@ public final class EvalCommand implements CliCommand {
   @Override
   public int run(Session session) throws IOException, CliException {
     Terminal terminal = session.terminal();
+    if (rules.paths().stream().anyMatch(path -> DmnSource.isDmn(path.toString()))) {
+      return evaluateDmn(terminal);
+    }
     Optional<OfflineModel> loaded = rules.read(terminal);
     if (loaded.isEmpty()) {
       return ExitCode.FAILED;
@@ -69,6 +74,25 @@ public final class EvalCommand implements CliCommand {
       lines.notes().forEach(note -> terminal.printError("note: " + note));
       sequence.reportGaps(terminal);
       return refused == 0 && !sequence.isIncomplete() ? ExitCode.OK : ExitCode.FAILED;
+    }
+  }
+
+  private int evaluateDmn(Terminal terminal) throws IOException, CliException {
+    if (rules.paths().size() > 1) {
+      throw CliException.usage("a DMN file is evaluated alone; give only one --file");
+    }
+    Optional<DmnEvaluation> evaluation = DmnEvaluation.of(rules.paths().getFirst(), terminal);
+    if (evaluation.isEmpty()) {
+      return ExitCode.FAILED;
+    }
+    try (InputStream in = open(terminal)) {
+      OutputStream out = new BufferedOutputStream(terminal.out(), 1 << 16);
+      MessageLines lines = new MessageLines(in);
+      while (lines.next()) {
+        print(evaluation.get().line(lines.number(), lines.copy(), output.json()), out);
+      }
+      out.flush();
+      return evaluation.get().hasFailed() ? ExitCode.FAILED : ExitCode.OK;
     }
   }
 

@@ -1,0 +1,65 @@
+package io.distric.dsl.ast;
+
+import io.distric.dsl.source.Span;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The clauses of a {@link Decision} that comes from a DMN file.
+ *
+ * @param use the name of the decision in the file; not needed if there is only one
+ * @param inputs the values of the inputs that are not the fields with their names
+ * @param content the text of the file; empty until it has been read
+ * @param translation empty until the file has been read, and if it is refused
+ */
+public record DmnSource(
+    Optional<String> use,
+    List<Expr.Entry> inputs,
+    Optional<String> content,
+    Optional<Translation> translation) {
+
+  /** The words of the clauses. */
+  public static final List<String> WORDS = List.of("use", "inputs", "content");
+
+  public DmnSource {
+    inputs = List.copyOf(inputs);
+  }
+
+  /** Whether a file name has the extension of DMN. */
+  public static boolean isDmn(String file) {
+    return file.toLowerCase(Locale.ROOT).endsWith(".dmn");
+  }
+
+  /** Returns the declaration with these clauses. It has no columns and rows of its own. */
+  public Decision declared(String name, String title, Optional<String> from, Span span) {
+    return new Decision(
+            name,
+            title,
+            from,
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            Decision.Hit.FIRST,
+            List.of(),
+            Comments.NONE,
+            span)
+        .withDmn(this);
+  }
+
+  /**
+   * What a DMN decision is compiled to.
+   *
+   * @param value its result. It calls the tables, see {@link FactNames#ofDecision}
+   * @param tables the tables of the decision, and of those that it reads
+   * @param searchable those of the tables in which a gap between the rows is a real one
+   * @param fields the fields of the result, if they are known
+   */
+  public record Translation(
+      Expr value, List<Decision> tables, List<Decision> searchable, Optional<List<String>> fields) {
+    public Translation {
+      tables = List.copyOf(tables);
+      searchable = List.copyOf(searchable);
+    }
+  }
+}

@@ -1,0 +1,171 @@
+package io.distric.dsl.read.dmn;
+
+import io.distric.dsl.ast.Decision;
+import io.distric.dsl.ast.DmnSource;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.source.DiagnosticCode;
+import io.distric.dsl.source.Diagnostics;
+import io.distric.dsl.source.Span;
+import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.value.Value;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Translates DMN files. A file that cannot be translated gives a diagnostic. Stateless. */
+public final class DmnFile {
+  /** In {@link #all}, the field with the result of a decision. */
+  public static final String VALUE = "value";
+
+  /** In {@link #all}, the field with a list of nulls and of the reasons why a decision fails. */
+  public static final String FAULTS = "faults";
+
+  private DmnFile() {}
+
+  /**
+   * Translates a declaration, if its file has been read. The checker reports the others.
+   *
+   * @param beside the files beside the rule file
+   */
+  public static Decision fill(
+      Decision decision, Map<String, String> beside, Diagnostics diagnostics) {
+    DmnSource source = decision.dmn().orElseThrow();
+    String content = source.content().or(() -> decision.from().map(beside::get)).orElse(null);
+    if (content == null) {
+      return decision;
+    }
+    try {
+      DmnSource.Translation translation = translation(decision, source, content, diagnostics);
+      return decision.withDmn(
+          new DmnSource(
+              source.use(), source.inputs(), Optional.of(content), Optional.of(translation)));
+    } catch (DmnRefusal e) {
+      String place = decision.from().orElse("") + (e.line() > 0 ? ", line " + e.line() : "");
+      diagnostics.error(e.code(), decision.span(), "", place + ": " + e.getMessage(), e.hint());
+      return decision;
+    }
+  }
+
+  private static DmnSource.Translation translation(
+      Decision decision, DmnSource source, String content, Diagnostics diagnostics)
+      throws DmnRefusal {
+    XmlElement root = root(content);
+    Translator translator = new Translator(root, decision.name(), source.inputs());
+    Translator.Result result = translator.decision(used(root, source.use()));
+    for (Expr.Entry input : source.inputs()) {
+      if (!translator.inputNames().contains(input.key())) {
+        throw new DmnRefusal(
+            DiagnosticCode.DMN_NAME,
+            0,
+            "there is no input '" + input.key() + "'",
+            Suggestion.hint(input.key(), translator.inputNames()));
+      }
+    }
+    for (String overlap : translator.overlaps()) {
+      diagnostics.warning(
+          DiagnosticCode.DMN_OVERLAP,
+          decision.span(),
+          "",
+          decision.from().orElse("") + ": " + overlap + ", but the hit policy is UNIQUE",
+          "narrow one of the rules; for such messages, '" + decision.name() + "' is missing");
+    }
+    Expr value = Exprs.orElse(result.value().expr(), Exprs.MISSING);
+    if (!result.faults().isEmpty()) {
+      value =
+          Exprs.choice(Exprs.anyOf(List.copyOf(result.faults().keySet())), Exprs.MISSING, value);
+    }
+    FeelType type = result.value().type();
+    boolean known = type.isScalar() || type.kind() == FeelType.Kind.STRUCTURE;
+    return new DmnSource.Translation(
+        value,
+        translator.tables(),
+        translator.searchable(),
+        known ? Optional.of(List.copyOf(type.fields().keySet())) : Optional.empty());
+  }
+
+  private static XmlElement used(XmlElement root, Optional<String> use) throws DmnRefusal {
+    List<XmlElement> all = root.all("decision");
+    List<String> names = all.stream().map(XmlElement::label).toList();
+    if (use.isEmpty() ? all.size() == 1 : names.contains(use.get())) {
+      return all.get(use.map(names::indexOf).orElse(0));
+    }
+    throw new DmnRefusal(
+        DiagnosticCode.DMN_NAME,
+        0,
+        use.map(it -> "there is no decision '" + it + "'").orElse("there are several decisions"),
+        use.map(it -> Suggestion.hint(it, names))
+            .orElse("name one, as in: use \"" + names.getLast() + "\""));
+  }
+
+  /**
+   * Translates all decisions of a file. They have the names {@code d0}, {@code d1} and so on, their
+   * DMN names as titles, and the results {@link #VALUE} and {@link #FAULTS}.
+   *
+   * @return empty if the file is refused
+   */
+  public static List<Decision> all(String content, Diagnostics diagnostics) {
+    try {
+      XmlElement root = root(content);
+      Translator translator = new Translator(root, "dmn", List.of());
+      List<Decision> decisions = new ArrayList<>();
+      for (XmlElement element : root.all("decision")) {
+        int tablesBefore = translator.tables().size();
+        Expr value = withFaults(translator.decision(element));
+        List<Decision> tables =
+            translator.tables().subList(tablesBefore, translator.tables().size());
+        DmnSource source =
+            new DmnSource(
+                Optional.of(element.label()),
+                List.of(),
+                Optional.of(content),
+                Optional.of(new DmnSource.Translation(value, tables, List.of(), Optional.empty())));
+        decisions.add(
+            source.declared("d" + decisions.size(), element.label(), Optional.empty(), Span.NONE));
+      }
+      return decisions;
+    } catch (DmnRefusal e) {
+      Span line = e.line() > 0 ? new Span(e.line(), 1, e.line(), 2) : Span.NONE;
+      diagnostics.error(e.code(), line, "", String.valueOf(e.getMessage()), e.hint());
+      return List.of();
+    }
+  }
+
+  private static Expr withFaults(Translator.Result result) {
+    List<Expr> reasons = new ArrayList<>();
+    result
+        .faults()
+        .forEach(
+            (when, why) ->
+                reasons.add(Exprs.choice(when, Exprs.literal(new Value.Text(why)), Exprs.NULL)));
+    return new Expr.MapOf(
+        List.of(
+            new Expr.Entry(VALUE, result.value().expr()),
+            new Expr.Entry(FAULTS, Exprs.list(reasons))),
+        Span.NONE);
+  }
+
+  private static XmlElement root(String content) throws DmnRefusal {
+    XmlElement root =
+        XmlElement.read(content.startsWith("\uFEFF") ? content.substring(1) : content);
+    root.requireFeel();
+    Optional<XmlElement> imported = root.first("import");
+    if (imported.isPresent()) {
+      throw DmnRefusal.unsupported("an import", "move its contents into this file")
+          .at(imported.get(), "'" + imported.get().label() + "'");
+    }
+    Set<String> names = new HashSet<>();
+    for (XmlElement decision : root.all("decision")) {
+      if (!names.add(decision.label())) {
+        throw DmnRefusal.invalid("another decision has this name", "rename one")
+            .at(decision, "decision '" + decision.label() + "'");
+      }
+    }
+    if (names.isEmpty()) {
+      throw DmnRefusal.invalid("the file has no decision", "add one");
+    }
+    return root;
+  }
+}

@@ -1,0 +1,95 @@
+package io.distric.dsl.read.dmn;
+
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.value.Value;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * What is known about a value before a message arrives. Each value can also be null.
+ *
+ * @param fields the fields of a structure
+ */
+record FeelType(Kind kind, Map<String, FeelType> fields) {
+  static final FeelType NUMBER = of(Kind.NUMBER);
+  static final FeelType STRING = of(Kind.STRING);
+  static final FeelType BOOLEAN = of(Kind.BOOLEAN);
+  static final FeelType NULL = of(Kind.NULL);
+  static final FeelType LIST = of(Kind.LIST);
+  static final FeelType TEMPORAL = of(Kind.TEMPORAL);
+  static final FeelType ANY = of(Kind.ANY);
+
+  enum Kind {
+    NUMBER("a number"),
+    STRING("a string"),
+    BOOLEAN("a boolean"),
+    NULL("null"),
+    STRUCTURE("a structure"),
+    LIST("a list"),
+    TEMPORAL("a date, time or duration"),
+    /** Unknown, but not a list: FEEL treats lists in its own ways. */
+    ANY("a value without a type");
+
+    private final String words;
+
+    Kind(String words) {
+      this.words = words;
+    }
+  }
+
+  private static FeelType of(Kind kind) {
+    return new FeelType(kind, new LinkedHashMap<>());
+  }
+
+  static FeelType of(Value literal) {
+    if (literal instanceof Value.Num) {
+      return NUMBER;
+    }
+    if (literal instanceof Value.Text) {
+      return STRING;
+    }
+    return literal instanceof Value.Bool ? BOOLEAN : NULL;
+  }
+
+  String words() {
+    return kind.words;
+  }
+
+  boolean isScalar() {
+    return kind == Kind.NUMBER || kind == Kind.STRING || kind == Kind.BOOLEAN;
+  }
+
+  /** The type of a value that has this type or the other. */
+  FeelType or(FeelType other) throws DmnRefusal {
+    if (kind == Kind.NULL || equals(other)) {
+      return other;
+    }
+    if (other.kind == Kind.NULL) {
+      return this;
+    }
+    if (kind == Kind.LIST || other.kind == Kind.LIST) {
+      return LIST;
+    }
+    if (kind == Kind.STRUCTURE || other.kind == Kind.STRUCTURE) {
+      throw DmnRefusal.unsupported(
+          "a choice between different structures", "give all results the same type");
+    }
+    return ANY;
+  }
+
+  /** Tests whether a value that is not null has this type. */
+  Expr test(Expr value) {
+    return switch (kind) {
+      case NUMBER -> Exprs.hasValue(Exprs.call("abs", value));
+      case STRING -> Exprs.hasValue(Exprs.call("trim", value));
+      case BOOLEAN -> Exprs.hasValue(Exprs.not(value));
+      case LIST -> Exprs.hasValue(Exprs.each("count", value, Exprs.TRUE));
+      case STRUCTURE ->
+          Exprs.and(
+              Exprs.hasValue(Exprs.call("length", value)),
+              Exprs.and(Exprs.not(STRING.test(value)), ANY.test(value)));
+      case ANY -> Exprs.not(LIST.test(value));
+      case NULL, TEMPORAL -> Exprs.TRUE;
+    };
+  }
+}

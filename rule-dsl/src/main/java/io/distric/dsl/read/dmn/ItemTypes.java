@@ -1,0 +1,91 @@
+package io.distric.dsl.read.dmn;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+
+/** The types of a DMN file. */
+record ItemTypes(List<XmlElement> definitions) {
+  private static final int NESTING_MAX = 64;
+
+  /** Gives a value a declared type. If only a message shows that it does not fit, that fails. */
+  Term conform(Term value, String typeRef, String what, Names names) throws DmnRefusal {
+    // DMN 1.1 has prefixes, as in feel:number.
+    String name = typeRef.substring(typeRef.lastIndexOf(':') + 1);
+    for (XmlElement definition : definitions) {
+      if (definition.attribute("name").equals(name)) {
+        return conform(value, definition, what, names);
+      }
+    }
+    return conform(value, builtIn(name), what, names);
+  }
+
+  private Term conform(Term value, XmlElement definition, String what, Names names)
+      throws DmnRefusal {
+    if (definition.attribute("isCollection").equals("true")) {
+      return conform(value, FeelType.LIST, what, names);
+    }
+    names.budget().enter(NESTING_MAX);
+    Term typed =
+        definition.first("itemComponent").isPresent()
+            ? structure(value, definition, what, names)
+            : conform(value, definition.textOf("typeRef"), what, names);
+    if (!typed.is(FeelType.Kind.TEMPORAL)) {
+      names.restrict(typed, definition.first("allowedValues"), what);
+      names.restrict(typed, definition.first("typeConstraint"), what);
+    }
+    names.budget().leave();
+    return typed;
+  }
+
+  private Term structure(Term value, XmlElement definition, String what, Names names)
+      throws DmnRefusal {
+    if (value.is(FeelType.Kind.NULL)) {
+      return value;
+    }
+    FeelType type =
+        new FeelType(FeelType.Kind.STRUCTURE, new LinkedHashMap<>(value.type().fields()));
+    boolean known = value.is(FeelType.Kind.STRUCTURE);
+    if (!known) {
+      conform(value, type, what, names);
+    }
+    for (XmlElement component : definition.all("itemComponent")) {
+      String name = component.attribute("name");
+      FeelType given = value.type().fields().get(name);
+      if (known && given == null) {
+        throw DmnRefusal.invalid(what + " has no field '" + name + "'", "correct its typeRef");
+      }
+      Term field = new Term(Exprs.member(value.expr(), name), given == null ? FeelType.ANY : given);
+      String place = "field '" + name + "' of " + what;
+      type.fields().put(name, conform(field, component, place, names).type());
+    }
+    return new Term(value.expr(), type);
+  }
+
+  private static Term conform(Term value, FeelType type, String what, Names names)
+      throws DmnRefusal {
+    if (value.is(FeelType.Kind.ANY)) {
+      return names.require(value.expr(), type, what);
+    }
+    if (value.is(type.kind()) || value.is(FeelType.Kind.NULL) || type.equals(FeelType.ANY)) {
+      return value;
+    }
+    throw DmnRefusal.invalid(
+        "%s is %s, but its type is %s".formatted(what, value.type().words(), type.words()),
+        "correct its typeRef");
+  }
+
+  private static FeelType builtIn(String name) throws DmnRefusal {
+    return switch (name.toLowerCase(Locale.ROOT).replace(" ", "")) {
+      case "number", "integer", "long", "double", "decimal" -> FeelType.NUMBER;
+      case "string" -> FeelType.STRING;
+      case "boolean" -> FeelType.BOOLEAN;
+      case "", "any", "context" -> FeelType.ANY;
+      case "list" -> FeelType.LIST;
+      case "date", "time", "datetime", "dateandtime" -> FeelType.TEMPORAL;
+      case "daytimeduration", "daysandtimeduration" -> FeelType.TEMPORAL;
+      case "yearmonthduration", "yearsandmonthsduration" -> FeelType.TEMPORAL;
+      default -> throw DmnRefusal.unsupported("the type '" + name + "'", "declare it in this file");
+    };
+  }
+}

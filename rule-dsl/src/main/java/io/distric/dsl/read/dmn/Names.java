@@ -1,0 +1,148 @@
+package io.distric.dsl.read.dmn;
+
+import io.distric.dsl.ast.Cell;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.value.Value;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The names that an expression can read. Confined to one thread.
+ *
+ * @param owner the decision or knowledge model that contains the expression
+ * @param locals parameters, and {@code ?}
+ * @param required the inputs, decisions and knowledge models, by their names
+ * @param faults collects the conditions under which the decision fails, each with its reason
+ */
+record Names(
+    Translator translator,
+    XmlElement owner,
+    Map<String, Term> locals,
+    Map<String, XmlElement> required,
+    Map<Expr, String> faults) {
+
+  private static final String NOT_ALLOWED = " is not one of its allowed values";
+
+  Budget budget() {
+    return translator.budget();
+  }
+
+  Names with(String name, Term value) {
+    Map<String, Term> more = new LinkedHashMap<>(locals);
+    more.put(name, value);
+    return new Names(translator, owner, more, required, faults);
+  }
+
+  List<String> all() {
+    return Stream.concat(locals.keySet().stream(), required.keySet().stream()).toList();
+  }
+
+  boolean isFunction(String name) {
+    XmlElement element = required.get(name);
+    return element != null && element.name().equals("businessKnowledgeModel");
+  }
+
+  Term call(String name, List<Term> arguments) throws DmnRefusal {
+    return translator.call(element(name), arguments, faults);
+  }
+
+  Term read(String name) throws DmnRefusal {
+    Term local = locals.get(name);
+    if (local != null) {
+      return local;
+    }
+    if (!required.containsKey(name) && translator.mayBeInput(name, owner)) {
+      return translator.input(name, "", this);
+    }
+    XmlElement element = element(name);
+    return switch (element.name()) {
+      case "inputData" -> usable(translator.input(element.label(), element.variableType(), this));
+      case "decision" -> decided(name, element);
+      default -> throw DmnRefusal.unsupported("the function '" + name + "' as a value", "call it");
+    };
+  }
+
+  private XmlElement element(String name) throws DmnRefusal {
+    XmlElement element = required.get(name);
+    if (element == null) {
+      throw DmnRefusal.invalid(
+          "'" + name + "' is not an input or a required decision", Suggestion.hint(name, all()));
+    }
+    return element;
+  }
+
+  private Term decided(String name, XmlElement decision) throws DmnRefusal {
+    Translator.Result result = translator.decision(decision);
+    faults.putAll(result.faults());
+    Term value = result.value();
+    if (Translator.namesOf(decision).contains(name)) {
+      return value;
+    }
+    // The name of an output of its table.
+    if (value.is(FeelType.Kind.LIST)) {
+      throw DmnRefusal.unsupported(
+          "reading the output '" + name + "' of several rules", "use a hit policy with one result");
+    }
+    return value.type().fields().containsKey(name) ? member(value, name) : value;
+  }
+
+  Term member(Term target, String name) throws DmnRefusal {
+    Expr value = Exprs.member(target.expr(), name);
+    if (target.is(FeelType.Kind.ANY)) {
+      return require(value, FeelType.ANY, "field '" + name + "'");
+    }
+    FeelType type = target.type().fields().get(name);
+    if (type == null) {
+      throw DmnRefusal.unsupported(
+          "the field '" + name + "' of " + target.type().words(),
+          Suggestion.hint(name, List.copyOf(target.type().fields().keySet())));
+    }
+    return usable(new Term(value, type));
+  }
+
+  private static Term usable(Term term) throws DmnRefusal {
+    if (term.is(FeelType.Kind.TEMPORAL)) {
+      throw DmnRefusal.unsupported(term.type().words(), "pass a number, such as an age in days");
+    }
+    return term;
+  }
+
+  /** Lets the decision fail if a value is neither null nor of a type. */
+  Term require(Expr value, FeelType type, String what) throws DmnRefusal {
+    if (type.kind() != FeelType.Kind.TEMPORAL) {
+      failIf(
+          Exprs.and(Exprs.hasValue(value), Exprs.not(type.test(value))),
+          what + (type.equals(FeelType.ANY) ? " is a list" : " is not " + type.words()));
+    }
+    return new Term(value, type);
+  }
+
+  /** Lets the decision fail if a value is neither null nor one of the allowed values. */
+  void restrict(Term value, Optional<XmlElement> allowed, String what) throws DmnRefusal {
+    UnaryTests tests =
+        allowed.isEmpty() ? UnaryTests.ANY : FeelTests.read(allowed.get().feel(), value, this);
+    Optional<Cell> cell = tests.cell(value.type());
+    Value constant = value.constant();
+    if (tests.tests().isEmpty()
+        || (constant != null && cell.isPresent() && cell.get().accepts(constant))) {
+      return;
+    }
+    failIf(
+        Exprs.and(Exprs.hasValue(value.expr()), Exprs.isNotTrue(tests.condition())),
+        what + NOT_ALLOWED);
+  }
+
+  /** Whether some values of a type cannot occur. */
+  boolean hasRestrictions() {
+    return faults.values().stream().anyMatch(reason -> reason.endsWith(NOT_ALLOWED));
+  }
+
+  void failIf(Expr condition, String reason) throws DmnRefusal {
+    budget().check(condition);
+    faults.putIfAbsent(condition, reason);
+  }
+}

@@ -1,0 +1,255 @@
+package io.distric.dsl.read.dmn;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.dsl.ast.Dialects;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.compile.MatcherCompiler;
+import io.distric.dsl.match.DecoderLimits;
+import io.distric.dsl.match.Matcher;
+import io.distric.dsl.match.Matches;
+import io.distric.dsl.match.MessageView;
+import io.distric.dsl.print.LanguagePrinter;
+import io.distric.dsl.print.ModelPrinter;
+import io.distric.dsl.read.ReadResult;
+import io.distric.dsl.read.SourceReader;
+import io.distric.dsl.source.SourceText;
+import io.distric.dsl.value.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DmnTest {
+  private static final String RULES =
+      """
+      decision route from "a.dmn" { use "D" }
+      rule answer { reply { r: route ?? "none" } }
+      """;
+
+  private static final String INPUTS =
+      """
+      <inputData name="n"><variable name="n" typeRef="number"/></inputData>
+      <inputData name="s"><variable name="s" typeRef="string"/></inputData>
+      <inputData name="b"><variable name="b" typeRef="boolean"/></inputData>
+      <inputData name="u"><variable name="u"/></inputData>
+      <inputData name="n max"><variable name="n max" typeRef="number"/></inputData>
+      <inputData name="day"><variable name="day" typeRef="date"/></inputData>
+      """;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          n max - n                  | {"n":1,"n max":5} | 4
+          -2 ** 2 + 2 ** 3 ** 2      | {}                | 68
+          n/3 * (n/3) * (n/3) * (n/3) > 0 | {"n":1}      | true
+          n + 1                      | {}                | "none"
+          n = null                   | {}                | true
+          n = null                   | {"n":null}        | true
+          n = null                   | {"n":"1"}         | "none"
+          n != 1                     | {}                | true
+          1 = n                      | {}                | false
+          n = n max                  | {}                | true
+          n = n max                  | {"n":1}           | false
+          u = 1                      | {"u":"1"}         | "none"
+          u.a + 1                    | {"u":{"a":1}}     | 2
+          u.a = null                 | {"u":[{"a":1}]}   | "none"
+          b or true                  | {}                | true
+          b and true                 | {}                | "none"
+          b = null                   | {"b":1}           | "none"
+          not(b)                     | {"b":false}       | true
+          if n > 1 then 1 else 2     | {}                | 2
+          upper case(s + "x")        | {"s":"a"}         | "AX"
+          starts with(u, "1")        | {"u":12}          | "none"
+          """)
+  void expressionsFollowFeel(String feel, String message, String result) throws Exception {
+    assertEquals(result, decide(file(INPUTS + literal("D", feel, "")), message));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          n | [1..5)        | {"n":5}           | false
+          n | ]1..5]        | {"n":5}           | true
+          n | (5..5)        | {"n":5}           | false
+          n | (1 + 4)       | {"n":5}           | true
+          n | < -1, > 3     | {"n":-2}          | true
+          n | not(< 5)      | {}                | false
+          n | not(< 5, 7)   | {}                | false
+          n | not(< 5, 7)   | {"n":6}           | true
+          s | not("a", "b") | {}                | true
+          s | not("a", "b") | {"s":"b"}         | false
+          s | null          | {}                | true
+          s | not(null)     | {"s":"b"}         | true
+          u | not("a")      | {"u":1}           | false
+          u | 1             | {"u":"1"}         | false
+          n | <= n max      | {"n":1,"n max":1} | true
+          n | ? * 2 > 3     | {"n":2}           | true
+          n | -             | {}                | true
+          """)
+  void cellsFollowFeel(String input, String cell, String message, String result) throws Exception {
+    String table = table("hitPolicy='FIRST'", input, "", cell, "true", "-", "false");
+    assertEquals(result, decide(file(INPUTS + table), message));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          hitPolicy='UNIQUE'                      | 1 | 20
+          hitPolicy='UNIQUE'                      | 2 | "none"
+          hitPolicy='ANY'                         | 2 | 20
+          hitPolicy='ANY'                         | 3 | "none"
+          hitPolicy='FIRST'                       | 3 | 20
+          hitPolicy='PRIORITY'                    | 3 | 30
+          hitPolicy='RULE ORDER'                  | 3 | [20,20,30]
+          hitPolicy='OUTPUT ORDER'                | 3 | [30,20,20]
+          hitPolicy='COLLECT'                     | 0 | []
+          hitPolicy='COLLECT' aggregation='SUM'   | 3 | 70
+          hitPolicy='COLLECT' aggregation='SUM'   | 0 | "none"
+          hitPolicy='COLLECT' aggregation='MIN'   | 3 | 20
+          hitPolicy='COLLECT' aggregation='MAX'   | 3 | 30
+          hitPolicy='COLLECT' aggregation='COUNT' | 3 | 3
+          """)
+  void hitPolicies(String policy, int n, String result) throws Exception {
+    String values = "<outputValues>" + text("30, 20") + "</outputValues>";
+    String table = table(policy, "n", values, "> 0", "20", "> 1", "20", "> 2", "30");
+    assertEquals(result, decide(file(table), "{\"n\":" + n + "}"));
+  }
+
+  @Test
+  void aFailedTableGivesNoDefaultAndFailsItsReaders() throws Exception {
+    String fallback = "<defaultOutputEntry>" + text("9") + "</defaultOutputEntry>";
+    String table = table("", "n", fallback, "> 0", "n * 2", "> 5", "2").replace("'D'", "'T'");
+    String dmn = file(table + literal("D", "if T = null then 0 else T", "T"));
+    assertEquals("9", decide(dmn, "{\"n\":0}"));
+    assertEquals("4", decide(dmn, "{\"n\":2}"));
+    assertEquals("\"none\"", decide(dmn, "{\"n\":6}"));
+    assertTrue(
+        read(RULES, dmn).diagnostics().getFirst().message().contains("rules 1 and 2 of 'T'"));
+  }
+
+  @Test
+  void aLargeTableIsCompiled() throws Exception {
+    String[] cells = new String[20_000];
+    for (int i = 0; i < cells.length; i++) {
+      cells[i] = String.valueOf(i);
+    }
+    assertEquals("19999", decide(file(table("", "n", "", cells)), "{\"n\":19998}"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          date("2026-01-01") | R131 | the function 'date'
+          day                | R131 | a date, time or duration
+          n in [1..2]        | R131 | at character 3
+          n + s              | R131 | a string in the place of a number
+          u = u              | R131 | a value without a type
+          m                  | R130 | is not an input
+          D                  | R131 | reading itself
+          n +                | R130 | incomplete
+          """)
+  void othersAreRefusedWithTheirPlace(String feel, String code, String words) {
+    var refusal = read(RULES, file(INPUTS + literal("D", feel, "D"))).diagnostics().getFirst();
+    assertEquals(code, refusal.code());
+    assertTrue(refusal.message().startsWith("a.dmn, line 7: "), refusal.message());
+    assertTrue(refusal.message().contains(words), refusal.message());
+  }
+
+  @Test
+  void entitiesUnknownNamesAndHugeDecisionsAreRefused() {
+    String plain = file(literal("D", "n", ""));
+    assertEquals("R130", code(RULES, "<!DOCTYPE d [<!ENTITY e 'x'>]>" + plain));
+    assertEquals("R132", code(RULES.replace("\"D\"", "\"E\""), plain));
+    assertEquals("R132", code(RULES.replace("\"D\"", "\"D\" inputs { m: 1 }"), plain));
+    assertEquals("R133", code(RULES, file(literal("D", "(".repeat(9_999), ""))));
+    StringBuilder doubling = new StringBuilder(literal("d0", "n", ""));
+    for (int i = 0; i < 40; i++) {
+      doubling.append(literal("d" + (i + 1), "d%1$s * d%1$s".formatted(i), "d" + i));
+    }
+    assertEquals("R133", code(RULES, file(doubling + literal("D", "d40", "d40"))));
+  }
+
+  @Test
+  void allFormsKeepTheFile() {
+    String rules = RULES.replace("\"D\"", "\"D\" inputs { \"n max\": inputs.a + 1 }");
+    Model model =
+        read(rules, file(INPUTS + literal("D", "if n max > 1 then \"${a}\" else s", ""))).model();
+    String json = Json.text(ModelPrinter.model(model));
+    assertEquals(1, model.decisions().getFirst().inputs().size());
+    for (SourceText printed :
+        List.of(
+            new SourceText("b.distric", LanguagePrinter.print(model)),
+            new SourceText("b.json", json),
+            new SourceText("b.yaml", json))) {
+      ReadResult again = new SourceReader().read(printed);
+      assertEquals(List.of(), again.diagnostics());
+      assertEquals(model.decisions(), again.model().decisions());
+    }
+  }
+
+  private static String code(String rules, String dmn) {
+    return read(rules, dmn).diagnostics().getFirst().code();
+  }
+
+  private static String file(String elements) {
+    return "<definitions xmlns='https://www.omg.org/spec/DMN/20191111/MODEL/'>"
+        + elements
+        + "</definitions>";
+  }
+
+  private static String text(String feel) {
+    return "<text><![CDATA[" + feel + "]]></text>";
+  }
+
+  private static String literal(String name, String feel, String required) {
+    String link =
+        "<informationRequirement><requiredDecision href='#%s'/></informationRequirement>"
+            .formatted(required);
+    return "<decision id='%1$s' name='%1$s'>%2$s<literalExpression>%3$s</literalExpression>"
+            .formatted(name, required.isEmpty() ? "" : link, text(feel))
+        + "</decision>";
+  }
+
+  private static String table(String policy, String input, String output, String... cells) {
+    StringBuilder xml = new StringBuilder("<decision id='D' name='D'><decisionTable " + policy);
+    xml.append("><input><inputExpression>" + text(input) + "</inputExpression></input>");
+    xml.append("<output>" + output + "</output>");
+    for (int i = 0; i < cells.length; i += 2) {
+      xml.append("<rule><inputEntry>" + text(cells[i]) + "</inputEntry>");
+      xml.append("<outputEntry>" + text(cells[i + 1]) + "</outputEntry></rule>");
+    }
+    return xml + "</decisionTable></decision>";
+  }
+
+  private static ReadResult read(String rules, String dmn) {
+    return new SourceReader().read(new SourceText("a.distric", rules, Map.of("a.dmn", dmn)));
+  }
+
+  private static String decide(String dmn, String message) throws Exception {
+    ReadResult read = read(RULES, dmn);
+    read.diagnostics().forEach(it -> assertEquals("R134", it.code(), it.message()));
+    Model model = read.model();
+    Matcher matcher = new MatcherCompiler(DecoderLimits.STANDARD, Dialects.NONE).compile(model, 1);
+    MessageView view = matcher.newView();
+    byte[] json = message.getBytes(StandardCharsets.UTF_8);
+    view.readData(json, 0, json.length, 0, null);
+    Matches matches = matcher.newMatches();
+    matcher.match(view, matches);
+    String reply = new String(Objects.requireNonNull(matches.reply()), StandardCharsets.UTF_8);
+    return reply.substring("{\"r\":".length(), reply.length() - 1);
+  }
+}
