@@ -64,6 +64,12 @@ function Values({ of }: { of: Schema<'WindowValues'> }) {
         <strong>{of.key.join(', ') || 'All messages'}</strong> at <Time at={of.at} />
       </p>
       <Facts of={Object.fromEntries(values)} />
+      {of.complete === false && of.complete_since && (
+        <p class="callout warn">
+          The window has all messages only since <Time at={of.complete_since} />. Add older ones with distric window
+          fill.
+        </p>
+      )}
     </div>
   );
 }

@@ -72,6 +72,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/windows": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the time windows, and since when each one has all messages */
+        get: operations["listWindows"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/windows/{id}": {
         parameters: {
             query?: never;
@@ -83,6 +100,57 @@ export interface paths {
         get: operations["getWindow"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/windows/{id}/reset": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Forgets the messages of one key of a time window */
+        post: operations["resetWindowKey"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/windows/{id}/fills/{fill}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Adds up to 2 MiB of past messages to a fill, which rules do not see yet */
+        post: operations["fillWindow"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/windows/{id}/fills/{fill}/finish": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Puts a fill into force, in place of the earlier fill of the window */
+        post: operations["finishFill"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2259,6 +2327,11 @@ export interface components {
             name: string;
             /** @description the key columns; none unless the table is declared */
             key: string[];
+            /**
+             * @description how rules search the table; absent if a key must be equal to the value
+             * @enum {string}
+             */
+            by?: "prefix" | "network" | "range";
             /** @description false if the table has rows, but the catalog does not declare it */
             declared: boolean;
             /**
@@ -2322,6 +2395,8 @@ export interface components {
             items: components["schemas"]["StoredMessage"][];
             /** @description which messages are not stored */
             notes: string[];
+            /** @description whether messages of the period were deleted, or are missing on this node */
+            gap?: boolean;
             /** @description cursor of the next page */
             next: string | null;
         };
@@ -2368,6 +2443,86 @@ export interface components {
             values: {
                 [key: string]: unknown;
             };
+            /**
+             * Format: date-time
+             * @description time from which the window has all messages; absent if it is unknown
+             */
+            complete_since?: string;
+            /** @description whether the window reaches back no further than complete_since */
+            complete?: boolean;
+        };
+        WindowStatuses: {
+            windows: components["schemas"]["WindowStatus"][];
+        };
+        WindowStatus: {
+            window: string;
+            /**
+             * Format: date-time
+             * @description time from which the window has all messages; absent if it is unknown
+             */
+            complete_since?: string;
+            /** @description whether the window reaches back no further than complete_since */
+            complete?: boolean;
+        };
+        WindowKey: {
+            /** @description one value for each field of the key */
+            key: string[];
+        };
+        WindowReset: {
+            window: string;
+        };
+        FillPart: {
+            /** @description in the order of their times */
+            messages: components["schemas"]["PastMessage"][];
+        };
+        PastMessage: {
+            message: {
+                [key: string]: unknown;
+            };
+            /**
+             * Format: date-time
+             * @description time at which the message counts
+             */
+            time: string;
+            /** @description name of its schema; by default the one whose match is true */
+            type?: string | null;
+            /**
+             * Format: date-time
+             * @description only for a message that this cluster has received
+             */
+            received_at?: string;
+            /** @description its sender */
+            client?: string;
+            /** @description roles of its sender */
+            roles?: string[];
+            /** @description JSON pointers of the fields whose original values are unknown */
+            lost?: string[];
+        };
+        FillResult: {
+            /** Format: int64 */
+            counted: number;
+            /**
+             * Format: int64
+             * @description messages from the time since the window began to count, which were left out
+             */
+            too_new: number;
+            /** Format: int64 */
+            without_key: number;
+            /**
+             * Format: int64
+             * @description messages that violate their schema, if ingest.validation is strict
+             */
+            invalid: number;
+            /**
+             * Format: date-time
+             * @description end of the time that a fill covers
+             */
+            until: string;
+            /**
+             * Format: date-time
+             * @description time from which the window has all messages
+             */
+            complete_since: string;
         };
         ExplainedMessage: {
             message_id: string;
@@ -3846,6 +4001,10 @@ export interface components {
         IfNoRow: string;
         /** @description an id that the client chooses for each load */
         Load: string;
+        /** @description name of the window */
+        Window: string;
+        /** @description an id that the client chooses for each fill */
+        Fill: string;
         /** @description rows expire after this time, such as 24h */
         Ttl: string;
         /** @description only instances with this label, as NAME:VALUE; repeat it to require several */
@@ -4067,6 +4226,27 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    listWindows: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The windows */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WindowStatuses"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     getWindow: {
         parameters: {
             query?: {
@@ -4089,6 +4269,98 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["WindowValues"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    resetWindowKey: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description name of the window */
+                id: components["parameters"]["Window"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WindowKey"];
+            };
+        };
+        responses: {
+            /** @description The key has no messages */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WindowReset"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fillWindow: {
+        parameters: {
+            query: {
+                /** @description position of the part, from 0; a repeated part is ignored */
+                part: number;
+            };
+            header?: never;
+            path: {
+                /** @description name of the window */
+                id: components["parameters"]["Window"];
+                /** @description an id that the client chooses for each fill */
+                fill: components["parameters"]["Fill"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FillPart"];
+            };
+        };
+        responses: {
+            /** @description The messages of the fill so far */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FillResult"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    finishFill: {
+        parameters: {
+            query: {
+                /** @description number of parts; at least 1 */
+                parts: number;
+                /** @description time from which the fill has all messages */
+                since: string;
+            };
+            header?: never;
+            path: {
+                /** @description name of the window */
+                id: components["parameters"]["Window"];
+                /** @description an id that the client chooses for each fill */
+                fill: components["parameters"]["Fill"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The messages of the fill */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FillResult"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -221,6 +221,7 @@ class ItemChange(TypedDict):
 class LiveTable(TypedDict):
     name: str
     key: list[str]
+    by: NotRequired[Literal['prefix', 'network', 'range']]
     declared: bool
     rows: int
     bytes: int
