@@ -65,6 +65,10 @@ final class DeclaredNames {
     }
     model.tables().forEach(table -> tableKeys.put(table.name(), TableKey.of(table)));
     model.decisions().forEach(decision -> decisions.add(decision.name()));
+    // The result of a DMN decision need not be a map.
+    model.decisions().stream()
+        .filter(decision -> decision.dmn().isPresent())
+        .forEach(decision -> constants.put(decision.name(), Kind.ANY));
     model.models().forEach(trained -> models.add(trained.name()));
     model.connections().forEach(connection -> connections.add(connection.name()));
     model.windows().forEach(it -> windows.put(it.name(), WindowDefinition.of(it, model)));

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.check.Checker;
+import io.distric.dsl.check.DeclarationFiles;
 import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.match.Matcher;
@@ -140,6 +142,18 @@ class DmnTest {
   }
 
   @Test
+  void rulesCanCompareAResult() {
+    String rules =
+        RULES
+            + "schema S { n: int, s: string }\n"
+            + "rule high { on S  when route > 1 and route in [2, 3]  emit \"high\" }";
+    String table = table("hitPolicy='ANY'", "n", "", "> 0", "n * 2", "not(5)", "2");
+    Model model = read(rules, file(INPUTS + table)).model();
+    assertEquals(2, model.rules().size());
+    assertEquals(List.of(), Checker.check(model, new DeclarationFiles()));
+  }
+
+  @Test
   void aLargeTableIsCompiled() throws Exception {
     String[] cells = new String[20_000];
     for (int i = 0; i < cells.length; i++) {
@@ -243,6 +257,7 @@ class DmnTest {
     ReadResult read = read(RULES, dmn);
     read.diagnostics().forEach(it -> assertEquals("R134", it.code(), it.message()));
     Model model = read.model();
+    assertEquals(List.of(), Checker.check(model, new DeclarationFiles()));
     Matcher matcher = new MatcherCompiler(DecoderLimits.STANDARD, Dialects.NONE).compile(model, 1);
     MessageView view = matcher.newView();
     byte[] json = message.getBytes(StandardCharsets.UTF_8);
