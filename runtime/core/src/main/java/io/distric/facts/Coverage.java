@@ -24,11 +24,14 @@ public record Coverage(long began, long earliest, boolean fillable, long filledS
     return Math.max(lostAt, Math.min(began, filledSince));
   }
 
-  /** Whether the window cannot have counted a message already. */
+  /**
+   * Whether the window cannot have counted a message already. A time in the future never passes,
+   * because its key would then treat all new messages as too late.
+   */
   boolean precedes(WindowCommand.PastMessage message) {
     return message.receivedAt() == WindowCommand.NOT_RECEIVED
         ? message.access().time(message.time()) < earliest
-        : message.receivedAt() < began;
+        : Math.max(message.receivedAt(), message.time()) < began;
   }
 
   Coverage counting(long receivedAt, long time) {

@@ -124,6 +124,22 @@ final class WindowHistoryTest {
   }
 
   @Test
+  void shouldKeepCountingAKeyThatAFillDatesInTheFuture() {
+    // given
+    maintain(7, BEGAN);
+    PastMessage future = past(new Payment("c", BEGAN + 100 * HOUR, 100), BEGAN - 1);
+    apply(new FillPart(ID, "f", 0, List.of(future), 0, 0));
+    apply(new FinishFill(ID, "f", 1, BEGAN - HOUR, 1));
+
+    // when
+    count(new Payment("c", BEGAN, 1), BEGAN);
+    Value.Fields second = count(new Payment("c", BEGAN, 2), BEGAN);
+
+    // then
+    assertEquals(Value.Num.of(3), second.fields().get("sum"));
+  }
+
+  @Test
   void shouldRefuseAFillThatLacksPartsOrWasReplacedOrPaused() {
     maintain(7, BEGAN);
     apply(part("a", 0, List.of()));

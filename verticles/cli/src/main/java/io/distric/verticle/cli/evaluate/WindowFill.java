@@ -82,6 +82,10 @@ final class WindowFill {
       warn(
           "the file ends at %s, and the window counts since %s; it lacks any messages in between"
               .formatted(Instant.ofEpochMilli(last), result.until()));
+    } else if (timeField != null && result.tooNew() > 0) {
+      warn(
+          "the fill ends at %s; the window has later messages only if it has counted them itself"
+              .formatted(result.until()));
     }
     return result;
   }
