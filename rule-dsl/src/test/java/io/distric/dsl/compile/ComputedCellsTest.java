@@ -44,7 +44,8 @@ final class ComputedCellsTest {
         row 1.5..<(limit),   not (home) => (sqrt(n))
         row >= (limit),      "DE"       => 7
         row any,             any        => (K)
-      }"""
+      }\
+      """
           + RULE;
 
   @ParameterizedTest
@@ -72,14 +73,15 @@ final class ComputedCellsTest {
     Model model =
         checked(
             """
-        window w { key card  over 1h }
-        macro twice(x) = 2 * x
-        decision e { when { a: int } then { q: int } hit sum row any => (a) row any => 1 }
-        decision d { when { at: timestamp } then { p: int } hit all
-          row > (timestamp(since) + 1h) => (twice(w.count))
-          row < (since) => 0
-          row > (since) => (e.q)
-        }"""
+            window w { key card  over 1h }
+            macro twice(x) = 2 * x
+            decision e { when { a: int } then { q: int } hit sum row any => (a) row any => 1 }
+            decision d { when { at: timestamp } then { p: int } hit all
+              row > (timestamp(since) + 1h) => (twice(w.count))
+              row < (since) => 0
+              row > (since) => (e.q)
+            }\
+            """
                 + RULE);
 
     assertEquals(
@@ -135,7 +137,8 @@ final class ComputedCellsTest {
   void shouldExplainTheValuesOfExpressions() throws MalformedMessage {
     Model model =
         checked(
-            "decision d { when { n: int } then { p: int } hit first row > (a) => 1 row any => (n / 2) }"
+            "decision d { when { n: int } then { p: int } hit first row > (a) => 1 row any => (n /"
+                + " 2) }"
                 + RULE);
 
     String reason =
@@ -155,10 +158,11 @@ final class ComputedCellsTest {
     Model model =
         checked(
             """
-        const K = 1
-        decision d { when { n?: int } then { p: int } hit first
-          row < (K) => 1  row > (a) => 2  row not missing => 3  row (b) => 4 }
-        rule r { reply { p: d.p } }""");
+            const K = 1
+            decision d { when { n?: int } then { p: int } hit first
+              row < (K) => 1  row > (a) => 2  row not missing => 3  row (b) => 4 }
+            rule r { reply { p: d.p } }\
+            """);
 
     assertEquals(
         List.of(
@@ -175,20 +179,20 @@ final class ComputedCellsTest {
       quoteCharacter = '`',
       textBlock =
           """
-      int    | < (a) => 1  row >= (a) => 2 | []
-      int    | < (a) => 1  row >= (b) => 2 | can both match
-      int    | <= (a) => 1 row >= (a) => 2 | can both match
-      int    | (a > 1) => 1                | does not have the type
-      int    | 1 => (lower(a))             | does not have the type
-      int    | 1 => (1.5)                  | does not have the type
-      int    | 1 => (d.p)                  | read the decision itself
-      int    | 1 => (nothing(a))           | nothing
-      int    | 1 => < (a)                  | a single value
-      int    | [1, (a)] => 1               | a list or a negated range
-      int    | > (a) and > (b) => 1        | a lower and an upper bound
-      string | < (a) => 1                  | have no order
-      ip     | (a) => 1                    | an ip column
-      """)
+          int    | < (a) => 1  row >= (a) => 2 | []
+          int    | < (a) => 1  row >= (b) => 2 | can both match
+          int    | <= (a) => 1 row >= (a) => 2 | can both match
+          int    | (a > 1) => 1                | does not have the type
+          int    | 1 => (lower(a))             | does not have the type
+          int    | 1 => (1.5)                  | does not have the type
+          int    | 1 => (d.p)                  | read the decision itself
+          int    | 1 => (nothing(a))           | nothing
+          int    | 1 => < (a)                  | a single value
+          int    | [1, (a)] => 1               | a list or a negated range
+          int    | > (a) and > (b) => 1        | a lower and an upper bound
+          string | < (a) => 1                  | have no order
+          ip     | (a) => 1                    | an ip column
+          """)
   void shouldCheckCells(String type, String rows, String expected) {
     String found = problems(type, "unique", "row " + rows).toString();
 

@@ -36,14 +36,14 @@ final class DecisionEvaluatorTest {
       quoteCharacter = '`',
       textBlock =
           """
-      d      | {"n":2,"c":"DE","message_id":[]} | {"value":{"p":60},"catalog_version":7}
-      d      | {"n":0}                          | {"catalog_version":7}
-      d      | 5                                | inputs must be a map
-      gone   | {}                               | version 7 of the catalog has no decision 'gone'
-      counts | {} | decision 'counts' reads the window 'w', so only rules can use it
-      looks  | {} | decision 'looks' reads the live table 'blocked', so only rules can use it
-      asks   | {} | decision 'asks' asks for the sender of a message, so only rules can use it
-      """)
+          d      | {"n":2,"c":"DE","message_id":[]} | {"value":{"p":60},"catalog_version":7}
+          d      | {"n":0}                          | {"catalog_version":7}
+          d      | 5                                | inputs must be a map
+          gone   | {}                               | version 7 of the catalog has no decision 'gone'
+          counts | {} | decision 'counts' reads the window 'w', so only rules can use it
+          looks  | {} | decision 'looks' reads the live table 'blocked', so only rules can use it
+          asks   | {} | decision 'asks' asks for the sender of a message, so only rules can use it
+          """)
   void shouldDecideWithTheInputsOrSayWhyNot(String name, String inputs, String expected) {
     String parameters = "{\"decision\":\"" + name + "\",\"inputs\":" + inputs + "}";
 
@@ -65,20 +65,21 @@ final class DecisionEvaluatorTest {
       quoteCharacter = '`',
       textBlock =
           """
-      d      | n: 1, c: null       | p | []
-      dd     | n: 1, c: "DE"       | p | there is no decision 'dd'
-      d      | n: 1                | p | reads c, which the inputs lack
-      d      | n: 1, c: "DE", k: 1 | p | does not read the input 'k'
-      counts | n: 1                | p | reads the window 'w'
-      d      | n: 1, c: "DE"       | q | 'q'
-      """)
+          d      | n: 1, c: null       | p | []
+          dd     | n: 1, c: "DE"       | p | there is no decision 'dd'
+          d      | n: 1                | p | reads c, which the inputs lack
+          d      | n: 1, c: "DE", k: 1 | p | does not read the input 'k'
+          counts | n: 1                | p | reads the window 'w'
+          d      | n: 1, c: "DE"       | q | 'q'
+          """)
   void shouldWarnAboutSlipsInATask(String name, String inputs, String column, String expected) {
     String workflow =
         """
         workflow f {
           task t: decision.evaluate { decision: "%s", inputs: { %s } }
           output { x: t.result.value.%s }
-        }"""
+        }\
+        """
             .formatted(name, inputs, column);
 
     List<String> found =

@@ -82,9 +82,9 @@ final class SnapshotRecovery {
     if (!reaches) {
       throw new IOException(
           ("replicated log '%s' cannot be opened, because entries are missing: %s, but %s needs the"
-                  + " entries from index %d on. A single node needs a backup of its data folder. A"
-                  + " member of a cluster needs a new, empty data folder: it then copies the data from"
-                  + " the others")
+               + " entries from index %d on. A single node needs a backup of its data folder. A"
+               + " member of a cluster needs a new, empty data folder: it then copies the data from"
+               + " the others")
               .formatted(
                   group,
                   logFrom < 0 ? "the log is empty" : "the log begins at index " + logFrom,

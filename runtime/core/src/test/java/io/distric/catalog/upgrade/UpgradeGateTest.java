@@ -71,7 +71,8 @@ final class UpgradeGateTest {
         "windows: [{name: w, over: 1h, time: at, late: 2h}]",
         "windows: [{name: w, over: 1h, stddev: {s: amount}}]",
         "windows: [{name: w, over: 1h, max: {last: 'now()'}}]",
-        "windows: [{name: w, over: 1h}]\nrules: [{id: r, when: 'w.count_before > 1', actions: [{emit: e}]}]"
+        "windows: [{name: w, over: 1h}]\n"
+            + "rules: [{id: r, when: 'w.count_before > 1', actions: [{emit: e}]}]"
       })
   void shouldRefuseNewPartsOfWindowsUntilTheUpgradeIsFinished(String items) {
     // given

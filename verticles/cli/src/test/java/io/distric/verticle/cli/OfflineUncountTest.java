@@ -123,7 +123,8 @@ final class OfflineUncountTest {
   @Test
   void shouldKeepTheWordValidAsAName() throws IOException {
     String rules =
-        "window uncount { over 1h }\nrule uncount { when uncount.count > msg.uncount  uncount uncount }";
+        "window uncount { over 1h }\n"
+            + "rule uncount { when uncount.count > msg.uncount  uncount uncount }";
     assertEquals(0, console.run("check -f " + write("a.distric", rules)), console::err);
   }
 
