@@ -17,6 +17,7 @@ import io.distric.command.ChildWorkflows;
 import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
+import io.distric.dsl.ast.ModelFile;
 import io.distric.dsl.source.SourceText;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -304,6 +305,34 @@ final class UpgradeGateTest {
     assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code());
     assertTrue(
         harness.service.reference().get().model().decisions().getFirst().when().getFirst().ip());
+  }
+
+  @Test
+  void shouldStoreAModelWhenTheUpgradeIsFinished() {
+    // given
+    String trees =
+        """
+        tree
+        objective=regression
+        feature_names=a
+        feature_infos=[0:1]
+        Tree=0
+        leaf_value=1
+        end of trees
+        """;
+    String yaml =
+        "models: [{name: m, from: m.txt, inputs: {a: a}, content: ['%s']}]"
+            .formatted(ModelFile.ofText(trees).pieces().getFirst());
+    harness.level = 6;
+
+    // when
+    Problem problem = harness.refused(bundle(yaml));
+    harness.level = 7;
+    harness.done(bundle(yaml));
+
+    // then
+    assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code());
+    assertTrue(harness.service.reference().get().model().models().getFirst().trees().isPresent());
   }
 
   @Test
