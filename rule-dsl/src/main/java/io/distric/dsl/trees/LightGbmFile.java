@@ -4,6 +4,7 @@ import io.distric.dsl.trees.TreeModel.Output;
 import io.distric.dsl.trees.TreeNode.Missing;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +19,9 @@ final class LightGbmFile {
   private static final int MISSING_BITS = 12;
   private static final int MISSING_IS_ZERO = 4;
   private static final int MISSING_IS_NAN = 8;
+
+  /** Maximum number of categories that all nodes list together. */
+  private static final int LISTED_MAX = 5_000_000;
 
   /** The lines {@code key=value} of the header or of one tree. */
   private record Block(Map<String, String> lines) {
@@ -55,6 +59,7 @@ final class LightGbmFile {
         header.lines().containsKey("objective") ? header.words("objective") : List.of("custom");
     DoubleUnaryOperator link = link(objective);
     ModelInputs inputs = inputs(header, lines.subList(end, lines.size()));
+    checkListed(blocks);
     List<List<TreeNode>> trees = blocks.stream().skip(1).map(LightGbmFile::tree).toList();
     int divisor = header.lines().containsKey("average_output") ? trees.size() : 1;
     boolean classes = Set.of("binary", "cross_entropy").contains(objective.get(0));
@@ -76,6 +81,20 @@ final class LightGbmFile {
       blocks.getLast().lines().put(parts[0], parts.length == 2 ? parts[1] : "");
     }
     return blocks;
+  }
+
+  /** One number of the file lists up to 32 categories, which need much more memory. */
+  private static void checkListed(List<Block> blocks) {
+    long listed =
+        blocks.stream()
+            .filter(block -> block.lines().containsKey("cat_threshold"))
+            .flatMap(block -> block.words("cat_threshold").stream())
+            .mapToLong(word -> Integer.bitCount(Integer.parseUnsignedInt(word)))
+            .sum();
+    if (listed > LISTED_MAX) {
+      throw ModelException.of(
+          "its nodes list more than " + LISTED_MAX + " categories; train fewer or smaller trees");
+    }
   }
 
   private static DoubleUnaryOperator link(List<String> objective) {
@@ -156,10 +175,14 @@ final class LightGbmFile {
     int[] rights = tree.integers("right_child");
     List<List<Integer>> sets = tree.lines().containsKey("cat_threshold") ? sets(tree) : List.of();
     List<TreeNode> nodes = new ArrayList<>();
+    Set<Integer> usedSets = new HashSet<>();
     for (int i = 0; i < count; i++) {
       int left = lefts[i] < 0 ? count + ~lefts[i] : lefts[i];
       int right = rights[i] < 0 ? count + ~rights[i] : rights[i];
       double number = thresholds[i];
+      if ((types[i] & CATEGORICAL) != 0 && !usedSets.add((int) number)) {
+        throw ModelException.damaged("the categories of two nodes overlap");
+      }
       nodes.add(
           (types[i] & CATEGORICAL) == 0
               ? new TreeNode.Split(inputs[i], number, missing(types[i], number), left, right)

@@ -142,6 +142,13 @@ class TreeModelTest {
     assertRefused("end of trees", LIGHTGBM.substring(0, 200));
   }
 
+  @Test
+  void shouldLimitTheListedCategoriesInLightGbm() {
+    assertRefused("overlap", LIGHTGBM.replace("decision_type=8 1", "decision_type=1 1"));
+    String many = "cat_threshold=2" + " 4294967295".repeat(160_000);
+    assertRefused("5000000 categories", LIGHTGBM.replace("cat_threshold=2", many));
+  }
+
   private static double predict(String model, double... inputs) {
     return TreeModel.read(model).predict(inputs);
   }
