@@ -198,14 +198,25 @@ final class DmnTable {
     return !found.isEmpty();
   }
 
-  private Term single(Expr hit, Optional<Expr> fallback) {
+  private Term single(Expr hit, Optional<Expr> fallback) throws DmnRefusal {
     List<Expr> all = new ArrayList<>(results.keySet());
     Expr position = fallback.isEmpty() ? hit : Exprs.orElse(hit, Exprs.number(all.size()));
     fallback.ifPresent(all::add);
+    for (int i = 0; i < all.size(); i++) {
+      outputs.check(all.get(i), isPosition(position, i));
+    }
     return new Term(Exprs.at(Exprs.list(all), position), outputs.type());
   }
 
+  private static Expr isPosition(Expr value, int position) {
+    return Exprs.binary(BinaryOperator.EQUAL, value, Exprs.number(position));
+  }
+
   private Term several(Expr hits, Optional<Expr> fallback) throws DmnRefusal {
+    for (Map.Entry<Expr, Integer> result : results.entrySet()) {
+      outputs.check(
+          result.getKey(), Exprs.each("any", hits, isPosition(Exprs.ELEMENT, result.getValue())));
+    }
     Expr all =
         Exprs.each("map", hits, Exprs.at(Exprs.list(List.copyOf(results.keySet())), Exprs.ELEMENT));
     Term value =
@@ -220,6 +231,7 @@ final class DmnTable {
       return value;
     }
     Expr none = Exprs.binary(BinaryOperator.EQUAL, Exprs.call("length", hits), Exprs.number(0));
+    outputs.check(fallback.orElse(Exprs.NULL), none);
     return new Term(
         Exprs.choice(none, fallback.orElse(Exprs.NULL), value.expr()),
         value.type().or(outputs.type()));

@@ -37,6 +37,11 @@ record Names(
     return new Names(translator, owner, more, required, faults);
   }
 
+  /** The same names, with another place for the faults. */
+  Names failingInto(Map<Expr, String> other) {
+    return new Names(translator, owner, locals, required, other);
+  }
+
   List<String> all() {
     return Stream.concat(locals.keySet().stream(), required.keySet().stream()).toList();
   }

@@ -16,6 +16,9 @@ final class TableOutputs {
   private final Names names;
   private final List<FeelType> types = new ArrayList<>();
 
+  /** For a result, the conditions under which it does not fit the outputs, with their reasons. */
+  private final Map<Expr, Map<Expr, String>> faults = new LinkedHashMap<>();
+
   TableOutputs(List<XmlElement> outputs, Names names) {
     this.outputs = outputs;
     this.names = names;
@@ -33,38 +36,57 @@ final class TableOutputs {
 
   List<Term> ofRule(XmlElement rule, int number) throws DmnRefusal {
     List<Term> values = new ArrayList<>();
+    Names checks = names.failingInto(new LinkedHashMap<>());
     for (XmlElement entry : rule.all("outputEntry")) {
       try {
-        values.add(value(entry, values.size()));
+        values.add(value(entry, values.size(), checks));
       } catch (DmnRefusal e) {
         throw e.at(entry, DmnTable.place(names, number, "output", values.size()));
       }
     }
+    keepFaults(values, checks);
     return values;
+  }
+
+  private void keepFaults(List<Term> values, Names checks) {
+    if (!checks.faults().isEmpty()) {
+      faults.put(result(values), checks.faults());
+    }
+  }
+
+  /** Lets the decision fail if the table gives a result that does not fit the outputs. */
+  void check(Expr result, Expr isGiven) throws DmnRefusal {
+    if (faults.containsKey(result)) {
+      for (Map.Entry<Expr, String> fault : faults.get(result).entrySet()) {
+        names.failIf(Exprs.and(fault.getKey(), isGiven), fault.getValue());
+      }
+    }
   }
 
   /** The result if no rule matches. */
   Optional<Expr> fallback() throws DmnRefusal {
     List<Term> values = new ArrayList<>();
+    Names checks = names.failingInto(new LinkedHashMap<>());
     for (XmlElement output : outputs) {
       Optional<XmlElement> entry = output.first("defaultOutputEntry");
-      values.add(entry.isPresent() ? value(entry.get(), values.size()) : Term.NULL);
+      values.add(entry.isPresent() ? value(entry.get(), values.size(), checks) : Term.NULL);
     }
+    keepFaults(values, checks);
     return values.stream().allMatch(Term.NULL::equals)
         ? Optional.empty()
         : Optional.of(result(values));
   }
 
-  private Term value(XmlElement entry, int position) throws DmnRefusal {
+  private Term value(XmlElement entry, int position, Names checks) throws DmnRefusal {
     XmlElement output = outputs.get(position);
     String what = "an output of '" + names.owner().label() + "'";
     Term value = FeelParser.read(entry.feel(), names);
     if (!value.is(FeelType.Kind.NULL)) {
-      value = names.translator().types().conform(value, output.attribute("typeRef"), what, names);
+      value = names.translator().types().conform(value, output.attribute("typeRef"), what, checks);
       if (value.is(FeelType.Kind.TEMPORAL)) {
         throw DmnRefusal.unsupported(value.type().words(), "give a number or a string");
       }
-      names.restrict(value, output.first("outputValues"), what);
+      checks.restrict(value, output.first("outputValues"), what);
     }
     types.set(position, types.get(position).or(value.type()));
     return value;

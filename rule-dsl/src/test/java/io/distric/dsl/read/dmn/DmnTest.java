@@ -52,6 +52,14 @@ class DmnTest {
           -2 ** 2 + 2 ** 3 ** 2      | {}                | 68
           n/3 * (n/3) * (n/3) * (n/3) > 0 | {"n":1}      | true
           n + 1                      | {}                | "none"
+          not(n < 5)                 | {"n":null}        | "none"
+          not(contains(s, "a"))      | {"s":null}        | "none"
+          not(ends with("a", s))     | {"s":null}        | "none"
+          not(u < 5)                 | {"u":"a"}         | "none"
+          not(b)                     | {"b":null}        | "none"
+          (n < 5) = null             | {}                | true
+          s < "2026-01-01T00:00:00Z" | {"s":"2026-01-01T01:00:00+09:00"} | false
+          s = "2026-01-01T00:00:00Z" | {"s":"2026-01-01T09:00:00+09:00"} | false
           n = null                   | {}                | true
           n = null                   | {"n":null}        | true
           n = null                   | {"n":"1"}         | "none"
@@ -85,6 +93,9 @@ class DmnTest {
           n | (1 + 4)       | {"n":5}           | true
           n | < -1, > 3     | {"n":-2}          | true
           n | not(< 5)      | {}                | false
+          n | not(< 5)      | {"n":null}        | false
+          u | not(< 5)      | {"u":"a"}         | false
+          n | not(> n max)  | {"n":1,"n max":null} | false
           n | not(< 5, 7)   | {}                | false
           n | not(< 5, 7)   | {"n":6}           | true
           s | not("a", "b") | {}                | true
@@ -139,6 +150,22 @@ class DmnTest {
     assertEquals("\"none\"", decide(dmn, "{\"n\":6}"));
     assertTrue(
         read(RULES, dmn).diagnostics().getFirst().message().contains("rules 1 and 2 of 'T'"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FIRST, 18, 10", "UNIQUE, 18, 10", "COLLECT, [18], [10]"})
+  void onlyTheGivenOutputsMustBeAllowed(String policy, String ofNine, String ofFifty)
+      throws Exception {
+    String output =
+        "<outputValues>%s</outputValues><defaultOutputEntry>%s</defaultOutputEntry>"
+            .formatted(text("[0..20]"), text("-1"));
+    String[] cells = {"[0..20]", "n * 2", "50", "10", "60", "99"};
+    String dmn = file(table("hitPolicy='" + policy + "'", "n", output, cells));
+    assertEquals(ofNine, decide(dmn, "{\"n\":9}"));
+    assertEquals(ofFifty, decide(dmn, "{\"n\":50}"));
+    for (int n : List.of(11, 60, 70)) {
+      assertEquals("\"none\"", decide(dmn, "{\"n\":" + n + "}"));
+    }
   }
 
   @Test
