@@ -39,9 +39,9 @@ final class NewNamesTest {
   private static final List<String> LIKELY_WORDS =
       List.of(
           ("decision connection window counter secret secrets hour count over by per within where"
-                  + " any all signal reply return source import use data function event trigger policy"
-                  + " score lookup default parallel race try catch call approval role roles limit"
-                  + " group as of for each model")
+               + " any all signal reply return source import use data function event trigger policy"
+               + " score lookup default parallel race try catch call approval role roles limit"
+               + " group as of for each model")
               .split(" "));
 
   /** Has the word NAME in each place where a name can be. */

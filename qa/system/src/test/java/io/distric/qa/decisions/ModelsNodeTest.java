@@ -95,9 +95,9 @@ final class ModelsNodeTest {
 
   private static String tree(int threshold, int value) {
     return """
-      {"left_children": [1, -1, -1], "right_children": [2, -1, -1], "split_indices": [0, 0, 0],
-       "split_conditions": [%s, 0, %s], "default_left": [1, 0, 0]}
-      """
+    {"left_children": [1, -1, -1], "right_children": [2, -1, -1], "split_indices": [0, 0, 0],
+     "split_conditions": [%s, 0, %s], "default_left": [1, 0, 0]}
+    """
         .formatted(threshold, value);
   }
 
