@@ -163,7 +163,8 @@ public final class Expansion {
       return withRowKey(inside, hidden);
     }
     Macro macro = macros.get(function);
-    if (macro == null) {
+    // No macro takes a lambda. Such a call comes from a DMN file, and means the list function.
+    if (macro == null || arguments.stream().anyMatch(Expr.Lambda.class::isInstance)) {
       return inside;
     }
     Map<String, Expr> bound = new HashMap<>();

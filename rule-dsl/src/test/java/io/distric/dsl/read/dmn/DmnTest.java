@@ -169,6 +169,15 @@ class DmnTest {
   }
 
   @Test
+  void macrosDoNotChangeTheMeaningOfAFile() throws Exception {
+    String rules = RULES + "macro count(a) = a\nmacro map(a, b) = a\nmacro any(a) = true";
+    String all = file(table("hitPolicy='COLLECT'", "n", "", "> 0", "7", "> 1", "8"));
+    assertEquals("[7,8]", decide(rules, all, "{\"n\":2}"));
+    String any = file(table("hitPolicy='ANY'", "n", "", "> 0", "7", "> 1", "7"));
+    assertEquals("7", decide(rules, any, "{\"n\":2}"));
+  }
+
+  @Test
   void rulesCanCompareAResult() {
     String rules =
         RULES
@@ -281,7 +290,11 @@ class DmnTest {
   }
 
   private static String decide(String dmn, String message) throws Exception {
-    ReadResult read = read(RULES, dmn);
+    return decide(RULES, dmn, message);
+  }
+
+  private static String decide(String rules, String dmn, String message) throws Exception {
+    ReadResult read = read(rules, dmn);
     read.diagnostics().forEach(it -> assertEquals("R134", it.code(), it.message()));
     Model model = read.model();
     assertEquals(List.of(), Checker.check(model, new DeclarationFiles()));
