@@ -190,6 +190,27 @@ class DmnTest {
   }
 
   @Test
+  void valuesThatFitTheirSchemaCauseNoWarnings() {
+    String types =
+        """
+        <itemDefinition name="T">
+          <itemComponent name="a"><typeRef>number</typeRef></itemComponent>
+        </itemDefinition>
+        <inputData name="t"><variable name="t" typeRef="T"/></inputData>
+        """;
+    String rules =
+        """
+        decision route from "a.dmn" { inputs { t: { a: u } } }
+        schema S { u: int }
+        rule answer { on S  reply { r: route } }
+        """;
+    ReadResult read = read(rules, file(INPUTS + types + literal("D", "u * t.a", "")));
+    DeclarationFiles files = new DeclarationFiles();
+    files.add("a.distric", read.model());
+    assertEquals(List.of(), Checker.check(read.model(), files));
+  }
+
+  @Test
   void aLargeTableIsCompiled() throws Exception {
     String[] cells = new String[20_000];
     for (int i = 0; i < cells.length; i++) {
