@@ -1,6 +1,8 @@
 package io.distric.dsl.ast;
 
 import io.distric.dsl.source.Span;
+import io.distric.dsl.value.Paths;
+import io.distric.dsl.value.Value;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,6 +24,12 @@ public record DmnSource(
   /** The words of the clauses. */
   public static final List<String> WORDS = List.of("use", "inputs", "content");
 
+  /** The field of {@link Translation#withFaults} with the result. */
+  public static final String VALUE = "value";
+
+  /** The field of {@link Translation#withFaults} with nulls and the reasons of a failure. */
+  public static final String FAULTS = "faults";
+
   public DmnSource {
     inputs = List.copyOf(inputs);
   }
@@ -29,6 +37,21 @@ public record DmnSource(
   /** Whether a file name has the extension of DMN. */
   public static boolean isDmn(String file) {
     return file.toLowerCase(Locale.ROOT).endsWith(".dmn");
+  }
+
+  /** Returns the first reason of a failure in a value of {@link Translation#withFaults}. */
+  public static Optional<String> fault(Value result) {
+    return Paths.field(result, FAULTS) instanceof Value.Items(var reasons)
+        ? reasons.stream()
+            .filter(Value.Text.class::isInstance)
+            .map(reason -> ((Value.Text) reason).value())
+            .findFirst()
+        : Optional.empty();
+  }
+
+  /** Returns the same source, whose result also says why the decision fails. */
+  public DmnSource showingFaults() {
+    return new DmnSource(use, inputs, content, translation.map(Translation::showingFaults));
   }
 
   /** Returns the declaration with these clauses. It has no columns and rows of its own. */
@@ -51,15 +74,25 @@ public record DmnSource(
    * What a DMN decision is compiled to.
    *
    * @param value its result. It calls the tables, see {@link FactNames#ofDecision}
+   * @param withFaults a map with the fields {@link #VALUE} and {@link #FAULTS}
    * @param tables the tables of the decision, and of those that it reads
    * @param searchable those of the tables in which a gap between the rows is a real one
    * @param fields the fields of the result, if they are known
    */
   public record Translation(
-      Expr value, List<Decision> tables, List<Decision> searchable, Optional<List<String>> fields) {
+      Expr value,
+      Expr withFaults,
+      List<Decision> tables,
+      List<Decision> searchable,
+      Optional<List<String>> fields) {
     public Translation {
       tables = List.copyOf(tables);
       searchable = List.copyOf(searchable);
+    }
+
+    /** Returns a translation whose result is {@link #withFaults}. */
+    public Translation showingFaults() {
+      return new Translation(withFaults, withFaults, tables, List.of(), Optional.empty());
     }
   }
 }

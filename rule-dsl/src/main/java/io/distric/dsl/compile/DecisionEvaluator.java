@@ -1,6 +1,8 @@
 package io.distric.dsl.compile;
 
+import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Dialects;
+import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.expand.DecisionStep;
 import io.distric.dsl.match.DecoderLimits;
@@ -12,8 +14,10 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -43,7 +47,7 @@ public final class DecisionEvaluator {
 
   private record Unusable(String reason) implements Compiled {}
 
-  private record Ready(Matcher matcher) implements Compiled {}
+  private record Ready(Matcher matcher, boolean isDmn) implements Compiled {}
 
   /** Takes a checked model. */
   public DecisionEvaluator(Model model, long version) {
@@ -73,19 +77,29 @@ public final class DecisionEvaluator {
     }
     return switch (compiled.computeIfAbsent(name, this::compile)) {
       case Unusable(var reason) -> new Refused(reason);
-      case Ready(var matcher) -> decide(name, matcher, Json.write(inputs), now);
+      case Ready ready -> decide(name, ready, Json.write(inputs), now);
     };
   }
 
   private Compiled compile(String name) {
-    DecisionStep step = new DecisionStep(model, name);
+    boolean isDmn = model.decisions().stream().anyMatch(it -> isDmn(it, name));
+    List<Decision> decisions =
+        model.decisions().stream()
+            .map(it -> isDmn(it, name) ? it.withDmn(it.dmn().orElseThrow().showingFaults()) : it)
+            .toList();
+    DecisionStep step = new DecisionStep(model.withDecisions(decisions), name);
     return step.obstacle()
         .<Compiled>map(
             why -> new Unusable("decision '" + name + "' " + why + ", so only rules can use it"))
-        .orElseGet(() -> new Ready(COMPILER.compile(step.model(), version)));
+        .orElseGet(() -> new Ready(COMPILER.compile(step.model(), version), isDmn));
   }
 
-  private Outcome decide(String name, Matcher matcher, byte[] inputs, long now) {
+  private static boolean isDmn(Decision decision, String name) {
+    return decision.name().equals(name) && decision.dmn().isPresent();
+  }
+
+  private Outcome decide(String name, Ready ready, byte[] inputs, long now) {
+    Matcher matcher = ready.matcher();
     MessageView view = matcher.newView();
     Matches matches = matcher.newMatches();
     try {
@@ -96,8 +110,15 @@ public final class DecisionEvaluator {
     }
     Value value =
         Paths.field(Json.trusted(Objects.requireNonNull(matches.reply())), DecisionStep.VALUE);
+    if (ready.isDmn()) {
+      Optional<String> fault = DmnSource.fault(value);
+      if (fault.isPresent()) {
+        return new Refused("decision '" + name + "' has failed: " + fault.get());
+      }
+      value = Paths.field(value, DmnSource.VALUE);
+    }
     LinkedHashMap<String, Value> result = new LinkedHashMap<>();
-    if (!(value instanceof Value.Missing)) {
+    if (!(value instanceof Value.Missing || (ready.isDmn() && value instanceof Value.Null))) {
       result.put(DecisionStep.VALUE, value);
     }
     result.put("catalog_version", Value.Num.of(version));

@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.check.Checker;
 import io.distric.dsl.check.Sources;
+import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.SourceText;
 import io.distric.dsl.value.Json;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,6 +32,46 @@ final class DecisionEvaluatorTest {
       decision looks { when { n: int = blocked[c].n } then { p: int } hit first row any => 1 }
       decision asks { when { a: boolean = from_workflow() } then { p: int } hit all row any => 1 }
       """;
+
+  private static final String DMN =
+      """
+      <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" name="m" namespace="m">
+        <decision id="a" name="Route"><decisionTable hitPolicy="UNIQUE">
+          <input><inputExpression typeRef="number"><text>n</text></inputExpression></input>
+          <output/>
+          <rule><inputEntry><text>[1..5]</text></inputEntry>
+            <outputEntry><text>"low"</text></outputEntry></rule>
+          <rule><inputEntry><text>[5..9]</text></inputEntry>
+            <outputEntry><text>"high"</text></outputEntry></rule>
+        </decisionTable></decision>
+      </definitions>
+      """;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          2   | {"value":"low","catalog_version":7}
+          0   | {"catalog_version":7}
+          5   | decision 'route' has failed:
+          "2" | decision 'route' has failed:
+          """)
+  void shouldFailIfADecisionOfDmnFails(String input, String expected) {
+    var source =
+        new SourceText("a.distric", "decision route from \"m.dmn\" {}", Map.of("m.dmn", DMN));
+    String parameters = "{\"decision\":\"route\",\"inputs\":{\"n\":" + input + "}}";
+
+    String outcome =
+        switch (new DecisionEvaluator(new SourceReader().read(source).model(), 7)
+            .evaluate(Json.trusted(parameters.getBytes(UTF_8)), 0)) {
+          case DecisionEvaluator.Decided decided -> new String(decided.result(), UTF_8);
+          case DecisionEvaluator.Refused refused -> refused.reason();
+        };
+
+    assertTrue(outcome.startsWith(expected), outcome);
+  }
 
   @ParameterizedTest
   @CsvSource(

@@ -17,12 +17,6 @@ import java.util.Set;
 
 /** Translates DMN files. A file that cannot be translated gives a diagnostic. Stateless. */
 public final class DmnFile {
-  /** In {@link #all}, the field with the result of a decision. */
-  public static final String VALUE = "value";
-
-  /** In {@link #all}, the field with a list of nulls and of the reasons why a decision fails. */
-  public static final String FAULTS = "faults";
-
   private DmnFile() {}
 
   /**
@@ -81,6 +75,7 @@ public final class DmnFile {
     boolean known = type.isScalar() || type.kind() == FeelType.Kind.STRUCTURE;
     return new DmnSource.Translation(
         value,
+        withFaults(result),
         translator.tables(),
         translator.searchable(),
         known ? Optional.of(List.copyOf(type.fields().keySet())) : Optional.empty());
@@ -102,7 +97,7 @@ public final class DmnFile {
 
   /**
    * Translates all decisions of a file. They have the names {@code d0}, {@code d1} and so on, their
-   * DMN names as titles, and the results {@link #VALUE} and {@link #FAULTS}.
+   * DMN names as titles, and the results {@link DmnSource#VALUE} and {@link DmnSource#FAULTS}.
    *
    * @return empty if the file is refused
    */
@@ -121,7 +116,8 @@ public final class DmnFile {
                 Optional.of(element.label()),
                 List.of(),
                 Optional.of(content),
-                Optional.of(new DmnSource.Translation(value, tables, List.of(), Optional.empty())));
+                Optional.of(
+                    new DmnSource.Translation(value, value, tables, List.of(), Optional.empty())));
         decisions.add(
             source.declared("d" + decisions.size(), element.label(), Optional.empty(), Span.NONE));
       }
@@ -142,8 +138,8 @@ public final class DmnFile {
                 reasons.add(Exprs.choice(when, Exprs.literal(new Value.Text(why)), Exprs.NULL)));
     return new Expr.MapOf(
         List.of(
-            new Expr.Entry(VALUE, result.value().expr()),
-            new Expr.Entry(FAULTS, Exprs.list(reasons))),
+            new Expr.Entry(DmnSource.VALUE, result.value().expr()),
+            new Expr.Entry(DmnSource.FAULTS, Exprs.list(reasons))),
         Span.NONE);
   }
 

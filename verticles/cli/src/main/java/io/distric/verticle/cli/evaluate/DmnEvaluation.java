@@ -2,6 +2,7 @@ package io.distric.verticle.cli.evaluate;
 
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Dialects;
+import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.match.DecoderLimits;
@@ -90,10 +91,10 @@ final class DmnEvaluation {
       Matches.Emit emit = matches.emit(i);
       String name = decisions.get(Integer.parseInt(emit.ruleId().substring(1))).title();
       Value result = field(Json.trusted(emit.data()), "result");
-      fault(result)
+      DmnSource.fault(result)
           .ifPresentOrElse(
-              reason -> errors.put(name, reason),
-              () -> results.put(name, field(result, DmnFile.VALUE)));
+              reason -> errors.put(name, new Value.Text(reason)),
+              () -> results.put(name, field(result, DmnSource.VALUE)));
     }
     failed |= !errors.isEmpty();
     return json ? json(number, results, errors) : plain(number, results, errors);
@@ -103,12 +104,6 @@ final class DmnEvaluation {
     return object instanceof Value.Fields(var fields)
         ? fields.getOrDefault(name, Value.Null.NULL)
         : Value.Null.NULL;
-  }
-
-  private static Optional<Value> fault(Value result) {
-    return field(result, DmnFile.FAULTS) instanceof Value.Items(var reasons)
-        ? reasons.stream().filter(Value.Text.class::isInstance).findFirst()
-        : Optional.empty();
   }
 
   private static byte[] json(

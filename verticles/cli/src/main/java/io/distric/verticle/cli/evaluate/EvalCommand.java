@@ -81,6 +81,11 @@ public final class EvalCommand implements CliCommand {
     if (rules.paths().size() > 1) {
       throw CliException.usage("a DMN file is evaluated alone; give only one --file");
     }
+    if (stamp.isGiven() || facts.isGiven()) {
+      throw CliException.usage(
+          "a DMN file reads only the fields of a message; give only --file, --message and"
+              + " --output");
+    }
     Optional<DmnEvaluation> evaluation = DmnEvaluation.of(rules.paths().getFirst(), terminal);
     if (evaluation.isEmpty()) {
       return ExitCode.FAILED;

@@ -69,6 +69,10 @@ final class FactOptions {
     }
   }
 
+  boolean isGiven() {
+    return timeField != null || keepOrder || !rows.isEmpty();
+  }
+
   boolean hasRows(String table) {
     return IntStream.range(0, rows.size() / 2).anyMatch(i -> rows.get(2 * i).equals(table));
   }
