@@ -18,7 +18,8 @@ public final class ModelFiles {
   public static final int START_CHARS = 256;
 
   private static final int MENTIONS_MAX = 64;
-  private static final Pattern DECLARATION = Pattern.compile("model(?:\\s+[^\\s=:]|s[\"']?\\s*:)");
+  private static final Pattern DECLARATION =
+      Pattern.compile("(?s)model(?:\\s.{1,1000}?\\bfrom\\s*r?[\"']|s[\"']?\\s*:)");
   private static final Pattern MENTION =
       Pattern.compile(
           "from[\"']?[:\\s]{0,200}+(?i:"

@@ -71,6 +71,13 @@ final class TrainedModelTest {
   private static final String REPLY = "rule r { reply { v: m.value } }\n";
   private static final MatcherCompiler COMPILER = new MatcherCompiler(DecoderLimits.STANDARD);
 
+  @Test
+  void shouldNotReadTheFileOfAnOrdinaryParameter() {
+    String rule = "rule a { when model is present  run copy { from: \"a.txt\" } }";
+
+    assertEquals(List.of(), CsvTables.mentioned(rule));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
