@@ -256,9 +256,25 @@ public final class WindowState {
     return tables().stream().mapToLong(KeyTable::checksum).sum();
   }
 
-  /** Returns the size of each window that has counted a message. */
+  /**
+   * Returns the size of each window that has counted a message or has a fill. A key with counted
+   * and filled messages counts twice, as in {@link #keys}.
+   */
   public List<Usage> usage() {
-    return windows.values().stream().map(KeyTable::usage).toList();
+    TreeMap<Long, Usage> sizes = new TreeMap<>();
+    for (KeyTable table : tables()) {
+      Usage usage = table.usage();
+      sizes.merge(usage.window().id(), usage, WindowState::sum);
+    }
+    return List.copyOf(sizes.values());
+  }
+
+  private static Usage sum(Usage counted, Usage filled) {
+    return new Usage(
+        counted.window(),
+        counted.keys() + filled.keys(),
+        counted.bytes() + filled.bytes(),
+        counted.evicted() + filled.evicted());
   }
 
   /** Returns a copy that shares the data of the keys. It takes eight bytes for each key. */

@@ -220,6 +220,27 @@ class WindowStateTest {
   }
 
   @Test
+  void shouldHaveTheKeysOfFillsInItsUsage() {
+    // given
+    WindowCodec counting = window(1, Aggregate.SUM);
+    WindowCodec idle = window(2, Aggregate.SUM);
+    apply(counting, "a", START, Value.Num.of(1));
+    apply(idle, "a", START, Value.Num.of(1));
+    WindowState filled = new WindowState();
+    filled.fill(1, state);
+    filled.fill(2, state);
+
+    // when
+    List<Value> inputs = List.of(Value.Num.of(1));
+    WindowAccess other = counting.access(List.of(text("b")), inputs, START, hasher);
+    var _ = filled.apply(requireNonNull(other), START);
+
+    // then
+    assertEquals(List.of(2L, 1L), filled.usage().stream().map(WindowState.Usage::keys).toList());
+    assertEquals(filled.bytes(), filled.usage().stream().mapToLong(WindowState.Usage::bytes).sum());
+  }
+
+  @Test
   void shouldEvictTheLeastRecentlyCountedKeysOfTheLargestWindow() {
     // given
     WindowCodec small = window(1, Aggregate.SUM);

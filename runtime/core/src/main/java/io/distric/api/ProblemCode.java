@@ -50,8 +50,8 @@ public enum ProblemCode implements ProblemKind {
       1009,
       409,
       "Message id used with another body",
-      "A message with this id and another body was already accepted. Send the new message with"
-          + " another id."),
+      "A message with this id and another body was already accepted. Or rules have uncounted this"
+          + " message and would decide differently now. Send the message with another id."),
   OUTCOME_UNKNOWN(
       1010,
       503,

@@ -58,7 +58,7 @@ final class Contributions {
   }
 
   /**
-   * Takes a message out of some windows and returns it to the others. Returns its new values.
+   * Takes a message out of the windows that still hold it. Returns its new values.
    *
    * @param wasReset whether a key was reset after it had counted the message
    */
@@ -84,17 +84,12 @@ final class Contributions {
       WindowState state,
       Predicate<WindowAccess> wasReset) {
     long window = in.i64();
-    boolean holds = !uncounted.contains(window);
+    boolean holds = held && !uncounted.contains(window);
     WindowShape shape = holds == held ? null : state.shape(window);
     if (shape != null) {
       WindowAccess access =
           new WindowAccess(shape, in.i64(), in.i64(), in.signed(), in.bytesOrNull());
-      if (wasReset.test(access)) {
-        return holds;
-      }
-      if (holds) {
-        state.apply(access, in.signed());
-      } else {
+      if (!wasReset.test(access)) {
         state.uncount(access, in.signed());
       }
     }

@@ -10,7 +10,7 @@ import java.io.IOException;
  * @param began when the window began to count; it has counted no message that was received earlier
  * @param earliest the window has counted no message with an earlier time; at most {@code began}
  * @param fillable false if the window counted before its beginning was recorded
- * @param filledSince start of the time that the fill covers; the maximum if there is no fill
+ * @param filledSince the time from which the fill has no gap; the maximum if there is no fill
  * @param lostAt when the window last lost keys because of its memory, or 0
  */
 public record Coverage(long began, long earliest, boolean fillable, long filledSince, long lostAt) {
@@ -32,6 +32,17 @@ public record Coverage(long began, long earliest, boolean fillable, long filledS
     return message.receivedAt() == WindowCommand.NOT_RECEIVED
         ? message.access().time(message.time()) < earliest
         : Math.max(message.receivedAt(), message.time()) < began;
+  }
+
+  /**
+   * Returns the time after a message that a fill leaves out, although the window may not have
+   * counted it. Returns 0 for all other messages.
+   */
+  long gapEnd(WindowCommand.PastMessage message) {
+    long time = message.access().time(message.time());
+    boolean inGap =
+        message.receivedAt() == WindowCommand.NOT_RECEIVED && time >= earliest && time < began;
+    return inGap ? time + 1 : 0;
   }
 
   Coverage counting(long receivedAt, long time) {

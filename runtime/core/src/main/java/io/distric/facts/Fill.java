@@ -11,9 +11,11 @@ import java.io.IOException;
  *
  * @param parts number of the parts so far
  * @param touchedAt time of the log at the last part, in milliseconds since the epoch
+ * @param gapEnd the greatest {@link Coverage#gapEnd} of the messages
  * @param keys the counted messages; empty once the window has taken them
  */
-record Fill(String id, int parts, FillCounts counts, long touchedAt, WindowState keys) {
+record Fill(
+    String id, int parts, FillCounts counts, long touchedAt, long gapEnd, WindowState keys) {
 
   LogMachine.Snapshot copy() {
     WindowState.Snapshot then = keys.snapshot();
@@ -23,12 +25,18 @@ record Fill(String id, int parts, FillCounts counts, long touchedAt, WindowState
       out.writeInt(parts);
       counts.write(out);
       out.writeLong(touchedAt);
+      out.writeLong(gapEnd);
       then.writeTo(out);
     };
   }
 
   static Fill read(DataInputStream in) throws IOException {
     return new Fill(
-        in.readUTF(), in.readInt(), FillCounts.read(in), in.readLong(), WindowState.readFrom(in));
+        in.readUTF(),
+        in.readInt(),
+        FillCounts.read(in),
+        in.readLong(),
+        in.readLong(),
+        WindowState.readFrom(in));
   }
 }

@@ -19,17 +19,35 @@ final class RecentResets {
   /** The number of counted messages at the reset of each key, oldest first. */
   private final LinkedHashMap<Key, Long> sequences = new LinkedHashMap<>();
 
+  private long checksum;
+
   /** The hash includes the window. */
-  private record Key(long high, long low) {}
+  private record Key(long high, long low) {
+
+    long checksum(long sequence) {
+      return (high | 1) * (sequence + 1) + low;
+    }
+  }
 
   boolean isEmpty() {
     return sequences.isEmpty();
   }
 
+  /** Returns 0 if no key was reset. */
+  long checksum() {
+    return checksum;
+  }
+
   void add(WindowAccess key, long sequence) {
-    sequences.putLast(new Key(key.keyHigh(), key.keyLow()), sequence);
+    add(new Key(key.keyHigh(), key.keyLow()), sequence);
+  }
+
+  private void add(Key key, long sequence) {
+    Long replaced = sequences.putLast(key, sequence);
+    checksum += key.checksum(sequence) - (replaced == null ? 0 : key.checksum(replaced));
     if (sequences.size() > KEYS_MAX) {
-      sequences.pollFirstEntry();
+      Map.Entry<Key, Long> oldest = sequences.pollFirstEntry();
+      checksum -= oldest.getKey().checksum(oldest.getValue());
     }
   }
 
@@ -53,7 +71,7 @@ final class RecentResets {
 
   void restore(DataInputStream in) throws IOException {
     for (int left = in.readInt(); left > 0; left--) {
-      sequences.put(new Key(in.readLong(), in.readLong()), in.readLong());
+      add(new Key(in.readLong(), in.readLong()), in.readLong());
     }
   }
 }

@@ -12,8 +12,7 @@ public record Uncount(List<Uncount.Message> messages) implements FactsCommand {
    *
    * @param owner the name under which {@link CountedIds} has the id
    * @param sequence tells the message from a later one with the same id
-   * @param windows ids of all windows that must not hold the message. It returns to the others,
-   *     because the rules can decide differently about a repeated message
+   * @param windows ids of the windows that must not hold the message. It never returns to them
    */
   public record Message(String owner, String id, long sequence, List<Long> windows) {
 

@@ -55,7 +55,7 @@ final class WindowHistory {
   }
 
   long checksum() {
-    long sum = openBytes();
+    long sum = openBytes() + resets.checksum();
     for (Coverage known : coverage.values()) {
       sum = 31 * sum + known.completeSince() + known.earliest();
     }
@@ -123,7 +123,9 @@ final class WindowHistory {
           : FillRefused.INTERRUPTED;
     }
     int counted = 0;
+    long gapEnd = fill.gapEnd();
     for (PastMessage message : part.messages()) {
+      gapEnd = Math.max(gapEnd, known.gapEnd(message));
       if (known.precedes(message)) {
         var _ = fill.keys().apply(message.access(), message.time());
         counted++;
@@ -131,7 +133,8 @@ final class WindowHistory {
     }
     var _ = fill.keys().expire(now - latenessMillis, Integer.MAX_VALUE);
     FillCounts counts = fill.counts().plus(part, counted);
-    open.put(part.window(), new Fill(fill.id(), fill.parts() + 1, counts, now, fill.keys()));
+    open.put(
+        part.window(), new Fill(fill.id(), fill.parts() + 1, counts, now, gapEnd, fill.keys()));
     if (openBytes() > bytesMax) {
       open.remove(part.window());
       return FillRefused.NO_ROOM;
@@ -152,8 +155,8 @@ final class WindowHistory {
     }
     state.fill(window, fill.keys());
     open.remove(window);
-    finished.put(window, new Fill(fill.id(), fill.parts(), fill.counts(), 0, new WindowState()));
-    Coverage filled = known.filled(finish.since());
+    finished.put(window, new Fill(fill.id(), fill.parts(), fill.counts(), 0, 0, new WindowState()));
+    Coverage filled = known.filled(Math.max(finish.since(), fill.gapEnd()));
     coverage.put(window, filled);
     return new FactsOutcome.Filled(fill.counts(), filled);
   }
@@ -163,7 +166,7 @@ final class WindowHistory {
   }
 
   private static Fill empty(String id) {
-    return new Fill(id, 0, FillCounts.NONE, 0, new WindowState());
+    return new Fill(id, 0, FillCounts.NONE, 0, 0, new WindowState());
   }
 
   /** Returns a copy that includes the filled keys of a state. */

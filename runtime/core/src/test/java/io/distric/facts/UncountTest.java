@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,11 @@ final class UncountTest {
           new WindowPeriod.Calendar(WindowPeriod.Unit.DAY, ZoneOffset.UTC),
           LABELS);
 
-  private final FactsMachine machine = new FactsMachine();
+  /** The entries of the log after the {@link #snapshot}. */
+  private final List<byte[]> entries = new ArrayList<>();
+
+  private FactsMachine machine = new FactsMachine();
+  private byte[] snapshot = {};
   private long index;
 
   /** A message that the naive evaluator keeps. */
@@ -64,7 +69,7 @@ final class UncountTest {
   @BeforeEach
   void setLimits() {
     FactsLimits limits = new FactsLimits(1 << 20, 1 << 20, 0, 0, 24 * HOUR, 48 * HOUR, 0);
-    apply(new FactsCommand.Maintain(NOW, SECRET, limits, 1, List.of(1L, 2L)));
+    apply(new FactsCommand.Maintain(NOW, SECRET, limits, 1, List.of(1L, 2L), 7, NOW));
   }
 
   @Test
@@ -73,10 +78,12 @@ final class UncountTest {
     System.out.println("distric.seed = " + seed);
     Random random = new Random(seed);
     List<Kept> all = new ArrayList<>();
+    List<Kept> filled = List.of();
+    takeSnapshot();
     long clock = NOW;
     for (int i = 0; i < 2000; i++) {
       // when
-      clock += random.nextInt(30_000);
+      clock += random.nextInt(i < 1000 ? 3000 : 30_000);
       if (all.isEmpty() || random.nextBoolean()) {
         Value amount =
             random.nextInt(5) == 0
@@ -90,17 +97,20 @@ final class UncountTest {
       } else {
         Kept kept = all.get(Math.max(0, all.size() - 1 - random.nextInt(150)));
         assertEquals(kept.held, count(kept.message).uncounted().isEmpty());
-        kept.held = random.nextInt(4) == 0;
-        uncount(kept.message, kept.sequence, kept.held ? List.of() : List.of(1L));
+        boolean denied = random.nextInt(4) > 0;
+        uncount(kept.message, kept.sequence, denied ? List.of(1L) : List.of());
+        kept.held &= !denied;
       }
-      if (random.nextInt(100) == 0) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        machine.snapshot().writeTo(out);
-        machine.restore(index, new ByteArrayInputStream(out.toByteArray()));
+      switch (random.nextInt(100)) {
+        case 0 -> takeSnapshot();
+        case 1, 2 -> loseLeader();
+        case 3 -> filled = fill("f" + i, random);
+        default -> {}
       }
 
       // then
-      assertEquals(naive(all, clock), values(SLIDING, clock), "seed " + seed + ", step " + i);
+      List<Kept> both = Stream.concat(filled.stream(), all.stream()).toList();
+      assertEquals(naive(both, clock), values(SLIDING, clock), "seed " + seed + ", step " + i);
     }
   }
 
@@ -130,6 +140,48 @@ final class UncountTest {
 
     // then
     assertEquals(naive(List.of(Value.Num.of(5))), values(DAILY, NOW));
+  }
+
+  /** Returns the messages of a fill. They are older than all that the window can have counted. */
+  private List<Kept> fill(String id, Random random) throws IOException {
+    List<Kept> past = new ArrayList<>();
+    for (int part = 0; part < 3; part++) {
+      Value amount = Value.Num.of(random.nextInt(100));
+      long time = NOW - HOUR / 2 - 1 - random.nextLong(HOUR / 3);
+      WindowedMessage message = message("", SLIDING, time, amount);
+      past.add(new Kept(message, amount));
+      var sent =
+          new WindowCommand.PastMessage(
+              message.accesses().getFirst(), time, WindowCommand.NOT_RECEIVED);
+      apply(new WindowCommand.FillPart(1, id, part, List.of(sent), 0, 0));
+      switch (random.nextInt(4)) {
+        case 0 -> takeSnapshot();
+        case 1 -> loseLeader();
+        default -> {}
+      }
+    }
+    apply(new WindowCommand.FinishFill(1, id, 3, NOW - HOUR, 1));
+    return past;
+  }
+
+  private void takeSnapshot() throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    machine.snapshot().writeTo(out);
+    snapshot = out.toByteArray();
+    entries.clear();
+  }
+
+  /** Another replica takes over, and gets the last entry again, because its answer was lost. */
+  private void loseLeader() throws IOException {
+    long hash = machine.gauges().hash();
+    index -= entries.size();
+    machine = new FactsMachine();
+    machine.restore(index, new ByteArrayInputStream(snapshot));
+    entries.forEach(entry -> machine.apply(++index, ByteBuffer.wrap(entry)));
+    assertEquals(hash, machine.gauges().hash());
+    if (!entries.isEmpty()) {
+      apply(entries.getLast());
+    }
   }
 
   /** Returns a message that is received later, and has its first time as its own. */
@@ -190,7 +242,12 @@ final class UncountTest {
   }
 
   private FactsOutcome apply(FactsCommand command) {
-    Object applied = machine.apply(++index, ByteBuffer.wrap(FactsCodec.encode(List.of(command))));
+    return apply(FactsCodec.encode(List.of(command)));
+  }
+
+  private FactsOutcome apply(byte[] entry) {
+    entries.add(entry);
+    Object applied = machine.apply(++index, ByteBuffer.wrap(entry));
     return ((FactsMachine.Applied) applied).outcomes().getFirst();
   }
 

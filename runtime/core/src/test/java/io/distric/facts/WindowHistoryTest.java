@@ -3,6 +3,7 @@ package io.distric.facts;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.value.Value;
@@ -98,7 +99,7 @@ final class WindowHistoryTest {
   }
 
   @Test
-  void shouldEndAFileBeforeALateMessageAndStoredMessagesAtTheBeginning() {
+  void shouldEndAFileBeforeALateMessageAndStoredMessagesAtTheBeginning() throws IOException {
     // given
     maintain(7, BEGAN);
     Payment late = new Payment("c", BEGAN - 10 * MINUTE, 1);
@@ -113,14 +114,53 @@ final class WindowHistoryTest {
 
     // when
     apply(new FillPart(ID, "f", 0, messages, 0, 0));
+    restart();
     FactsOutcome outcome = apply(new FinishFill(ID, "f", 1, BEGAN - HOUR, 1));
 
     // then
     assertEquals(new FactsOutcome.Filled(new FillCounts(2, 2, 0, 0), coverage()), outcome);
     assertEquals(outcome, apply(new FinishFill(ID, "f", 1, BEGAN - HOUR, 1)));
     assertEquals(Value.Num.of(111), read("c", BEGAN + 2).fields().get("sum"));
-    assertEquals(BEGAN - HOUR, coverage().completeSince());
+    assertEquals(late.time() + 1, coverage().completeSince());
     assertEquals(FillRefused.FINISHED, apply(part("f", 1, List.of())));
+  }
+
+  @Test
+  void shouldBeCompleteOnlyAfterTheGapThatALateMessageLeavesInAFill() {
+    // given
+    maintain(7, BEGAN);
+    count(new Payment("c", BEGAN - 10 * MINUTE, 1), BEGAN + 1);
+    Payment early = new Payment("d", BEGAN - 20 * MINUTE, 1);
+    Payment lost = new Payment("d", BEGAN - 5 * MINUTE, 1);
+    Payment live = new Payment("d", BEGAN, 1);
+
+    // when
+    apply(part("file", 0, List.of(early, lost)));
+    apply(part("file", 1, List.of(live)));
+    apply(new FinishFill(ID, "file", 2, BEGAN - HOUR, 1));
+    long afterFile = coverage().completeSince();
+    List<PastMessage> stored = Stream.of(early, lost, live).map(it -> past(it, it.time())).toList();
+    apply(new FillPart(ID, "stored", 0, stored, 0, 0));
+    apply(new FinishFill(ID, "stored", 1, BEGAN - HOUR, 1));
+
+    // then
+    assertEquals(lost.time() + 1, afterFile);
+    assertEquals(BEGAN - HOUR, coverage().completeSince());
+  }
+
+  @Test
+  void shouldHaveTheResetKeysInItsChecksum() throws IOException {
+    // given
+    maintain(7, BEGAN);
+    long before = machine.gauges().hash();
+
+    // when
+    apply(new WindowCommand.Reset(key("c")));
+    apply(new WindowCommand.Reset(key("c")));
+
+    // then
+    assertNotEquals(before, machine.gauges().hash());
+    restart();
   }
 
   @Test

@@ -11,9 +11,12 @@ import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -32,7 +35,7 @@ final class UncountClusterTest {
   private static final int LIMIT = 1000;
   private static final String RULES =
       """
-      window w { key card  where amount > 0  over 1d  sum spent: amount }
+      window w { key card  where amount > 0  over 1h  time at  late 5h  sum spent: amount }
       table blocked key card live
       rule show { priority 3  when amount == 0  reply { count: w.count, spent: w.spent }  stop }
       rule stolen { priority 2  when blocked[card] is present  reply { ok: false }  uncount w  stop }
@@ -57,7 +60,7 @@ final class UncountClusterTest {
         LocalCluster.await("the rules", () -> held(node, "none") != null);
       }
       neverPassTheLimit(cluster, threads);
-      followTheLastReplyOfARepeatedPayment(cluster);
+      refuseToAllowADeniedPayment(cluster);
       uncountOnceWhileTheLeaderFails(cluster, threads);
     }
   }
@@ -79,7 +82,7 @@ final class UncountClusterTest {
     assertTrue(spent > LIMIT - 100 && spent <= LIMIT, () -> "spent " + spent);
   }
 
-  private static void followTheLastReplyOfARepeatedPayment(LocalCluster cluster) throws Exception {
+  private static void refuseToAllowADeniedPayment(LocalCluster cluster) throws Exception {
     LocalNode node = cluster.node(0);
     JsonObject payment = payment("again", "lost", 30, LIMIT);
     run(cluster, "table put blocked lost --row {}");
@@ -87,8 +90,12 @@ final class UncountClusterTest {
     assertFalse(isAllowed(node, payment));
     assertEquals(JsonObject.of("count", 0, "spent", 0), held(node, "lost"));
     run(cluster, "table delete blocked lost");
-    assertTrue(isAllowed(node, payment));
-    assertEquals(JsonObject.of("count", 1, "spent", 30), held(node, "lost"));
+    assertTrue(isAllowed(node, payment("other", "lost", 990, LIMIT)));
+    HttpResponse<String> repeated = node.send(payment.encode());
+    assertEquals(409, repeated.statusCode(), repeated::body);
+    assertTrue(repeated.body().contains("with a new id"), repeated::body);
+    assertFalse(isAllowed(node, payment("anew", "lost", 30, LIMIT)));
+    assertEquals(JsonObject.of("count", 1, "spent", 990), held(node, "lost"));
   }
 
   private void uncountOnceWhileTheLeaderFails(LocalCluster cluster, ExecutorService threads)
@@ -97,6 +104,7 @@ final class UncountClusterTest {
     AtomicInteger answers = new AtomicInteger();
     AtomicBoolean done = new AtomicBoolean();
     List<Future<List<Integer>>> allowed = new ArrayList<>();
+    allowed.add(CompletableFuture.completedFuture(fill(cluster)));
     for (int i = 0; i < 6; i++) {
       LocalNode node = cluster.node((leader + 1 + i % 2) % 3);
       int sender = i;
@@ -114,7 +122,25 @@ final class UncountClusterTest {
     assertHeld(cluster.node((leader + 1) % 3), "busy", allowed);
   }
 
-  /** Returns the allowed amounts. Half of the payments are denied, and some are repeated. */
+  /** Returns the amounts of the fill that are in the window. */
+  private List<Integer> fill(LocalCluster cluster) throws Exception {
+    List<String> lines =
+        List.of(
+            payment("p1", "busy", 7, 0).put("at", minutesAgo(90)).encode(),
+            payment("p2", "busy", 11, 0).put("at", minutesAgo(30)).encode(),
+            payment("p3", "busy", 13, 0).put("at", minutesAgo(20)).encode());
+    run(cluster, "window fill w --time-field at -m " + Files.write(dir.resolve("p.jsonl"), lines));
+    return List.of(11, 13);
+  }
+
+  private static String minutesAgo(int minutes) {
+    return Instant.now().minus(Duration.ofMinutes(minutes)).toString();
+  }
+
+  /**
+   * Returns the allowed amounts that are in the window. Half of the payments are denied, some are
+   * repeated, and some are older than the window.
+   */
   private List<Integer> send(LocalNode node, int sender, AtomicInteger answers, AtomicBoolean done)
       throws Exception {
     Random random = new Random(seed + sender);
@@ -122,12 +148,14 @@ final class UncountClusterTest {
     for (int i = 0; !done.get(); i++) {
       int amount = 1 + random.nextInt(100);
       boolean allows = random.nextBoolean();
+      boolean expired = random.nextInt(4) == 0;
       JsonObject payment =
-          payment(sender + "-" + i, "busy", amount, allows ? Integer.MAX_VALUE : 0);
+          payment(sender + "-" + i, "busy", amount, allows ? Integer.MAX_VALUE : 0)
+              .put("at", minutesAgo(random.nextInt(30) + (expired ? 120 : 0)));
       do {
         assertEquals(allows, isAllowed(node, payment));
       } while (random.nextInt(4) == 0);
-      if (allows) {
+      if (allows && !expired) {
         allowed.add(amount);
       }
       answers.incrementAndGet();

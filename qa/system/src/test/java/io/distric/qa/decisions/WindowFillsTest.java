@@ -88,6 +88,7 @@ final class WindowFillsTest {
 
       // then
       assertTrue(output.contains("with 2 messages"), output);
+      assertFalse(output.contains("uncount"), output);
       assertEquals("count: 3\nspent: 111\n", run(node, 0, "window show weekly a"));
       assertTrue(run(node, 1, "window fill pins --since 8d").contains("original value of /pin"));
       assertTrue(run(node, 4, "window fill weakly --since 8d").contains("mean weekly"));
@@ -114,6 +115,10 @@ final class WindowFillsTest {
 
       // then
       assertTrue(output.contains("with 2 messages"), output);
+      assertTrue(output.contains("a rule uncounts window 'usual'"), output);
+      String lateTime = new JsonObject(late).getString("at");
+      Instant afterGap = Instant.ofEpochMilli(Instant.parse(lateTime).toEpochMilli() + 1);
+      assertTrue(output.contains("it is complete since " + afterGap), output);
       assertTrue(node.send(past("a", 100, 0)).body().contains("\"n\":3"));
       String values = run(node, 0, "window show usual a");
       assertTrue(

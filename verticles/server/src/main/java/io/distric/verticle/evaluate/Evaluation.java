@@ -281,11 +281,16 @@ final class Evaluation {
       output.reply(sent, tooLarge);
       return;
     }
+    String sentId = sentId(message, view);
+    Problem returning = known == null ? null : known.refusalOfReturn(matches.uncounts());
+    if (returning != null && (sentId == null || !isRepeated(message, sentId))) {
+      output.reply(sent, returning);
+      return;
+    }
     matched += matches.size();
     if (span.isRecording()) {
       MessageSpan.matched(span, catalog.version(), results.ruleIds());
     }
-    String sentId = sentId(message, view);
     String id = id(sentId);
     long receivedAt = known == null ? now : known.windowed.receivedAt();
     settings.counts().add(matches, id, receivedAt);

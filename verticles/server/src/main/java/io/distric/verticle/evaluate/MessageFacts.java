@@ -4,6 +4,7 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.dsl.match.WindowRequest;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.window.WindowAccess;
 import io.distric.facts.Uncount;
 import io.distric.facts.WindowValues;
 import io.distric.facts.WindowedMessage;
@@ -103,13 +104,46 @@ final class MessageFacts {
   Uncount.@Nullable Message uncount(List<String> windows) {
     if (values == null
         || values.sequence() == 0
-        || (windows.isEmpty() && values.uncounted().isEmpty())
+        || windows.isEmpty()
         || windowed.origin() == WindowedMessage.Origin.ACCEPTED) {
       return null;
     }
-    List<Long> ids = request.countingIn(windows).stream().map(it -> it.window().id()).toList();
-    return ids.equals(values.uncounted())
+    List<Long> ids = ids(windows);
+    return values.uncounted().containsAll(ids)
         ? null
         : Uncount.Message.of(windowed, values.sequence(), ids);
+  }
+
+  /**
+   * Refuses a repeated message that was taken out of a window, if the rules would leave it in. They
+   * have seen its first values, and other messages can have used up a limit since then.
+   *
+   * @param windows see {@link #uncount}
+   */
+  @Nullable Problem refusalOfReturn(List<String> windows) {
+    if (values == null
+        || values.uncounted().isEmpty()
+        || windowed.origin() == WindowedMessage.Origin.ACCEPTED) {
+      return null;
+    }
+    List<Long> before = values.uncounted();
+    List<Long> again = ids(windows);
+    // A changed window has another id, and does not count the repeated message either.
+    boolean returns =
+        again.isEmpty()
+            || request.accesses().stream()
+                .filter(WindowAccess::counts)
+                .map(it -> it.window().id())
+                .anyMatch(window -> before.contains(window) && !again.contains(window));
+    return returns
+        ? ProblemCode.KEY_REUSED.problem(
+            ("a rule has uncounted the message with the id '%s', and changed rules or live tables"
+                    + " would decide differently; this copy has no effect; send it with a new id")
+                .formatted(id))
+        : null;
+  }
+
+  private List<Long> ids(List<String> windows) {
+    return request.countingIn(windows).stream().map(it -> it.window().id()).toList();
   }
 }

@@ -67,6 +67,9 @@ final class Stages implements AfterEachCallback, CountStage.Log {
   /** The messages that wait for the log. */
   final List<MessageFacts> counting = new ArrayList<>();
 
+  /** The ids of the windows out of which the first copies of the next messages were taken. */
+  List<Long> uncounted = List.of();
+
   byte[] secret = new byte[16];
   boolean currentRows = true;
   boolean diskIsFull;
@@ -114,7 +117,7 @@ final class Stages implements AfterEachCallback, CountStage.Log {
       long time = message.windowed.time();
       List<byte[]> results =
           message.windowed.accesses().stream().map(it -> windows.apply(it, time)).toList();
-      message.complete(new WindowValues(1, results, false));
+      message.complete(new WindowValues(1, results, false, 0, uncounted));
     }
     counting.clear();
   }

@@ -70,6 +70,35 @@ final class UncountStageTest {
     assertEquals(0, stages.outbox.expected());
   }
 
+  @Test
+  void shouldRefuseARepetitionThatTheRulesDoNotUncountAgain() {
+    // given
+    stages.uncounted = List.of(catalog.matcher().windows().shapes().getFirst().id());
+
+    // when
+    evaluate("{'deny':1}", "{}", "{'event':1}");
+
+    // then
+    assertEquals(List.of("1: v1 {'denied':1}", "2: 409", "3: 409"), stages.replies);
+    assertTrue(queue.isEmpty());
+    assertEquals(0, stages.outbox.expected());
+  }
+
+  @Test
+  void shouldAnswerARepetitionAfterAChangeOfItsWindowOnlyIfItIsUncountedAgain() {
+    // given
+    stages.uncounted = List.of(catalog.matcher().windows().shapes().getFirst().id() + 1);
+
+    // when
+    evaluate("{'deny':1}", "{}");
+    assertEquals(1, requireNonNull(queue.next(1000)).messages().size());
+    queue.onApplied();
+    stage.release();
+
+    // then
+    assertEquals(List.of("1: v1 {'denied':1}", "2: 409"), stages.replies);
+  }
+
   private <T> CompletableFuture<T> next(String address) {
     CompletableFuture<T> body = new CompletableFuture<>();
     stages.vertx.eventBus().<T>localConsumer(address, it -> body.complete(it.body()));

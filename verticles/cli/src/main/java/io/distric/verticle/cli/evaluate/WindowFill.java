@@ -7,7 +7,11 @@ import io.distric.client.Windows;
 import io.distric.client.json.JsonMap;
 import io.distric.client.model.FillResult;
 import io.distric.client.model.StoredMessage;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Uncounts;
 import io.distric.dsl.match.MalformedMessage;
+import io.distric.dsl.read.SourceReader;
+import io.distric.dsl.source.SourceText;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Value;
@@ -27,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class WindowFill {
 
   private final Client client;
+  private final String window;
   private final Windows.Fill fill;
   private final Terminal terminal;
   private final Progress progress;
@@ -36,6 +41,7 @@ final class WindowFill {
 
   WindowFill(Client client, String window, Terminal terminal) {
     this.client = client;
+    this.window = window;
     this.fill = client.windows().fill(window);
     this.terminal = terminal;
     this.progress = new Progress(terminal, "sent %d messages");
@@ -131,14 +137,30 @@ final class WindowFill {
   }
 
   private FillResult finish(Instant since) {
+    boolean uncounted = isUncounted();
     FillResult result = fill.finish(since);
     report(result.tooNew(), "are from the time since the window began to count");
     report(result.withoutKey(), "have no key");
     report(result.invalid(), "violate their schema");
     if (result.counted() == 0) {
       warn("no message entered the window; check its 'on' and 'where'");
+    } else if (uncounted) {
+      warn(
+          ("a rule uncounts window '%s', but a fill runs no rule, so it also counts denied"
+                  + " messages; if it had any, fill again from a file without them")
+              .formatted(window));
     }
     return result;
+  }
+
+  private boolean isUncounted() {
+    long version = client.catalog().currentVersion();
+    if (version == 0) {
+      return false;
+    }
+    String content = client.catalog().version(version).content().toString();
+    Model model = new SourceReader().read(new SourceText("catalog.json", content)).model();
+    return Uncounts.windows(model).contains(window);
   }
 
   private void report(long messages, String reason) {
