@@ -68,7 +68,7 @@ final class RandomModels {
         exprs.name(),
         maybe(exprs::text),
         List.of(exprs.name()),
-        KeyMatch.values()[random.nextInt(KeyMatch.values().length)],
+        List.of(KeyMatch.values()).get(random.nextInt(KeyMatch.values().length)),
         false,
         exprs.list(() -> new Expr.MapOf(exprs.entries(1), Span.NONE)),
         Comments.NONE,
