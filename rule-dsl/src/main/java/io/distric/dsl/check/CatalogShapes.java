@@ -76,7 +76,8 @@ final class CatalogShapes {
     fresh.setters().forEach(this::addSetFields);
     List<WindowDefinition> all = WindowDefinition.all(model);
     all.forEach(window -> windows.put(window.name(), window));
-    model.decisionsAndModels().forEach(it -> decisions.put(it.name(), TableShapes.result(it)));
+    model.decisions().forEach(it -> decisions.put(it.name(), TableShapes.result(it)));
+    model.models().forEach(it -> decisions.put(it.name(), TableShapes.result(it)));
     for (Table table : model.tables()) {
       TableShapes.rows(table, declared).ifPresent(rows -> tables.put(table.name(), rows));
     }

@@ -153,11 +153,16 @@ record ShapeComparisons(ShapeWarnings warnings) {
         && number.stripTrailingZeros().scale() > 0) {
       return false;
     }
-    if (left instanceof ValueShape.Range(var low, var high)
-        && right instanceof ValueShape.Constant(Value.Num number)) {
-      return Comparison.between(number, Value.Num.of(low), Value.Num.of(high)) == Truth.TRUE;
+    if (hasBounds(left) && right instanceof ValueShape.Constant(Value.Num number)) {
+      List<Value> bounds = ShapeSamples.of(left);
+      return Comparison.between(number, bounds.getFirst(), bounds.getLast()) == Truth.TRUE;
     }
     return left.kind() == right.kind() || canOrder(left, right);
+  }
+
+  /** Whether the samples of a shape are its least and its greatest number. */
+  private static boolean hasBounds(ValueShape shape) {
+    return shape instanceof ValueShape.Range || shape instanceof ValueShape.Probability;
   }
 
   private static boolean canOrder(ValueShape left, ValueShape right) {
@@ -198,9 +203,8 @@ record ShapeComparisons(ShapeWarnings warnings) {
     Shaped left = side(one, other);
     Shaped right = side(other, one);
     boolean bounded =
-        (left.shape() instanceof ValueShape.Range && right.shape() instanceof ValueShape.Constant)
-            || (right.shape() instanceof ValueShape.Range
-                && left.shape() instanceof ValueShape.Constant);
+        (hasBounds(left.shape()) && right.shape() instanceof ValueShape.Constant)
+            || (hasBounds(right.shape()) && left.shape() instanceof ValueShape.Constant);
     boolean possible =
         bounded
             ? ShapeSamples.anyPair(left.shape(), right.shape(), (a, b) -> holds(a, operator, b))

@@ -43,6 +43,7 @@ final class ShapeSamples {
       case ValueShape.Constant(var value) -> List.of(value);
       case ValueShape.Words(var words) -> words.stream().<Value>map(Value.Text::new).toList();
       case ValueShape.Range(var low, var high) -> List.of(Value.Num.of(low), Value.Num.of(high));
+      case ValueShape.Probability _ -> List.of(Value.Num.of(0), Value.Num.of(1));
       case ValueShape.Spelt(var meant) -> List.of(meant == Kind.TIME ? TIME_TEXT : DURATION_TEXT);
       case ValueShape.Items _ ->
           (shape.elements() instanceof ValueShape.Items ? List.of(LIST) : of(shape.elements()))

@@ -2,6 +2,7 @@ package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Table;
+import io.distric.dsl.ast.TrainedModel;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,16 @@ final class TableShapes {
     columns.forEach(column -> known.put(column, ValueShape.Unknown.ANY));
     return Optional.of(
         new ValueShape.Rows(new ValueShape.Fields(known, ValueShape.Others.NONE, false)));
+  }
+
+  /** See {@link TrainedModel#results}. */
+  static ValueShape result(TrainedModel model) {
+    Map<String, ValueShape> known = new LinkedHashMap<>();
+    for (String name : model.results()) {
+      boolean isProbability = name.equals("probability");
+      known.put(name, isProbability ? new ValueShape.Probability() : ValueShape.of(Kind.NUMBER));
+    }
+    return new ValueShape.Fields(known, ValueShape.Others.NONE, false);
   }
 
   /** See {@link Decision#result}. */

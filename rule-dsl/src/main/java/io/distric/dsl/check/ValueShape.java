@@ -53,6 +53,9 @@ sealed interface ValueShape {
     static final Range COUNT = new Range(0, Integer.MAX_VALUE);
   }
 
+  /** A number from 0 to 1. */
+  record Probability() implements ValueShape {}
+
   /** A time or a duration in JSON. It is a text, which operators convert. */
   record Spelt(Kind meant) implements ValueShape {}
 
@@ -133,7 +136,8 @@ sealed interface ValueShape {
     return switch (this) {
       case Unknown _ -> this;
       case Plain _, Constant _ -> kind().isTemporal() ? new Spelt(kind()) : new Plain(kind());
-      case Words _, Normalised _, Whole _, Range _, Spelt _, Untyped _, Rows _ -> this;
+      case Words _, Normalised _, Whole _, Range _, Probability _ -> this;
+      case Spelt _, Untyped _, Rows _ -> this;
       case Items(var element, _) -> new Items(element, true);
       case Fields(var known, var others, _) ->
           known.isEmpty() ? this : new Fields(known, others, true);
@@ -179,7 +183,7 @@ sealed interface ValueShape {
       case Plain(var kind) -> kind;
       case Constant(var value) -> Kind.of(value);
       case Words _, Normalised _, Spelt _, Untyped _ -> Kind.TEXT;
-      case Whole _, Range _ -> Kind.NUMBER;
+      case Whole _, Range _, Probability _ -> Kind.NUMBER;
       case Items _ -> Kind.LIST;
       case Fields _, Rows _ -> Kind.MAP;
     };
@@ -194,6 +198,7 @@ sealed interface ValueShape {
       case Range(var low, var high) ->
           "a whole number from " + low + (equals(Range.COUNT) ? "" : " to " + high);
       case Whole _ -> "a whole number";
+      case Probability _ -> "a number from 0 to 1";
       case Normalised(var function) when function == Builtin.TRIM ->
           "a text without spaces at its ends";
       case Normalised(var function) ->

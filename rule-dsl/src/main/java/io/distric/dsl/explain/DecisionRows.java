@@ -62,7 +62,7 @@ record DecisionRows(Decision decision, DecisionCall call, List<Value> inputs) {
     return sentences.stream().map(sentence -> "; " + sentence).collect(Collectors.joining());
   }
 
-  private static Rule withEffects(Rule rule, List<Effect> effects) {
+  static Rule withEffects(Rule rule, List<Effect> effects) {
     return new Rule(
         rule.id(),
         "",

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,7 @@ public final class Explainer {
   private final ChainProgress chains;
   private final boolean mvel;
   private final FactReads reads;
+  private final DmnFailures failures;
   private final Map<String, Decision> decisions = new HashMap<>();
   private final Map<String, TrainedModel> models = new HashMap<>();
   private final Map<String, Value> shared = new HashMap<>();
@@ -75,12 +77,10 @@ public final class Explainer {
     this.matcher = matcher;
     this.chains = new ChainProgress(ChainMembers.of(expanded));
     this.reads = new FactReads(model);
-    this.order =
-        expanded.rules().stream()
-            .map(new RuleTimes(model)::rule)
-            .map(reads::resolved)
-            .sorted(Rule.ORDER)
-            .toList();
+    RuleTimes times = new RuleTimes(model);
+    UnaryOperator<Rule> resolve = rule -> reads.resolved(times.rule(rule));
+    this.failures = new DmnFailures(model, resolve);
+    this.order = expanded.rules().stream().map(resolve).sorted(Rule.ORDER).toList();
     order.forEach(rule -> rules.put(rule.id(), rule));
     model.decisions().stream()
         .flatMap(it -> it.tables().stream())
@@ -262,6 +262,7 @@ public final class Explainer {
       String reason = held == 0 ? "the rule has no condition" : "all conditions hold";
       FactValues facts = new FactValues(rule, evaluator);
       reason += facts.text();
+      reason += failures.text(rule, evaluator.names(), !rule.shadow());
       reason += DecisionRows.text(rule, inRule(rule, names), !rule.shadow());
       reason +=
           rule.shadow()
@@ -282,6 +283,7 @@ public final class Explainer {
         isExcept ? Outcome.EXCEPT : Outcome.CONDITION,
         ReasonText.shown(decisive),
         (isExcept ? holds(hit.getFirst()) : wording.whyNot(decisive))
+            + failures.text(rule, evaluator.names(), false)
             + DecisionRows.text(rule, evaluator.names(), false),
         new FactValues(rule, evaluator).after(wording.values(decisive)),
         held,

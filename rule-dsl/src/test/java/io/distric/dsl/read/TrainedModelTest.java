@@ -199,6 +199,30 @@ final class TrainedModelTest {
     assertReports("multiclass", MODEL, TREES.replace("regression", "multiclass num_class:3"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "> 80, true",
+    "> 1, true",
+    "< 0, true",
+    "== 80, true",
+    "between 50 and 80, true",
+    "> 0.8, false",
+    ">= 1, false",
+    "== 0.5, false",
+    "between 0.2 and 0.3, false",
+    "* 100 > 80, false"
+  })
+  void shouldWarnOfAProbabilityThatIsNeverReached(String test, boolean warns) {
+    String trees = TREES.replace("regression", "binary sigmoid:1");
+    String rules = MODEL + "rule r { when m.probability " + test + "  reply { v: 1 } }";
+
+    if (warns) {
+      assertReports("is a number from 0 to 1", rules, trees);
+    } else {
+      checked(rules, trees);
+    }
+  }
+
   @Test
   void shouldKeepTheWordAsAName() throws Exception {
     String rules =

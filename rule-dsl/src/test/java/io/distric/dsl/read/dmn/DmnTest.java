@@ -8,6 +8,7 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.check.Checker;
 import io.distric.dsl.check.DeclarationFiles;
 import io.distric.dsl.compile.MatcherCompiler;
+import io.distric.dsl.explain.Explainer;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
@@ -270,6 +271,39 @@ class DmnTest {
       assertEquals(List.of(), again.diagnostics());
       assertEquals(model.decisions(), again.model().decisions());
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          when route > 1  reply { r: 1 }     | "x" | true
+          when high()  reply { r: 1 }        | "x" | true
+          reply { r: route }                 | "x" | true
+          let m = 5  reply { r: route + m }  | "x" | true
+          reply { r: route }                 | 5   | false
+          set m = 5  reply { r: route }      | "x" | false
+          let route = 1  reply { r: route }  | "x" | false
+          when m == 1  reply { r: route }    | "x" | false
+          """)
+  void shouldExplainWhyADecisionHasFailed(String body, String value, boolean fails)
+      throws Exception {
+    String rules =
+        """
+        decision route from "a.dmn" { inputs { n: m } }
+        macro high = route > 1
+        rule answer { %s }
+        """
+            .formatted(body);
+    Model model = read(rules, file(INPUTS + table("", "n", "", "> 0", "10"))).model();
+    Matcher matcher = new MatcherCompiler(DecoderLimits.STANDARD, Dialects.NONE).compile(model, 1);
+    byte[] json = ("{\"m\":" + value + "}").getBytes(StandardCharsets.UTF_8);
+
+    String reason =
+        new Explainer(model, matcher, Dialects.NONE).one("answer", json, 0, null).reason();
+
+    assertEquals(fails, reason.contains("decision 'route' has failed: input 'n'"), reason);
   }
 
   private static String code(String rules, String dmn) {
