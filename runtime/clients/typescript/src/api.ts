@@ -2470,6 +2470,11 @@ export interface components {
         };
         WindowReset: {
             window: string;
+            /**
+             * Format: int64
+             * @description number of messages that the key had just before the reset
+             */
+            forgotten: number;
         };
         FillPart: {
             /** @description in the order of their times */
@@ -2510,7 +2515,7 @@ export interface components {
             without_key: number;
             /**
              * Format: int64
-             * @description messages that violate their schema, if ingest.validation is strict
+             * @description messages that violate their schema; they are left out if ingest.validation is strict
              */
             invalid: number;
             /**

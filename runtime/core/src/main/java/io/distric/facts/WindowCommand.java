@@ -24,7 +24,7 @@ public sealed interface WindowCommand extends FactsCommand {
    * @param fill the id that the client has chosen
    * @param number position of the part, from 0; a repeated part is ignored
    * @param withoutKey number of messages that were left out, because they had no key
-   * @param invalid number of messages that were left out, because they violated their schema
+   * @param invalid number of messages that violated their schema
    */
   record FillPart(
       long window, String fill, int number, List<PastMessage> messages, int withoutKey, int invalid)

@@ -54,18 +54,67 @@ final class WindowFillsTest {
       // then
       assertTrue(second.contains("with 5002 messages"), second);
       assertTrue(second.contains("1 of 5004 messages, which are from the time since"), second);
-      assertTrue(second.contains("1 of 5004 messages, which violate"), second);
+      assertTrue(second.contains("1 of 5004 messages violate their schema"), second);
       assertEquals("count: 2\nspent: 11\n", run(node, 0, "window show per_card 4111-secret"));
       assertTrue(node.send(payment("c1", 1).encode()).body().contains("\"spent\":51"));
       Files.writeString(dir.resolve("past.jsonl"), past("c1", 1, 1) + "\n{}\n");
       assertTrue(run(node, 2, fill).contains("line 2"));
-      run(node, 0, "window reset per_card 4111-secret");
+      assertTrue(run(node, 0, "window reset per_card 4111").contains("had no messages"));
+      assertTrue(run(node, 0, "window reset per_card 4111-secret").contains("forgotten 2 mess"));
+      assertEquals(
+          "{\"forgotten\":0,\"window\":\"per_card\"}\n",
+          run(node, 0, "window reset per_card 4111-secret -o json"));
       assertEquals("count: 0\nspent: 0\n", run(node, 0, "window show per_card 4111-secret"));
       assertEquals("count: 51\nspent: 51\n", run(node, 0, "window show per_card c1"));
       String audit = node.get("/api/v1/audit").body();
       assertTrue(audit.contains("done: reset a key of window per_card"), audit);
       assertTrue(audit.contains("done: fill window per_card with messages since 20"), audit);
       assertFalse(audit.contains("4111-secret"), audit);
+    }
+  }
+
+  @Test
+  void shouldReportViolationsAndKeepAGoodFillIfTheNextOneIsUseless() throws Exception {
+    try (LocalNode node = LocalNode.start(dir, "")) {
+      // given
+      apply(node, RULES + "window pans { on Payment  key pan  over 1d }");
+      Path file = dir.resolve("past.jsonl");
+      String fill = "window fill per_card --time-field at -m " + file;
+      Files.write(file, List.of(past("a", 10, 2), past("a", "10", 1)));
+      assertTrue(run(node, 0, fill).contains("1 of 2 messages violate their schema"));
+      String windows = run(node, 0, "window list");
+
+      // when
+      String noKey = run(node, 2, fill.replace("per_card", "pans"));
+      Files.write(file, List.of(past("a", "10", 30), past("a", "10", 1)));
+      String invalid = run(node, 2, fill);
+      Files.write(file, List.of(past("a", 10, 30).replace("payment", "refund")));
+      String otherType = run(node, 2, fill);
+
+      // then
+      assertTrue(noKey.contains("2 of 2 messages, which have no key"), noKey);
+      assertTrue(invalid.contains("unchanged, because all messages violate"), invalid);
+      assertTrue(otherType.contains("unchanged, because no message of"), otherType);
+      assertTrue(run(node, 0, "window show per_card a").startsWith("count: 2\nspent: 10\n"));
+      assertEquals(windows, run(node, 0, "window list"));
+    }
+  }
+
+  @Test
+  void shouldReportStoredViolationsButNotFieldsThatRulesRemoved() throws Exception {
+    try (LocalNode node = LocalNode.start(dir, "")) {
+      // given
+      String rules = RULES.replace("amount: int", "amount: int, pin: int");
+      apply(node, rules);
+      node.send(payment("a", 1).put("pin", 7).encode());
+      node.send(payment("a", "10").put("pin", 7).encode());
+      apply(node, rules + "window weekly { on Payment  key card  over 7d }");
+
+      // when
+      String output = run(node, 0, "window fill weekly --since 8d");
+
+      // then
+      assertTrue(output.contains("1 of 2 messages violate their schema"), output);
     }
   }
 

@@ -35,11 +35,12 @@ public final class Windows {
    * Forgets the messages of one key.
    *
    * @param key the value of each field of the key
+   * @return the number of messages that the key had just before
    */
-  public void reset(String window, List<String> key) {
-    transport.call(
+  public long reset(String window, List<String> key) {
+    return transport.call(
         Request.post("/windows/{}/reset", window).json(Map.of("key", key)),
-        answer -> answer.text("window"));
+        answer -> answer.number("forgotten"));
   }
 
   /** Begins to fill a window with messages from the time before it began to count. */
@@ -85,6 +86,14 @@ public final class Windows {
     }
 
     /**
+     * Sends the added messages, and returns what became of all so far. To keep the earlier fill, do
+     * not call {@link #finish}.
+     */
+    public FillResult flush() {
+      return send();
+    }
+
+    /**
      * Replaces the earlier fill of the window, all at once.
      *
      * @param since the time from which the fill has all messages
@@ -105,15 +114,16 @@ public final class Windows {
       }
     }
 
-    private void send() {
+    private FillResult send() {
       byte[] body = ("{\"messages\":[" + part + "]}").getBytes(StandardCharsets.UTF_8);
       Request request =
           Request.post("/windows/{}/fills/{}", window, id)
               .query("part", parts)
               .body(Request.JSON, body);
-      transport.call(request.repeatable(), FillResult::new);
+      FillResult result = transport.call(request.repeatable(), FillResult::new);
       parts++;
       part.setLength(0);
+      return result;
     }
   }
 }

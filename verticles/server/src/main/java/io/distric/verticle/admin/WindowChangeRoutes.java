@@ -48,8 +48,9 @@ public final class WindowChangeRoutes implements Routes {
         Set.of("key"),
         threads,
         body -> {
-          windows.reset(name, list(body, "key").stream().map(WindowChangeRoutes::text).toList());
-          return new JsonText(64).object().name("window").text(name).endObject();
+          List<String> key = list(body, "key").stream().map(WindowChangeRoutes::text).toList();
+          JsonText out = new JsonText(64).object().name("window").text(name);
+          return out.name("forgotten").number(windows.reset(name, key)).endObject();
         });
   }
 

@@ -84,14 +84,17 @@ final class FillMessages {
     }
     long time = time(entry, "time").orElseThrow(() -> refused("needs \"time\""));
     long receivedAt = time(entry, "received_at").orElse(WindowCommand.NOT_RECEIVED);
-    texts(entry, "lost").forEach(this::refuseIfRead);
+    List<String> lost = texts(entry, "lost");
+    lost.forEach(this::refuseIfRead);
     read(entry, Json.write(message), time);
     WindowPlan plan = catalog.matcher().windows();
     WindowRequest request = plan.request(view, hasher);
-    // A stored message was valid, and can lack fields that rules have removed.
-    if (strict && receivedAt == WindowCommand.NOT_RECEIVED && !view.violations().isEmpty()) {
+    if (violates(lost)) {
       invalid++;
-      return;
+      // A stored message was accepted, so it counts.
+      if (strict && receivedAt == WindowCommand.NOT_RECEIVED) {
+        return;
+      }
     }
     withoutKey += plan.withoutKey(view, request).contains(window.name()) ? 1 : 0;
     for (WindowAccess access : request.accesses()) {
@@ -114,6 +117,13 @@ final class FillMessages {
     String client = text(entry, "client");
     Sender sender = client == null ? Sender.UNKNOWN : new Sender(client, texts(entry, "roles"));
     view.setSender(EndpointSettings.withDeclaredRoles(sender, catalog.model()));
+  }
+
+  /** Fields that rules have removed or overwritten are no fault of the message. */
+  private boolean violates(List<String> lost) {
+    return view.violations().stream()
+        .map(violation -> violation.pointer() + "/")
+        .anyMatch(place -> lost.stream().noneMatch(it -> place.startsWith(it + "/")));
   }
 
   private void refuseIfRead(String pointer) {

@@ -7,6 +7,7 @@ import io.distric.catalog.CatalogReference;
 import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.match.WindowRequest;
+import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.WindowHasher;
 import io.distric.dsl.window.WindowShape;
@@ -51,13 +52,20 @@ public record WindowCorrections(
         log, catalogs, () -> cluster.has(EngineFeature.WINDOW_FILLS), diskIsFull, strict);
   }
 
-  /** Forgets the messages of a key, also those of a fill. */
-  public void reset(String name, List<String> key) throws InterruptedException {
+  /**
+   * Forgets the messages of a key, also those of a fill.
+   *
+   * @return the count of the key just before
+   */
+  public long reset(String name, List<String> key) throws InterruptedException {
     ActiveCatalog catalog = catalogs.get();
     var _ = await(catalog, name);
-    WindowRequest request =
-        new FactsReads(log).lookup(catalog, name, key, InstantSource.system().millis());
+    FactsReads reads = new FactsReads(log);
+    long now = InstantSource.system().millis();
+    WindowRequest request = reads.lookup(catalog, name, key, now);
+    Value count = Paths.field(reads.window(catalog, name, key, now), "count");
     var _ = FactsWrites.submit(log, new WindowCommand.Reset(request.accesses().getFirst()));
+    return count instanceof Value.Num(var number) ? number.longValue() : 0;
   }
 
   /** Adds a part to a fill. */

@@ -5,7 +5,7 @@ import java.time.Instant;
 
 /**
  * What became of the messages of a fill of a window. Messages that fail the window's {@code on} or
- * {@code where} are in none of the numbers.
+ * {@code where} are in none of the numbers, unless they are invalid.
  *
  * @param json the object as the node sent it
  */
@@ -26,7 +26,10 @@ public record FillResult(JsonMap json) implements View {
     return json.number("without_key");
   }
 
-  /** The number of messages that violated their schema, if the node refuses such messages. */
+  /**
+   * The number of messages that violated their schema. A node that refuses such messages leaves
+   * them out.
+   */
   public long invalid() {
     return json.number("invalid");
   }

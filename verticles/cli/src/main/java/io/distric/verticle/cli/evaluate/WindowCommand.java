@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -94,13 +95,7 @@ public final class WindowCommand implements CliCommand {
     switch (verb) {
       case list -> list(client.windows().list(), terminal);
       case show -> show(client.messages().window(window, key), terminal);
-      case reset -> {
-        client.windows().reset(window, key);
-        terminal.print(
-            output.json()
-                ? Json.write(Map.of("window", window))
-                : "window '" + window + "' has forgotten the messages of this key");
-      }
+      case reset -> reset(window, client.windows().reset(window, key), terminal);
       case fill -> fill(new WindowFill(client, window, terminal), terminal);
     }
     return ExitCode.OK;
@@ -155,6 +150,20 @@ public final class WindowCommand implements CliCommand {
       status
           .completeSince()
           .ifPresent(it -> terminal.printError("note: the window is complete only since " + it));
+    }
+  }
+
+  private void reset(String window, long forgotten, Terminal terminal) {
+    if (output.json()) {
+      terminal.print(Json.write(new TreeMap<>(Map.of("window", window, "forgotten", forgotten))));
+    } else if (forgotten == 0) {
+      terminal.print(
+          "window '%s' had no messages of this key; check its spelling, also for spaces"
+              .formatted(window));
+    } else {
+      terminal.print(
+          "window '%s' has forgotten %d message%s of this key"
+              .formatted(window, forgotten, forgotten == 1 ? "" : "s"));
     }
   }
 
