@@ -10,6 +10,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -50,10 +51,29 @@ final class Conditions {
     }
   }
 
+  /** Some bits, as masks for the words that contain them. */
+  private static final class Bits {
+    private final int[] positions;
+    private final long[] masks;
+
+    Bits(List<Integer> bits) {
+      Map<Integer, Long> words = new TreeMap<>();
+      bits.forEach(bit -> words.merge(bit >>> 6, 1L << bit, (one, other) -> one | other));
+      positions = words.keySet().stream().mapToInt(position -> position).toArray();
+      masks = words.values().stream().mapToLong(mask -> mask).toArray();
+    }
+
+    void setIn(long[] words) {
+      for (int i = 0; i < positions.length; i++) {
+        words[positions[i]] |= masks[i];
+      }
+    }
+  }
+
   private final boolean floats;
   private final Map<Scale, Thresholds> scales = new HashMap<>();
   private final IdentityHashMap<Choice, Integer> choiceBits = new IdentityHashMap<>();
-  private final Map<Category, int[]> categoryBits = new HashMap<>();
+  private final Map<Category, Bits> categoryBits = new HashMap<>();
   private final int[] categorical;
   private final int words;
 
@@ -80,7 +100,7 @@ final class Conditions {
       scales.put(entry.getKey(), new Thresholds(entry.getKey(), values, next));
       next += values.length;
     }
-    listed.forEach((key, bits) -> categoryBits.put(key, bits.stream().mapToInt(b -> b).toArray()));
+    listed.forEach((key, bits) -> categoryBits.put(key, new Bits(bits)));
     categorical = listed.keySet().stream().mapToInt(Category::input).distinct().toArray();
     words = next / Long.SIZE + 1;
   }
@@ -103,11 +123,9 @@ final class Conditions {
     for (int input : categorical) {
       double value = inputs[input];
       int code = Double.isNaN(value) ? MISSING_CATEGORY : (int) value;
-      int[] listed = value < 0 ? null : categoryBits.get(new Category(input, code));
+      Bits listed = value < 0 ? null : categoryBits.get(new Category(input, code));
       if (listed != null) {
-        for (int bit : listed) {
-          bits[bit >>> 6] |= 1L << bit;
-        }
+        listed.setIn(bits);
       }
     }
     return bits;
