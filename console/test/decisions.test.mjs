@@ -116,3 +116,22 @@ test('replays a proposal that deletes a rule, and links to the changed decision'
   await link(page, '<b>a/1').click();
   await see(page.getByRole('group', { name: 'Reply' }), 'deny');
 });
+
+test('ends a search through empty pages when its filter changes', async (t) => {
+  const page = await open(t, 'decisions');
+  await listed(page, 100);
+  const searches = [];
+  await page.route(/\/api\/v1\/decisions\?.*text=rare/, (route) => void searches.push(route));
+  await filter(page, 'Message contains', 'rare');
+  await until('the search begins', () => searches.length === 1);
+  await filter(page, 'Message contains', 'card-4200');
+  await listed(page, 1);
+
+  const answered = page.waitForEvent('requestfinished', (request) => request.url().includes('text=rare'));
+  await searches[0].fulfill({ json: { items: [], notes: [], next: '1.' } });
+  await answered;
+  await button(page, 'Clear').click();
+  await listed(page, 100);
+
+  assert.equal(searches.length, 1);
+});

@@ -112,12 +112,19 @@ export const ROWS_MAX = 50_000;
 
 /** Loads a list page by page. `reload` starts again with the first page. */
 export function usePages<T>(request: (cursor?: string) => Promise<PageOf<T>>, inputs: readonly unknown[]): Pages<T> {
-  const list = useMemo(() => ({ continued: undefined as PageOf<T> | undefined }), inputs);
+  const list = useMemo(() => ({ continued: undefined as PageOf<T> | undefined, left: false }), inputs);
+  // A search for something rare has many empty pages. It ends when nobody waits for it.
+  useEffect(
+    () => () => {
+      list.left = true;
+    },
+    [list],
+  );
   const load = useLoad(async () => {
     const before = list.continued;
     list.continued = undefined;
     let page = await request(before?.next ?? undefined);
-    while (page.items.length === 0 && page.next !== null) page = await request(page.next);
+    while (page.items.length === 0 && page.next !== null && !list.left) page = await request(page.next);
     return { items: [...(before?.items ?? []), ...page.items], next: page.next };
   }, [list]);
   const { data, error } = load;

@@ -1,4 +1,4 @@
-import{b as j}from"./chunk-UZ3RLCNT.js";import{b as T}from"./chunk-BVKBG6LL.js";import{b as B}from"./chunk-SXGHKMTN.js";import{b as F,c as M}from"./chunk-3F25PF5B.js";import{a as q}from"./chunk-YDY2KZJF.js";import{a as L,c as D,d as H,f}from"./chunk-EZNSMUVS.js";import{A as y,a as g,g as e,m as O,n as W,o as k,w as A,x as b,y as E}from"./chunk-GNRKFOR2.js";import{E as m,c as x,e as _,t as R,u as P,y as S}from"./chunk-ZYNEAR6F.js";var ne=`rule large {
+import{b as j}from"./chunk-UZ3RLCNT.js";import{b as T}from"./chunk-FS4VBVDC.js";import{b as B}from"./chunk-SXGHKMTN.js";import{b as F,c as M}from"./chunk-UVDV7H2I.js";import{a as q}from"./chunk-AG64IVTT.js";import{a as L,c as D,d as H,f}from"./chunk-U3FIIOL2.js";import{A as y,a as g,g as e,m as O,n as W,o as k,w as A,x as b,y as E}from"./chunk-IHQ7XMFE.js";import{E as m,c as x,e as _,t as R,u as P,y as S}from"./chunk-ZYNEAR6F.js";var ne=`rule large {
   when amount > 1000
   run review
 }

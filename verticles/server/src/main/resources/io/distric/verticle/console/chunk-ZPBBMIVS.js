@@ -1,4 +1,4 @@
-import{A as n}from"./chunk-GNRKFOR2.js";var i={rule:{title:"Rules",template:`rule large_payment {
+import{A as n}from"./chunk-IHQ7XMFE.js";var i={rule:{title:"Rules",template:`rule large_payment {
   when amount > 1000
   emit "large_payment" { amount: amount }
 }
