@@ -319,7 +319,9 @@ final class AccessTest {
     Console pushed = as(0, anna, "schema push " + shop);
     String set = as(0, bob, "proposal show 2").out();
     String replay = "/api/v1/proposals/2/replay?since=2020-01-01T00:00:00Z";
-    assertDescribed(200, "post", "/api/v1/proposals/{id}/replay", post(replay, bob));
+    HttpResponse<String> replayed = post(replay, bob);
+    assertDescribed(200, "post", "/api/v1/proposals/{id}/replay", replayed);
+    assertTrue(replayed.body().contains("are not replayed: shop"), replayed.body());
     HttpResponse<String> rejected = post("/api/v1/proposals/2/reject", bob);
     assertEquals(409, post(replay, bob).statusCode());
     as(0, anna, "schema push " + shop);

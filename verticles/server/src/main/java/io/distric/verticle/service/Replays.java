@@ -54,15 +54,27 @@ public final class Replays {
    * @param rules are added to the active catalog, and replace items with the same id
    */
   public ReplayReport run(SourceText rules, Instant since) {
-    return run(active -> drafts.over(active, rules), since);
+    return run(active -> drafts.over(active, rules), since, List.of());
   }
 
   /** Does the same with the catalog that a proposal would make. */
   public ReplayReport run(ProposalDifference proposal, Instant since) {
-    return run(active -> drafts.over(active, proposal), since);
+    List<String> notes = new ArrayList<>();
+    if (!proposal.descriptors().isEmpty()) {
+      notes.add(
+          "the changes of these descriptor sets are not replayed: "
+              + String.join(", ", proposal.descriptors().keySet()));
+    }
+    if (!proposal.outdated().isEmpty()) {
+      notes.add(
+          "the proposal cannot be approved, because %s has changed since it was made"
+              .formatted(proposal.outdated().getFirst()));
+    }
+    return run(active -> drafts.over(active, proposal), since, notes);
   }
 
-  private ReplayReport run(Function<ActiveCatalog, CatalogDraft> change, Instant since) {
+  private ReplayReport run(
+      Function<ActiveCatalog, CatalogDraft> change, Instant since, List<String> notes) {
     if (!catalogs.isLoaded()) {
       throw new RefusedException(
           ProblemCode.CATALOG_UNAVAILABLE.retry(
@@ -75,7 +87,7 @@ public final class Replays {
     try {
       ActiveCatalog active = catalogs.get();
       return switch (change.apply(active)) {
-        case CatalogDraft.Compiled draft -> compare(active, draft.catalog(), period(since));
+        case CatalogDraft.Compiled draft -> compare(active, draft.catalog(), period(since), notes);
         case CatalogDraft.Invalid invalid -> throw new RefusedException(invalid.problem());
       };
     } finally {
@@ -83,7 +95,8 @@ public final class Replays {
     }
   }
 
-  private ReplayReport compare(ActiveCatalog active, ActiveCatalog draft, StoredPeriod period) {
+  private ReplayReport compare(
+      ActiveCatalog active, ActiveCatalog draft, StoredPeriod period, List<String> firstNotes) {
     Replay replay =
         new Replay(
             new Replay.Rules(active.model(), active.matcher()),
@@ -92,7 +105,8 @@ public final class Replays {
             EXAMPLES,
             BYTES_MAX);
     period.lines().forEach(line -> replay.add(StoredPeriod.input(line, active.version())));
-    List<String> notes = new ArrayList<>(period.notes());
+    List<String> notes = new ArrayList<>(firstNotes);
+    notes.addAll(period.notes());
     if (!draft.matcher().windows().liveTables().isEmpty()) {
       notes.add("live tables have their current rows, not those of then");
     }

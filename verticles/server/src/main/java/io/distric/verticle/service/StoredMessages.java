@@ -50,6 +50,7 @@ public final class StoredMessages {
   private final FactsReads facts;
   private final NodeConfig config;
   private final InstantSource clock = InstantSource.system();
+  private final SearchLimit searches = new SearchLimit();
 
   public StoredMessages(
       PartitionGateway gateway, List<EventJournal> journals, FactsReads facts, NodeConfig config) {
@@ -101,8 +102,13 @@ public final class StoredMessages {
   /** Returns a page of the decisions that a filter selects, each once and the newest first. */
   public JsonText decisions(DecisionFilter filter, @Nullable String cursor, int limit)
       throws IOException {
-    DecisionPage page = new DecisionPage(filter, cursor, limit, unstored());
     catchUp();
+    return searches.run(() -> search(filter, cursor, limit));
+  }
+
+  private JsonText search(DecisionFilter filter, @Nullable String cursor, int limit)
+      throws IOException {
+    DecisionPage page = new DecisionPage(filter, cursor, limit, unstored());
     page.add(facts.kept());
     // Journals have no replies.
     for (int i = 0; i < journals.size() && filter.reply().isEmpty(); i++) {
