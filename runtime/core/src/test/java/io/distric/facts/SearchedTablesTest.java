@@ -192,7 +192,7 @@ final class SearchedTablesTest {
         .filter(it -> it.low.compareTo(probe.at) <= 0 && probe.at.compareTo(it.high) <= 0)
         .min(
             Comparator.comparing((Entry it) -> it.high.subtract(it.low))
-                .thenComparing(it -> -it.key.length()))
+                .thenComparingInt(it -> -it.key.length()))
         .map(Entry::key)
         .orElse("");
   }

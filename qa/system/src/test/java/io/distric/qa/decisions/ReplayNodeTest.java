@@ -79,6 +79,7 @@ final class ReplayNodeTest {
     assertEquals(List.of(), listed("--text pin-secret"));
     assertEquals(List.of(), listed("--before 1h"));
     assertEquals(2, listed("--count 2").size());
+    assertEquals("", run(2, "message list --from start"));
   }
 
   @Test

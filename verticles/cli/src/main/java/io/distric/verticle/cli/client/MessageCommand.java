@@ -180,6 +180,11 @@ public final class MessageCommand implements CliCommand {
     if (workflow != null || instance != null) {
       throw CliException.usage("--workflow and --instance are only for tail; list has --rule");
     }
+    boolean sends = text != null || file != null || wait || !type.equals("application/json");
+    if (sends || !from.equals("now")) {
+      throw CliException.usage(
+          "list takes no message, --file, --type, --wait or --from; it has --text and --since");
+    }
     Instant start = since == null ? null : PastMessages.time("--since", since);
     DecisionQuery query = decisions.narrow(DecisionQuery.ALL.since(start).id(message));
     DecisionOptions.print(client, query, count, terminal);
