@@ -36,6 +36,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -172,7 +173,7 @@ public final class ReplayCommand implements CliCommand {
       if (facts.hasRows(name)) {
         source = "has the rows of --rows";
       } else if (onNode.contains(name)) {
-        LinkedHashMap<String, Value> rows = currentRows(name, terminal);
+        SequencedMap<String, Value> rows = currentRows(name, terminal);
         tables.put(name, new Value.Fields(rows));
         source = "has the %d current rows of the node, not those of then".formatted(rows.size());
       }
@@ -181,10 +182,10 @@ public final class ReplayCommand implements CliCommand {
     return new FixedRows(tables);
   }
 
-  private LinkedHashMap<String, Value> currentRows(String table, Terminal terminal)
+  private SequencedMap<String, Value> currentRows(String table, Terminal terminal)
       throws CliException {
     Progress progress = new Progress(terminal, "read %d rows of " + table);
-    LinkedHashMap<String, Value> rows = new LinkedHashMap<>();
+    SequencedMap<String, Value> rows = new LinkedHashMap<>();
     for (Row row : node.client().tables().rows(table).pageSize(1000)) {
       rows.put(row.key(), Json.trusted(row.cells().toString().getBytes(StandardCharsets.UTF_8)));
       progress.show(rows.size());
