@@ -34,6 +34,10 @@ final class Budget {
     nesting--;
   }
 
+  void leaveAll() {
+    nesting = 0;
+  }
+
   void check(Expr expr) throws DmnRefusal {
     Size size = size(expr);
     if (size.parts() > DecisionReads.PARTS_MAX || size.depth() > DEPTH_MAX) {

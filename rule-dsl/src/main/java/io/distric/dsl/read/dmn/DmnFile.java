@@ -10,6 +10,7 @@ import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,37 +97,78 @@ public final class DmnFile {
   }
 
   /**
-   * Translates all decisions of a file. They have the names {@code d0}, {@code d1} and so on, their
-   * DMN names as titles, and the results {@link DmnSource#VALUE} and {@link DmnSource#FAULTS}.
+   * The decisions of a file.
    *
-   * @return empty if the file is refused
+   * @param names the DMN names of all decisions, in the order of the file
+   * @param supported they have the names {@code d0}, {@code d1} and so on, their DMN names as
+   *     titles, and the results {@link DmnSource#VALUE} and {@link DmnSource#FAULTS}
+   * @param refused the place and the reason for each other decision, by its DMN name
    */
-  public static List<Decision> all(String content, Diagnostics diagnostics) {
-    try {
-      XmlElement root = root(content);
-      Translator translator = new Translator(root, "dmn", List.of());
-      List<Decision> decisions = new ArrayList<>();
-      for (XmlElement element : root.all("decision")) {
-        int tablesBefore = translator.tables().size();
-        Expr value = withFaults(translator.decision(element));
-        List<Decision> tables =
-            translator.tables().subList(tablesBefore, translator.tables().size());
-        DmnSource source =
-            new DmnSource(
-                Optional.of(element.label()),
-                List.of(),
-                Optional.of(content),
-                Optional.of(
-                    new DmnSource.Translation(value, value, tables, List.of(), Optional.empty())));
-        decisions.add(
-            source.declared("d" + decisions.size(), element.label(), Optional.empty(), Span.NONE));
-      }
-      return decisions;
-    } catch (DmnRefusal e) {
-      Span line = e.line() > 0 ? new Span(e.line(), 1, e.line(), 2) : Span.NONE;
-      diagnostics.error(e.code(), line, "", String.valueOf(e.getMessage()), e.hint());
-      return List.of();
+  public record Decisions(
+      List<String> names, List<Decision> supported, Map<String, String> refused) {
+    public Decisions {
+      names = List.copyOf(names);
+      supported = List.copyOf(supported);
+      refused = Map.copyOf(refused);
     }
+  }
+
+  /**
+   * Translates all decisions of a file, and reports an error for each refused one.
+   *
+   * @return no decisions if the whole file is refused
+   */
+  public static Decisions all(String content, Diagnostics diagnostics) {
+    try {
+      return all(root(content), content, diagnostics);
+    } catch (DmnRefusal e) {
+      report(e, String.valueOf(e.getMessage()), diagnostics);
+      return new Decisions(List.of(), List.of(), Map.of());
+    }
+  }
+
+  private static Decisions all(XmlElement root, String content, Diagnostics diagnostics) {
+    Translator translator = new Translator(root, "dmn", List.of());
+    List<XmlElement> elements = root.all("decision");
+    List<Decision> supported = new ArrayList<>();
+    Map<String, String> refused = new LinkedHashMap<>();
+    for (XmlElement element : elements) {
+      try {
+        DmnSource source = source(element, content, translator);
+        supported.add(
+            source.declared("d" + supported.size(), element.label(), Optional.empty(), Span.NONE));
+      } catch (DmnRefusal e) {
+        refused.put(element.label(), "line " + e.line() + ": " + e.getMessage());
+        report(e, naming(element.label(), String.valueOf(e.getMessage())), diagnostics);
+      }
+    }
+    return new Decisions(elements.stream().map(XmlElement::label).toList(), supported, refused);
+  }
+
+  private static DmnSource source(XmlElement decision, String content, Translator translator)
+      throws DmnRefusal {
+    int tablesBefore = translator.tables().size();
+    Expr value = withFaults(translator.attempt(decision));
+    List<Decision> tables = translator.tables().subList(tablesBefore, translator.tables().size());
+    return new DmnSource(
+        Optional.of(decision.label()),
+        List.of(),
+        Optional.of(content),
+        Optional.of(new DmnSource.Translation(value, value, tables, List.of(), Optional.empty())));
+  }
+
+  /** The place of a refusal can be in a decision or knowledge model that the decision reads. */
+  private static String naming(String decision, String problem) {
+    String quoted = "'" + decision + "'";
+    return problem.startsWith(quoted) || problem.startsWith("decision " + quoted)
+        ? problem
+        : "decision " + quoted + " needs " + problem;
+  }
+
+  private static void report(DmnRefusal refusal, String message, Diagnostics diagnostics) {
+    int line = refusal.line();
+    Span span = line > 0 ? new Span(line, 1, line, 2) : Span.NONE;
+    diagnostics.error(refusal.code(), span, "", message, refusal.hint());
   }
 
   private static Expr withFaults(Translator.Result result) {

@@ -21,8 +21,16 @@ final class FeelParser {
           BinaryOperator.GREATER);
 
   private final FeelText text;
-  private final Names names;
+
+  /** Changes while a branch is read. */
+  private Names names;
+
   private int inputReads;
+
+  /** Reads a part of an expression. */
+  private interface Part {
+    Term read() throws DmnRefusal;
+  }
 
   FeelParser(FeelText text, Names names) {
     this.text = text;
@@ -59,17 +67,28 @@ final class FeelParser {
   private Term conditional() throws DmnRefusal {
     Expr condition = expression().operand(FeelType.BOOLEAN);
     text.expect("then");
-    Term then = expression();
+    Term then = branch(condition, this::expression);
     text.expect("else");
-    Term otherwise = expression();
+    Term otherwise = branch(Exprs.isNotTrue(condition), this::expression);
     return new Term(
         Exprs.choice(condition, then.expr(), otherwise.expr()), then.type().or(otherwise.type()));
+  }
+
+  /** Reads a part whose faults count only under a condition. */
+  private Term branch(Expr isTaken, Part part) throws DmnRefusal {
+    Names outer = names;
+    names = outer.branch();
+    Term term = part.read();
+    outer.join(names, isTaken);
+    names = outer;
+    return term;
   }
 
   private Term disjunction() throws DmnRefusal {
     Term term = conjunction();
     while (text.take("or")) {
-      term = checked(term.logic(BinaryOperator.OR, conjunction()));
+      Term right = branch(Exprs.isNotTrue(term.expr()), this::conjunction);
+      term = checked(term.logic(BinaryOperator.OR, right));
     }
     return term;
   }
@@ -77,7 +96,8 @@ final class FeelParser {
   private Term conjunction() throws DmnRefusal {
     Term term = comparison();
     while (text.take("and")) {
-      term = checked(term.logic(BinaryOperator.AND, comparison()));
+      Term right = branch(Exprs.isNotTrue(Exprs.not(term.expr())), this::comparison);
+      term = checked(term.logic(BinaryOperator.AND, right));
     }
     return term;
   }

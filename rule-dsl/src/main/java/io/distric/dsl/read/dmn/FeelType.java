@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What is known about a value before a message arrives. Each value can also be null.
+ * The type of a value, as far as the file shows it. Each value can also be null.
  *
  * @param fields the fields of a structure
  */

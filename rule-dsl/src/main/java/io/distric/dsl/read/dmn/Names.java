@@ -17,13 +17,16 @@ import java.util.stream.Stream;
  * @param locals parameters, and {@code ?}
  * @param required the inputs, decisions and knowledge models, by their names
  * @param faults collects the conditions under which the decision fails, each with its reason
+ * @param wholeFaults the faults of the whole decision. Those of its inputs and required decisions
+ *     count in every branch
  */
 record Names(
     Translator translator,
     XmlElement owner,
     Map<String, Term> locals,
     Map<String, XmlElement> required,
-    Map<Expr, String> faults) {
+    Map<Expr, String> faults,
+    Map<Expr, String> wholeFaults) {
 
   private static final String NOT_ALLOWED = " is not one of its allowed values";
 
@@ -34,12 +37,24 @@ record Names(
   Names with(String name, Term value) {
     Map<String, Term> more = new LinkedHashMap<>(locals);
     more.put(name, value);
-    return new Names(translator, owner, more, required, faults);
+    return new Names(translator, owner, more, required, faults, wholeFaults);
   }
 
   /** The same names, with another place for the faults. */
   Names failingInto(Map<Expr, String> other) {
-    return new Names(translator, owner, locals, required, other);
+    return new Names(translator, owner, locals, required, other, wholeFaults);
+  }
+
+  /** The same names, for an expression that is not always computed. */
+  Names branch() {
+    return failingInto(new LinkedHashMap<>());
+  }
+
+  /** Lets the faults of a branch count if the branch is taken. */
+  void join(Names branch, Expr isTaken) throws DmnRefusal {
+    for (Map.Entry<Expr, String> fault : branch.faults().entrySet()) {
+      failIf(Exprs.and(isTaken, fault.getKey()), fault.getValue());
+    }
   }
 
   List<String> all() {
@@ -52,7 +67,7 @@ record Names(
   }
 
   Term call(String name, List<Term> arguments) throws DmnRefusal {
-    return translator.call(element(name), arguments, faults);
+    return translator.call(element(name), arguments, this);
   }
 
   Term read(String name) throws DmnRefusal {
@@ -60,12 +75,13 @@ record Names(
     if (local != null) {
       return local;
     }
+    Names whole = failingInto(wholeFaults);
     if (!required.containsKey(name) && translator.mayBeInput(name, owner)) {
-      return translator.input(name, "", this);
+      return translator.input(name, "", whole);
     }
     XmlElement element = element(name);
     return switch (element.name()) {
-      case "inputData" -> usable(translator.input(element.label(), element.variableType(), this));
+      case "inputData" -> usable(translator.input(element.label(), element.variableType(), whole));
       case "decision" -> decided(name, element);
       default -> throw DmnRefusal.unsupported("the function '" + name + "' as a value", "call it");
     };
@@ -82,7 +98,7 @@ record Names(
 
   private Term decided(String name, XmlElement decision) throws DmnRefusal {
     Translator.Result result = translator.decision(decision);
-    faults.putAll(result.faults());
+    wholeFaults.putAll(result.faults());
     Term value = result.value();
     if (Translator.namesOf(decision).contains(name)) {
       return value;

@@ -44,7 +44,7 @@ final class TableConditions {
         .toList();
   }
 
-  /** Whether a column stands for a test, so that not all combinations of values can occur. */
+  /** True if a column holds the result of a test. Some combinations of values then never occur. */
   boolean hasComputed() {
     return !computed.isEmpty();
   }

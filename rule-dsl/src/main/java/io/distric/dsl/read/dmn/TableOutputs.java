@@ -36,7 +36,7 @@ final class TableOutputs {
 
   List<Term> ofRule(XmlElement rule, int number) throws DmnRefusal {
     List<Term> values = new ArrayList<>();
-    Names checks = names.failingInto(new LinkedHashMap<>());
+    Names checks = names.branch();
     for (XmlElement entry : rule.all("outputEntry")) {
       try {
         values.add(value(entry, values.size(), checks));
@@ -50,7 +50,7 @@ final class TableOutputs {
 
   private void keepFaults(List<Term> values, Names checks) {
     if (!checks.faults().isEmpty()) {
-      faults.put(result(values), checks.faults());
+      faults.computeIfAbsent(result(values), _ -> new LinkedHashMap<>()).putAll(checks.faults());
     }
   }
 
@@ -66,7 +66,7 @@ final class TableOutputs {
   /** The result if no rule matches. */
   Optional<Expr> fallback() throws DmnRefusal {
     List<Term> values = new ArrayList<>();
-    Names checks = names.failingInto(new LinkedHashMap<>());
+    Names checks = names.branch();
     for (XmlElement output : outputs) {
       Optional<XmlElement> entry = output.first("defaultOutputEntry");
       values.add(entry.isPresent() ? value(entry.get(), values.size(), checks) : Term.NULL);
@@ -80,7 +80,7 @@ final class TableOutputs {
   private Term value(XmlElement entry, int position, Names checks) throws DmnRefusal {
     XmlElement output = outputs.get(position);
     String what = "an output of '" + names.owner().label() + "'";
-    Term value = FeelParser.read(entry.feel(), names);
+    Term value = FeelParser.read(entry.feel(), checks);
     if (!value.is(FeelType.Kind.NULL)) {
       value = names.translator().types().conform(value, output.attribute("typeRef"), what, checks);
       if (value.is(FeelType.Kind.TEMPORAL)) {

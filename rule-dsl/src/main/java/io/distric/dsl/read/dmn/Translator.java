@@ -43,6 +43,7 @@ final class Translator {
   private final List<Decision> searchable = new ArrayList<>();
   private final List<String> overlaps = new ArrayList<>();
   private final IdentityHashMap<XmlElement, Result> results = new IdentityHashMap<>();
+  private final List<XmlElement> translated = new ArrayList<>();
   private final IdentityHashMap<XmlElement, Boolean> open = new IdentityHashMap<>();
 
   /**
@@ -98,13 +99,31 @@ final class Translator {
     return prefix + "/" + decision.label();
   }
 
+  /** Translates a decision. A refusal removes its tables, so that other decisions can follow. */
+  Result attempt(XmlElement decision) throws DmnRefusal {
+    int tablesBefore = tables.size();
+    int translatedBefore = translated.size();
+    try {
+      return decision(decision);
+    } catch (DmnRefusal e) {
+      tables.subList(tablesBefore, tables.size()).clear();
+      while (translated.size() > translatedBefore) {
+        results.remove(translated.removeLast());
+      }
+      open.clear();
+      budget.leaveAll();
+      throw e;
+    }
+  }
+
   Result decision(XmlElement decision) throws DmnRefusal {
     Result known = results.get(decision);
     if (known != null) {
       return known;
     }
     try {
-      Names names = begin(decision, new LinkedHashMap<>());
+      Map<Expr, String> faults = new LinkedHashMap<>();
+      Names names = begin(decision, faults, faults);
       XmlElement logic = logic(decision);
       Term value =
           logic.name().equals("decisionTable")
@@ -120,6 +139,7 @@ final class Translator {
       open.remove(decision);
       Result result = new Result(value, names.faults());
       results.put(decision, result);
+      translated.add(decision);
       return result;
     } catch (DmnRefusal e) {
       throw e.at(decision, "decision '" + decision.label() + "'");
@@ -127,7 +147,7 @@ final class Translator {
   }
 
   /** Inserts the expression of a business knowledge model. */
-  Term call(XmlElement model, List<Term> arguments, Map<Expr, String> faults) throws DmnRefusal {
+  Term call(XmlElement model, List<Term> arguments, Names caller) throws DmnRefusal {
     XmlElement function = model.first("encapsulatedLogic").orElse(model);
     List<XmlElement> parameters = function.all("formalParameter");
     if (parameters.size() != arguments.size()) {
@@ -139,7 +159,7 @@ final class Translator {
       if (!List.of("", "FEEL").contains(function.attribute("kind"))) {
         throw DmnRefusal.unsupported("a function in Java or PMML", "write it in FEEL");
       }
-      Names names = begin(model, faults);
+      Names names = begin(model, caller.faults(), caller.wholeFaults());
       for (int i = 0; i < arguments.size(); i++) {
         XmlElement it = parameters.get(i);
         String what = "parameter '" + it.label() + "'";
@@ -174,7 +194,8 @@ final class Translator {
         .orElseThrow(() -> DmnRefusal.invalid("it has no logic", "add a table or an expression"));
   }
 
-  private Names begin(XmlElement owner, Map<Expr, String> faults) throws DmnRefusal {
+  private Names begin(XmlElement owner, Map<Expr, String> faults, Map<Expr, String> wholeFaults)
+      throws DmnRefusal {
     if (open.put(owner, true) != null) {
       throw DmnRefusal.unsupported("reading itself", "remove the cycle");
     }
@@ -198,7 +219,7 @@ final class Translator {
         }
       }
     }
-    return new Names(this, owner, new LinkedHashMap<>(), required, faults);
+    return new Names(this, owner, new LinkedHashMap<>(), required, faults, wholeFaults);
   }
 
   private List<XmlElement> requirements(XmlElement owner) throws DmnRefusal {

@@ -306,6 +306,48 @@ class DmnTest {
     assertEquals(fails, reason.contains("decision 'route' has failed: input 'n'"), reason);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          if b then twice(u) else 0          | {"b":false,"u":"a"} | 0
+          if b then twice(u) else 0          | {"u":"a"}           | 0
+          if b then twice(u) else 0          | {"b":true,"u":2}    | 4
+          if b then twice(u) = null else b   | {"b":true,"u":"a"}  | "none"
+          if b then b else twice(u) = null   | {"b":true,"u":"a"}  | true
+          if b then b else twice(u) = null   | {"u":"a"}           | "none"
+          b and twice(u) = null              | {"b":false,"u":"a"} | false
+          b and twice(u) = null              | {"b":true,"u":"a"}  | "none"
+          b or twice(u) = null               | {"b":true,"u":"a"}  | true
+          b or twice(u) = null               | {"u":"a"}           | "none"
+          if b then n else 0                 | {"b":false,"n":"a"} | "none"
+          """)
+  void knowledgeModelsCheckTypesOnlyIfCalled(String feel, String message, String result)
+      throws Exception {
+    assertEquals(result, decide(callingTwice(literal("D", feel, "")), message));
+  }
+
+  @Test
+  void knowledgeModelsCheckTypesOnlyInTheRuleThatMatches() throws Exception {
+    String dmn = callingTwice(table("", "b", "", "true", "twice(u) = null", "false", "false"));
+
+    assertEquals("false", decide(dmn, "{\"b\":false,\"u\":\"a\"}"));
+    assertEquals("\"none\"", decide(dmn, "{\"b\":true,\"u\":\"a\"}"));
+  }
+
+  private static String callingTwice(String decision) {
+    String link = "<knowledgeRequirement><requiredKnowledge href='#k'/></knowledgeRequirement>";
+    String model =
+        """
+        <businessKnowledgeModel id="k" name="twice"><encapsulatedLogic>
+          <formalParameter name="x" typeRef="number"/>
+          <literalExpression><text>x * 2</text></literalExpression>
+        </encapsulatedLogic></businessKnowledgeModel>
+        """;
+    return file(INPUTS + model + decision.replace("name='D'>", "name='D'>" + link));
+  }
+
   private static String code(String rules, String dmn) {
     return read(rules, dmn).diagnostics().getFirst().code();
   }

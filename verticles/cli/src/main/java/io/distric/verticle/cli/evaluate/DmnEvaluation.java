@@ -31,25 +31,28 @@ import java.util.SequencedMap;
 import java.util.stream.Collectors;
 
 /**
- * Evaluates all decisions of a DMN file with the code of a node: a rule for each emits its result.
- * Confined to one thread.
+ * Evaluates the supported decisions of a DMN file with the code of a node: a rule for each emits
+ * its result. Confined to one thread.
  */
 final class DmnEvaluation {
   private static final long FILE_BYTES_MAX = 64 << 20;
+  private static final int REFUSALS_SHOWN_MAX = 100;
 
+  private final DmnFile.Decisions file;
   private final List<Decision> decisions;
   private final Matcher matcher;
   private final MessageView view;
   private final Matches matches;
   private boolean failed;
 
-  private DmnEvaluation(List<Decision> decisions) {
+  private DmnEvaluation(DmnFile.Decisions file) {
+    this.file = file;
+    this.decisions = file.supported();
     String rules =
         decisions.stream()
             .map(it -> "rule %1$s { emit \"decided\" { result: %1$s } }".formatted(it.name()))
             .collect(Collectors.joining("\n"));
     Model model = new SourceReader().read(new SourceText("dmn.distric", rules)).model();
-    this.decisions = decisions;
     this.matcher =
         new MatcherCompiler(DecoderLimits.STANDARD, Dialects.NONE)
             .compile(model.withDecisions(decisions), 1);
@@ -57,22 +60,24 @@ final class DmnEvaluation {
     this.matches = matcher.newMatches();
   }
 
-  /** Reads a file. If it is refused, prints why and returns nothing. */
+  /** Reads a file, and prints its refusals. Returns nothing if no decision is supported. */
   static Optional<DmnEvaluation> of(Path file, Terminal terminal) throws IOException {
     if (Files.size(file) > FILE_BYTES_MAX) {
       throw new IOException(file + " has more than 64 MiB; split the model");
     }
     String name = file.toString();
     SourceText source = new SourceText(name, TextFiles.decode(Files.readAllBytes(file), name));
-    Diagnostics diagnostics = new Diagnostics(name, 1);
-    List<Decision> decisions = DmnFile.all(source.text(), diagnostics);
+    Diagnostics diagnostics = new Diagnostics(name, REFUSALS_SHOWN_MAX);
+    DmnFile.Decisions decisions = DmnFile.all(source.text(), diagnostics);
     diagnostics.list().forEach(it -> terminal.err().println(DiagnosticPrinter.print(it, source)));
-    return decisions.isEmpty() ? Optional.empty() : Optional.of(new DmnEvaluation(decisions));
+    return decisions.supported().isEmpty()
+        ? Optional.empty()
+        : Optional.of(new DmnEvaluation(decisions));
   }
 
-  /** Whether a message was invalid, or a decision has failed. */
+  /** Whether a message was invalid, or a decision has failed or was refused. */
   boolean hasFailed() {
-    return failed;
+    return failed || !file.refused().isEmpty();
   }
 
   /** Returns the output for a message. */
@@ -86,7 +91,12 @@ final class DmnEvaluation {
     matcher.match(view, matches);
     LinkedHashMap<String, Value> results = new LinkedHashMap<>();
     LinkedHashMap<String, Value> errors = new LinkedHashMap<>();
-    decisions.forEach(it -> results.put(it.title(), Value.Null.NULL));
+    for (String name : file.names()) {
+      results.put(name, Value.Null.NULL);
+      if (file.refused().containsKey(name)) {
+        errors.put(name, new Value.Text("refused at " + file.refused().get(name)));
+      }
+    }
     for (int i = 0; i < matches.emits(); i++) {
       Matches.Emit emit = matches.emit(i);
       String name = decisions.get(Integer.parseInt(emit.ruleId().substring(1))).title();
