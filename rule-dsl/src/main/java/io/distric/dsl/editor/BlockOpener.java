@@ -37,7 +37,7 @@ record BlockOpener(DocumentScanner scan) {
               block.fieldOrNode(),
               null);
       case SETTINGS ->
-          block.subject.equals("decision")
+          block.subject.equals("decision") && !block.clause.equals("inputs")
               ? columns(block)
               : new OpenBlock(OpenBlock.Kind.MAP, "", node, null);
       case CHAIN, PARAMS, PARENTHESES, MACRO_PARAMETERS, ENUMERATION, BRACKETS, PART ->

@@ -403,18 +403,9 @@ public final class Completer {
     Optional<Symbol> owner = context.declaration();
     String head = path.getFirst();
     boolean workflow = owner.map(Symbol::kind).filter(k -> k == Symbol.Kind.WORKFLOW).isPresent();
-    Optional<Symbol> window =
-        workspace
-            .walk(uri, owner, Optional.empty(), path)
-            .map(Definition::symbol)
-            .filter(symbol -> symbol.kind() == Symbol.Kind.WINDOW);
-    if (window.isPresent() && !workflow) {
-      proposals.add("count", Kind.FIELD, "", "The number of messages in the window.", "count", 0);
-      proposals.add(
-          "count_before", Kind.FIELD, "", "The count without this message.", "count_before", 1);
-      proposals.add(
-          "now", Kind.FIELD, "", "The time at which the window saw this message.", "now", 1);
-      proposals.parts(window.get(), Symbol.Kind.FIELD, Kind.FIELD, 0);
+    Optional<Symbol> read =
+        workspace.walk(uri, owner, Optional.empty(), path).map(Definition::symbol);
+    if (!workflow && read.isPresent() && ResultProposals.add(read.get(), proposals)) {
       return;
     }
     // Task types contain dots too, such as http.get.

@@ -3,6 +3,7 @@ package io.distric.dsl.editor;
 import io.distric.dsl.value.Builtin;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -85,7 +86,32 @@ public final class Renames {
           new Change(
               at, other ? StructuredFile.written(name, at.place(), symbol.name()) : written));
     }
+    for (Workspace.Occurrence at : readsBefore(workspace, definition.get())) {
+      changes.add(new Change(at, NameQuotes.name(name + ResultProposals.BEFORE)));
+    }
     return new Rename(changes, "");
+  }
+
+  /** For the value {@code spent} of a window, finds the reads of {@code spent_before}. */
+  private static List<Workspace.Occurrence> readsBefore(Workspace workspace, Definition value) {
+    String name = value.symbol().name() + ResultProposals.BEFORE;
+    Symbol window = value.owner().filter(it -> it.kind() == Symbol.Kind.WINDOW).orElse(null);
+    if (window == null || window.part(Symbol.Kind.FIELD, name).isPresent()) {
+      return List.of();
+    }
+    List<Workspace.Occurrence> found = new ArrayList<>();
+    for (Map.Entry<String, Document> file : workspace.documents().entrySet()) {
+      for (Reference path : file.getValue().references()) {
+        if (path.names().equals(List.of(window.name(), name))
+            && workspace
+                .resolve(file.getKey(), file.getValue(), path, 0)
+                .filter(it -> it.symbol().equals(window))
+                .isPresent()) {
+          found.add(new Workspace.Occurrence(file.getKey(), path.places().getLast()));
+        }
+      }
+    }
+    return found;
   }
 
   private static Optional<Symbol> taken(Workspace workspace, Definition definition, String name) {

@@ -38,6 +38,7 @@ record WordInterpreter(DocumentScanner scan) {
           "cancel",
           "id",
           "key",
+          "time",
           "where");
 
   /** Clauses of workflows that consist of a block. */
@@ -116,7 +117,13 @@ record WordInterpreter(DocumentScanner scan) {
   /** Many messages have a field {@code model}, as in {@code table cars key model}. */
   private boolean isFieldModel(Lexeme lexeme) {
     Lexeme before = scan.before();
-    return lexeme.is("model") && before != null && !before.is("}") && !scan.isFirstOfLine(lexeme);
+    if (!lexeme.is("model") || before == null || scan.ahead(2).is("from")) {
+      return false;
+    }
+    Lexeme next = scan.ahead(1);
+    boolean isOperand =
+        next.kind() == Lexeme.Kind.SIGN ? !next.is(" ") : Vocabulary.isOperator(next.text());
+    return isOperand || (!before.is("}") && !scan.isFirstOfLine(lexeme));
   }
 
   /** Whether a declaration can begin here. It cannot begin in the middle of an expression. */

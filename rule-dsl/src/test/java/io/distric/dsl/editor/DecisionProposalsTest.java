@@ -19,6 +19,10 @@ final class DecisionProposalsTest {
         hit first
       }
       decision tier { when { p: int = fee.points } then { n: int } hit all row [1, 2] => 3 }
+      model risk from "risk.txt" { points: fee.points }
+      decision route from "a.dmn" { inputs { Age: fee.points } }
+      schema Car match
+        model == "T" { model: string }
       rule r { when decision == "a" and fee.points > 1 stop }
       """;
 
@@ -31,6 +35,12 @@ final class DecisionProposalsTest {
           `decision d { `         | hit inputs row sheet then use when
           `decision d { hit `     | all first sum unique
           `rule a { when fee.`    | note points
+          `test "t" { expect fee.` | note points
+          `rule a { when risk.`   | probability value
+          `test "t" { expect risk.` | probability value
+          `model m from "m.txt" { a: risk.` | probability value
+          `decision d { inputs { A: risk.` | probability value
+          `rule a { on Car  when msg.` | model
           """)
   void shouldProposeClausesPoliciesAndResults(String begun, String labels) {
     String text = TEXT + begun;

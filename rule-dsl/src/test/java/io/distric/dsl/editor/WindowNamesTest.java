@@ -33,18 +33,18 @@ final class WindowNamesTest {
     List<Proposal> proposals =
         Completer.complete(workspace(whole), URI, whole.length(), Set.of("a.b")).proposals();
     assertEquals(
-        List.of("count", "spent", "count_before", "now"),
+        List.of("count", "spent", "count_before", "now", "spent_before"),
         proposals.stream().map(Proposal::label).toList());
   }
 
   @ParameterizedTest
-  @CsvSource({"per_card {, 5", "spent:, 3", "blocked key, 3", "amount:, 2"})
+  @CsvSource({"per_card {, 6", "spent:, 4", "blocked key, 3", "amount:, 2"})
   void shouldRenameEveryUse(String declaration, int places) {
     String text =
         DECLARED
             + """
             rule r { on Pay  when per_card.spent > per_card[card].spent or blocked[card] is present }
-            rule u { when true  uncount per_card  stop }
+            rule u { when per_card.spent_before > 1  uncount per_card  stop }
             test "t" {
               rows blocked [{ card: "1" }]
               expect per_card.count == 1

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -137,14 +138,15 @@ final class OpenDocuments {
 
   /** Handles a created, changed or deleted file. */
   void fileChanged(String uri) {
-    if (uri.endsWith(".csv") || uri.endsWith(".xlsx")) {
-      // Any table can contain rows from this file.
+    String name = uri.toLowerCase(Locale.ROOT);
+    if (name.endsWith(".csv") || name.endsWith(".xlsx") || name.endsWith(".dmn")) {
+      // Any table or decision can have its content from this file.
       read.clear();
       workspace = null;
       checkSoon();
       return;
     }
-    if (uri.endsWith(".json") || uri.endsWith(".txt")) {
+    if (name.endsWith(".json") || name.endsWith(".txt")) {
       // It can be the file of a model.
       read.clear();
       workspace = null;
@@ -212,10 +214,12 @@ final class OpenDocuments {
 
   /** Returns the formatted text. Empty for other formats and for texts with errors. */
   Optional<String> formatted(String uri) {
-    if (!isRuleLanguage(uri) || read(uri).hasErrors()) {
+    if (!isRuleLanguage(uri)) {
       return Optional.empty();
     }
-    return Optional.of(LanguagePrinter.print(read(uri).model()));
+    // Without the files beside it, or their content would be printed into the document.
+    ReadResult alone = reader.read(new SourceText(nameOf(uri), text(uri)));
+    return alone.hasErrors() ? Optional.empty() : Optional.of(LanguagePrinter.print(alone.model()));
   }
 
   /** Returns all documents in the catalog of a document, by their URIs. */

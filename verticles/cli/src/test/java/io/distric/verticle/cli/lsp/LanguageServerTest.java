@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.catalog.tasks.KnownType;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.task.api.TaskSignature;
+import io.distric.verticle.cli.PaymentRules;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PipedInputStream;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class LanguageServerTest {
 
@@ -221,18 +224,71 @@ final class LanguageServerTest {
 
     // when
     Files.writeString(csv, "money,rate\nEUR,1\n");
-    editor.send(
-        "workspace/didChangeWatchedFiles",
-        new JsonObject()
-            .put(
-                "changes",
-                new JsonArray()
-                    .add(new JsonObject().put("uri", csv.toUri().toString()).put("type", 2))));
+    changed(csv);
 
     // then
     JsonObject changed = editor.diagnostics(uri, 1).getJsonObject(0);
     assertEquals("R324", changed.getString("code"), changed::encode);
     assertTrue(changed.getString("message").contains("no column 'currency'"), changed::encode);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"distric", "yaml", "json"})
+  void shouldFindNothingInRulesWithWindowsTablesAndAModel(String form) throws Exception {
+    // given
+    Path file = PaymentRules.write(Files.createDirectory(folder.resolve("fraud")), form);
+    String rules = file.toUri().toString();
+    Path model = file.resolveSibling("fraud.json");
+    Path away = Files.move(model, folder.resolve("away"));
+    editor.open(rules, Files.readString(file));
+    editor.diagnostics(rules, 1);
+
+    // when
+    changed(Files.move(away, model));
+
+    // then
+    assertEquals(new JsonArray(), editor.diagnostics(rules, 0));
+  }
+
+  @Test
+  void shouldFollowADmnFileAndFormatWithoutTheContentOfFiles() throws Exception {
+    // given
+    PaymentRules.write(folder.resolve("rules"), "distric");
+    Files.writeString(folder.resolve("rules/fx.csv"), "currency,rate\nEUR,1\n");
+    Path dmn = Files.writeString(folder.resolve("rules/a.dmn"), "<definitions");
+    editor.open(
+        uri,
+        """
+        table fx from "fx.csv"   key currency
+        decision d from "a.dmn" { use "D" }
+        model m from "fraud.json" { amount: 1, spent: 2, unusual: 3, abroad: d }
+        rule r { when fx[c].rate > m.probability emit "x" }
+        """);
+    editor.diagnostics(uri, 1);
+
+    // when
+    Files.writeString(
+        dmn,
+        """
+        <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/">
+          <decision name="D"><literalExpression><text>1</text></literalExpression></decision>
+        </definitions>
+        """);
+    changed(dmn);
+
+    // then
+    editor.diagnostics(uri, 0);
+    JsonObject options = JsonObject.of("tabSize", 2, "insertSpaces", true);
+    String edits =
+        editor
+            .list("textDocument/formatting", LspClient.document(uri).put("options", options))
+            .encode();
+    assertTrue(edits.contains("key currency") && !edits.matches(".*(content|EUR).*"), edits);
+  }
+
+  private void changed(Path file) throws Exception {
+    JsonObject change = JsonObject.of("uri", file.toUri().toString(), "type", 2);
+    editor.send("workspace/didChangeWatchedFiles", JsonObject.of("changes", JsonArray.of(change)));
   }
 
   @Test
