@@ -3,6 +3,11 @@ package io.distric.qa.decisions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
+import io.distric.grpc.v1.MessageReceipt;
+import io.distric.grpc.v1.SendRequest;
+import io.distric.qa.fixtures.FrameClient;
+import io.distric.qa.fixtures.GrpcClient;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.cli.Console;
 import io.vertx.core.json.JsonObject;
@@ -64,6 +69,45 @@ final class EventTimeTest {
       String replay = run(node, "replay -f " + rules + " --since 1h");
       assertTrue(replay.contains("counted at their receipt in window 'recent'"), replay);
     }
+  }
+
+  @Test
+  void shouldCountAtTheTimeOfTheEventOverTcpAndGrpc(@TempDir Path dir) throws Exception {
+    // given
+    Path folder = Files.createDirectories(dir.resolve("rules"));
+    Files.writeString(folder.resolve("rules.distric"), RULES);
+    Instant first = Instant.now().truncatedTo(ChronoUnit.SECONDS).minus(Duration.ofHours(10));
+    Instant second = first.plus(Duration.ofHours(2));
+    String[] settings = {"catalog.dir", folder.toString(), "ports.tcp", "0", "ports.grpc", "0"};
+    try (LocalNode node = LocalNode.start(dir, "", settings);
+        FrameClient tcp = FrameClient.open(node.node());
+        GrpcClient grpc = new GrpcClient(node.node())) {
+
+      // when
+      List<JsonObject> replies =
+          List.of(
+              reply(tcp, pay("a", first)),
+              reply(grpc, pay("b", first.plusSeconds(60))),
+              reply(grpc, pay("c", second)),
+              reply(tcp, pay("d", second.plusSeconds(60))));
+
+      // then
+      assertEquals(
+          List.of("0 true", "1 true", "0 true", "1 true"),
+          replies.stream().map(it -> it.getValue("earlier") + " " + it.getValue("own")).toList());
+    }
+  }
+
+  private static JsonObject reply(FrameClient tcp, String message) throws Exception {
+    return new JsonObject(tcp.message(message).body()).getJsonObject("reply");
+  }
+
+  private static JsonObject reply(GrpcClient grpc, String message) throws Exception {
+    SendRequest request =
+        SendRequest.newBuilder().setPayload(ByteString.copyFromUtf8(message)).build();
+    MessageReceipt type = MessageReceipt.getDefaultInstance();
+    return new JsonObject(
+        grpc.call("distric.v1.Ingest", "Send", "", type, List.of(request)).next().getReply());
   }
 
   private static String pay(String id, Instant at) {

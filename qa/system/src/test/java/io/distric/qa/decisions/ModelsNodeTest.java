@@ -1,6 +1,7 @@
 package io.distric.qa.decisions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.LocalCluster;
@@ -63,6 +64,36 @@ final class ModelsNodeTest {
 
       LocalCluster.await(
           "the new file is active", () -> risk(node, UUID.randomUUID().toString()) == 7);
+    }
+  }
+
+  @Test
+  void shouldTryAModelInAShadowRule() throws Exception {
+    // given
+    Path rules = rules();
+    save(rules, 7);
+    Files.move(rules.resolve("risk.json"), rules.resolve("next.json"));
+    save(rules, 5);
+    Files.writeString(
+        rules.resolve("trial.distric"),
+        """
+        model next from "next.json" { seen: w.count }
+        rule higher { shadow true  priority 1  when next.value > 6  reply { risk: 99 }  stop }
+        rule lower { shadow true  when next.value < 6  reply { risk: 0 } }
+        """);
+    try (LocalNode node = LocalNode.start(dir, "", "catalog.dir", rules.toString())) {
+
+      // when
+      int risk = risk(node, "m1");
+
+      // then
+      assertEquals(5, risk);
+      assertContains(
+          "model 'next' gives value 7 (seen is 1)", node.get("/api/v1/messages/m1/explain").body());
+      LocalCluster.await(
+          "the shadow rule has its example",
+          () -> run(node, 0, "get rules higher --stats").contains("m1"));
+      assertFalse(run(node, 0, "get rules lower --stats").contains("m1"));
     }
   }
 

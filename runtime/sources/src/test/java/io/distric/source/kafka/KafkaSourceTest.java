@@ -112,12 +112,17 @@ final class KafkaSourceTest {
   void shouldCountABacklogAtTheTimesOfItsRecords() throws Exception {
     // given
     String rules =
-        RULES.replace("n: n,", "n: per_card.count,") + "window per_card { key card  over 1h }";
+        RULES.replace("n: n,", "n: per_card.count * 10 + own.count,")
+            + "window per_card { key card  over 1h }"
+            + "window own { key card  over 1h  time at  late 1d }";
     kafka.create("backlog", 1);
     Instant now = Instant.now();
     // The first two records are later than facts.latenessMax allows.
     for (int minutes : List.of(1800, 1799, 600, 590, 400, 10, 5, 0)) {
-      kafka.send("backlog", now.minusSeconds(60L * minutes), "{\"n\": 1, \"card\": \"a\"}");
+      // By the times of their events, the last four payments were in one hour.
+      Instant at = now.minusSeconds(60L * (minutes > 400 ? minutes : 401));
+      String message = "{\"n\": 1, \"card\": \"a\", \"at\": \"" + at + "\"}";
+      kafka.send("backlog", now.minusSeconds(60L * minutes), message);
     }
 
     // when
@@ -129,7 +134,7 @@ final class KafkaSourceTest {
 
     // then
     assertEquals(
-        List.of("1", "1", "1", "2", "1", "1", "2", "3"),
+        List.of("11", "11", "11", "22", "11", "12", "23", "34"),
         instances.stream().map(text -> text.replaceAll(".*\"n\":(\\d+).*", "$1")).toList());
   }
 
