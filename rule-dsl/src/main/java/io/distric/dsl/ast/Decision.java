@@ -178,7 +178,7 @@ public record Decision(
         .filter(value -> !(value instanceof Value.Missing));
   }
 
-  /** What the decision gives for the rows that match. */
+  /** The hit policy: it turns the matching rows into a result. */
   public enum Hit {
     /** The results of the first row. */
     FIRST,

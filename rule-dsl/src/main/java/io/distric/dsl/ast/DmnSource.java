@@ -71,7 +71,7 @@ public record DmnSource(
   }
 
   /**
-   * What a DMN decision is compiled to.
+   * The compiled form of a DMN decision.
    *
    * @param value its result. It calls the tables, see {@link FactNames#ofDecision}
    * @param withFaults a map with the fields {@link #VALUE} and {@link #FAULTS}

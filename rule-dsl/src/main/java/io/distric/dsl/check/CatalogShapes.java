@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds what can never work in a catalog without errors, by the {@link ValueShape shapes} of its
- * values. All findings are warnings, because older releases accept these catalogs. Confined to one
- * thread.
+ * Finds operations that can never work in a catalog without errors, by the {@link ValueShape
+ * shapes} of its values. All findings are warnings, because older releases accept these catalogs.
+ * Confined to one thread.
  */
 final class CatalogShapes {
 

@@ -11,9 +11,8 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
- * Values that stand for all values of a shape. If an operation has no result for any of them, it
- * never has one. So the checker can ask the code that evaluates expressions, and needs no copy of
- * its rules.
+ * Sample values for each shape. If an operation has no result for any of them, it never has one. So
+ * the checker can ask the code that evaluates expressions, and needs no copy of its rules.
  */
 final class ShapeSamples {
 

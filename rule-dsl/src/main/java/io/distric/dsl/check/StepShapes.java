@@ -30,7 +30,7 @@ final class StepShapes {
 
   private StepShapes() {}
 
-  /** The value that the id of a step stands for. */
+  /** The shape that an expression reads under the id of a step. */
   static ValueShape step(Step step, ValueShape result) {
     Map<String, ValueShape> known =
         new HashMap<>(Map.of("status", STATUS, "result", result, "error", STEP_ERROR));

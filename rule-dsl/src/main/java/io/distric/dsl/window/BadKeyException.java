@@ -1,6 +1,6 @@
 package io.distric.dsl.window;
 
-/** A key does not fit its table. The message says what is wrong. */
+/** A key does not fit its table. The message gives the reason. */
 public final class BadKeyException extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -12,7 +12,7 @@ public final class BadKeyException extends Exception {
     this.hint = hint;
   }
 
-  /** What to do next. */
+  /** Advice on how to correct the key. */
   public String hint() {
     return hint;
   }

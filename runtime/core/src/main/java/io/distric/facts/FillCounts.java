@@ -5,8 +5,8 @@ import java.io.DataOutput;
 import java.io.IOException;
 
 /**
- * What became of the messages of a fill. Messages that fail the window's {@code on} or {@code
- * where} are in none of the numbers, unless they are invalid.
+ * Counts the messages of a fill by their outcome. Messages that fail the window's {@code on} or
+ * {@code where} are in none of the numbers, unless they are invalid.
  *
  * @param counted messages that entered the fill
  * @param tooNew messages from the time since the window began to count

@@ -12,8 +12,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Finds the values of windows that older releases do not know. They are no {@link Construct},
- * because other items decide what they mean: a schema, a macro or the window.
+ * Finds the values of windows that older releases do not know. A {@link Construct} cannot describe
+ * them, because their meaning depends on other items: a schema, a macro or the window.
  */
 final class NewWindowValues {
 

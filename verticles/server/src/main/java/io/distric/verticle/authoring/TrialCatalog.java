@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What all tests of a model share.
+ * The objects that all tests of a model share.
  *
  * @param core runs tasks without a mock
  * @param ruleSignals names of the signals that rules can send

@@ -34,7 +34,7 @@ final class CountStage {
   private final Log log;
   private final List<Job> queue = new ArrayList<>();
 
-  /** So many batches at the head of the queue only wait for their values. */
+  /** Number of batches at the head of the queue that only wait for their values. */
   private int prepared;
 
   private @Nullable WindowInputs inputs;

@@ -15,7 +15,7 @@ final class UncountQueue {
 
   private final Deque<Pending> waiting = new ArrayDeque<>();
 
-  /** So many messages at the head of the queue are in the last entry. */
+  /** Number of messages at the head of the queue that are in the last entry. */
   private int sent;
 
   /** A message in the queue. Messages leave it in their order. */

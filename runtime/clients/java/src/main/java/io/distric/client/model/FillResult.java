@@ -4,7 +4,7 @@ import io.distric.client.json.JsonMap;
 import java.time.Instant;
 
 /**
- * What became of the messages of a fill of a window. Messages that fail the window's {@code on} or
+ * Counts the messages of a fill by their outcome. Messages that fail the window's {@code on} or
  * {@code where} are in none of the numbers, unless they are invalid.
  *
  * @param json the object as the node sent it

@@ -20,7 +20,7 @@ public record ProposalReplay(JsonMap json) implements View {
     return json.number("changed");
   }
 
-  /** Sentences that say how the replay differs from what really happened. */
+  /** Notes on the differences between the replay and the real run. */
   public List<String> notes() {
     return json.texts("notes");
   }
