@@ -150,9 +150,12 @@ final class KeyTable {
     }
   }
 
-  void evictOldest() {
+  /** Returns the record that it has removed. */
+  byte[] evictOldest() {
+    byte[] record = records[oldest];
     removeOldest();
     evicted++;
+    return record;
   }
 
   Copy copy() {

@@ -7,7 +7,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +38,18 @@ public final class WindowState {
    * @param evicted number of keys that {@link WindowState#evict} has removed
    */
   public record Usage(WindowShape window, long keys, long bytes, long evicted) {}
+
+  /** Receives the keys that {@link WindowState#evict} removes. */
+  @FunctionalInterface
+  public interface Evictions {
+
+    /**
+     * Reports a key with the hash of its {@link WindowAccess}.
+     *
+     * @param filled whether the key has lost the messages of a fill, and not the counted ones
+     */
+    void evicted(long windowId, long keyHigh, long keyLow, boolean filled);
+  }
 
   /** Creates a state without messages. */
   public WindowState() {}
@@ -208,19 +219,21 @@ public final class WindowState {
    * @return the number of removed keys
    */
   public int evict(long bytesMax) {
-    return evict(bytesMax, _ -> {});
+    return evict(bytesMax, (_, _, _, _) -> {});
   }
 
-  /** Does the same as {@link #evict(long)}, and reports the id of the window of each key. */
-  public int evict(long bytesMax, LongConsumer losers) {
+  /** Does the same as {@link #evict(long)}, and reports each key. */
+  public int evict(long bytesMax, Evictions listener) {
     int removed = 0;
     for (; bytes() > Math.max(0, bytesMax); removed++) {
       KeyTable largest = tables().iterator().next();
       for (KeyTable table : tables()) {
         largest = table.bytes() > largest.bytes() ? table : largest;
       }
-      largest.evictOldest();
-      losers.accept(largest.usage().window().id());
+      long window = largest.usage().window().id();
+      byte[] record = largest.evictOldest();
+      boolean filled = largest.equals(fills.get(window));
+      listener.evicted(window, KeyRecord.keyHigh(record), KeyRecord.keyLow(record), filled);
     }
     return removed;
   }

@@ -19,7 +19,7 @@ public enum ProblemCode implements ProblemKind {
   MESSAGE_TOO_LARGE(1007, 413, "Message too large"),
   REPLY_TOO_LARGE(1060, 422, "Reply too large"),
   MESSAGE_ID(1008, 422, "Bad message id"),
-  KEY_REUSED(1009, 409, "Message id used with another body"),
+  KEY_REUSED(1009, 409, "Id already used"),
   OUTCOME_UNKNOWN(1010, 503, "Outcome unknown"),
   OVERLOADED(1011, 429, "Too many requests"),
   BODY_TOO_LARGE(1012, 413, "Body too large"),

@@ -9,6 +9,7 @@ import io.distric.dsl.window.WindowState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers what a message has added to reversible windows, so that an {@link Uncount} subtracts
@@ -16,28 +17,32 @@ import java.util.function.Predicate;
  *
  * <p>{@link CountedIds.Counted#values} is a list of entries, each with a window id, a flag and
  * bytes. A contribution is an entry with the id {@link #MARK}. Its flag says whether the window
- * holds the message.
+ * holds the message, and its bytes begin with the {@link WindowedMessage#basis} of the first copy.
+ * If a copy has another basis, the entry gets the id {@link #FINAL}, and is never subtracted.
  */
 final class Contributions {
 
   /** Stands in place of a window id. Ids are hashes, so no window has it in practice. */
   private static final long MARK = Long.MIN_VALUE;
 
+  private static final long FINAL = MARK + 1;
+
   private Contributions() {}
 
   /** Adds an entry for an access that has counted at a time, if it can be taken back. */
-  static void write(WindowAccess access, long time, WireWriter values) {
+  static void write(WindowAccess access, WindowedMessage message, WireWriter values) {
     if (!access.counts()
         || !access.window().aggregates().stream().allMatch(Aggregate::isReversible)) {
       return;
     }
     WireWriter out = new WireWriter(64);
+    out.i64(message.basis());
     out.i64(access.window().id());
     out.i64(access.keyHigh());
     out.i64(access.keyLow());
     out.signed(access.periodEnd());
     out.bytesOrNull(access.inputs());
-    out.signed(access.time(time));
+    out.signed(access.time(message.time()));
     values.i64(MARK);
     values.flag(true);
     values.bytes(out.toByteArray());
@@ -49,7 +54,9 @@ final class Contributions {
     for (WireReader in = new WireReader(values); in.remaining() > 0; ) {
       boolean isContribution = in.i64() == MARK;
       if (!in.flag() && isContribution) {
-        windows.add(new WireReader(in.bytes()).i64());
+        WireReader contribution = new WireReader(in.bytes());
+        var _ = contribution.i64();
+        windows.add(contribution.i64());
       } else {
         in.skipBytes();
       }
@@ -58,19 +65,43 @@ final class Contributions {
   }
 
   /**
+   * Notes a repeated copy of a message. With another basis, the rules can allow one copy and
+   * uncount the other, in any order. So the message stays in the windows that still hold it.
+   *
+   * @return the new values; null if they are unchanged
+   */
+  static byte @Nullable [] repeat(byte[] values, long basis) {
+    WireWriter changed = null;
+    for (WireReader in = new WireReader(values); in.remaining() > 0; ) {
+      int position = values.length - in.remaining();
+      boolean isContribution = in.i64() == MARK;
+      if (!in.flag() || !isContribution) {
+        in.skipBytes();
+      } else if (new WireReader(in.bytes()).i64() != basis) {
+        if (changed == null) {
+          changed = new WireWriter(values.length);
+          changed.raw(values, 0, values.length);
+        }
+        changed.patchI64(position, FINAL);
+      }
+    }
+    return changed == null ? null : changed.toByteArray();
+  }
+
+  /**
    * Takes a message out of the windows that still hold it. Returns its new values.
    *
-   * @param wasReset whether a key was reset after it had counted the message
+   * @param hasKept whether a key was not removed since it counted the message
    */
   static byte[] settle(
-      byte[] values, List<Long> uncounted, WindowState state, Predicate<WindowAccess> wasReset) {
+      byte[] values, List<Long> uncounted, WindowState state, Predicate<WindowAccess> hasKept) {
     WireWriter out = new WireWriter(values.length);
     for (WireReader in = new WireReader(values); in.remaining() > 0; ) {
       long id = in.i64();
       boolean flag = in.flag();
       byte[] bytes = in.bytes();
       out.i64(id);
-      out.flag(id == MARK ? settle(new WireReader(bytes), flag, uncounted, state, wasReset) : flag);
+      out.flag(id == MARK ? settle(new WireReader(bytes), flag, uncounted, state, hasKept) : flag);
       out.bytes(bytes);
     }
     return out.toByteArray();
@@ -82,14 +113,15 @@ final class Contributions {
       boolean held,
       List<Long> uncounted,
       WindowState state,
-      Predicate<WindowAccess> wasReset) {
+      Predicate<WindowAccess> hasKept) {
+    var _ = in.i64();
     long window = in.i64();
     boolean holds = held && !uncounted.contains(window);
     WindowShape shape = holds == held ? null : state.shape(window);
     if (shape != null) {
       WindowAccess access =
           new WindowAccess(shape, in.i64(), in.i64(), in.signed(), in.bytesOrNull());
-      if (!wasReset.test(access)) {
+      if (hasKept.test(access)) {
         state.uncount(access, in.signed());
       }
     }

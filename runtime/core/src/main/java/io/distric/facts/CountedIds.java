@@ -78,6 +78,11 @@ final class CountedIds {
     return own == null ? find(GENERATED, message.id()) : own;
   }
 
+  /** Returns the owner of a message that {@link #findAlsoGenerated} has found. */
+  String ownerOfFound(WindowedMessage message) {
+    return find(message) == null ? GENERATED : owner(message);
+  }
+
   static String owner(WindowedMessage message) {
     return message.origin() == WindowedMessage.Origin.GENERATED ? GENERATED : message.client();
   }

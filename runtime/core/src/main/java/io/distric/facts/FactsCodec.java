@@ -21,7 +21,7 @@ public final class FactsCodec {
   private static final int TABLE = 4;
   private static final int UNCOUNT = 8;
 
-  /** Precedes a command that counts, with the ids of its reversible windows. */
+  /** Precedes a command that counts, with its reversible windows and the bases of messages. */
   private static final int REVERSIBLE = 9;
 
   private static final int WINDOW = 11;
@@ -63,6 +63,7 @@ public final class FactsCodec {
   /** Returns about how many bytes a message takes in an entry. */
   public static int size(WindowedMessage message) {
     int bytes = FIXED_BYTES + message.client().length() + message.id().length();
+    bytes += message.basis() == 0 ? 0 : Long.BYTES;
     for (WindowAccess access : message.accesses()) {
       byte[] inputs = access.inputs();
       bytes += FIXED_BYTES + (inputs == null ? 0 : inputs.length);
@@ -97,6 +98,8 @@ public final class FactsCodec {
       out.u8(REVERSIBLE);
       out.varint(count.reversible().size());
       count.reversible().forEach(out::i64);
+      out.varint(count.messages().size());
+      count.messages().forEach(message -> out.i64(message.basis()));
     }
     out.u8(COUNT);
     out.varint(count.catalogVersion());
@@ -176,10 +179,15 @@ public final class FactsCodec {
 
   private static Count reversible(WireReader in) {
     List<Long> windows = in.list(Long.BYTES, in::i64);
-    if (command(in) instanceof Count count) {
-      return new Count(count.catalogVersion(), count.messages(), windows);
+    List<Long> bases = in.list(Long.BYTES, in::i64);
+    if (!(command(in) instanceof Count count) || count.messages().size() != bases.size()) {
+      throw in.damaged("reversible windows precede a command that does not count their messages");
     }
-    throw in.damaged("reversible windows precede a command that does not count");
+    List<WindowedMessage> messages = new ArrayList<>(bases.size());
+    for (WindowedMessage message : count.messages()) {
+      messages.add(message.withBasis(bases.get(messages.size())));
+    }
+    return new Count(count.catalogVersion(), messages, windows);
   }
 
   private static WindowedMessage message(WireReader in, List<WindowShape> shapes) {

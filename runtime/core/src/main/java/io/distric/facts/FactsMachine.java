@@ -24,7 +24,7 @@ public final class FactsMachine implements LogMachine {
   private volatile Moment moment = state.moment();
   private volatile ForgottenIds forgottenIds = state.windows.ids().forgotten();
   private volatile byte[] secret = {};
-  private volatile LiveTables tables = LiveTables.EMPTY;
+  private volatile TableVersion tables = TableVersion.EMPTY;
 
   /** The index of the entry after which {@link #tables} were taken. */
   private long tablesIndex;
@@ -75,7 +75,7 @@ public final class FactsMachine implements LogMachine {
     // While the log is opened again, rules must not see earlier rows, or none.
     if (index >= tablesIndex) {
       tablesIndex = index;
-      tables = next.tables.tables();
+      tables = next.tableVersion();
     }
   }
 
@@ -91,6 +91,11 @@ public final class FactsMachine implements LogMachine {
 
   /** The latest rows that this replica has had. */
   public LiveTables tables() {
+    return tables.tables();
+  }
+
+  /** Returns the same rows as {@link #tables}, with their version. */
+  public TableVersion tableVersion() {
     return tables;
   }
 

@@ -52,6 +52,12 @@ public sealed interface FactsOutcome {
   enum FillRefused implements FactsOutcome {
     /** The window counted messages before its beginning was recorded. */
     BEGINNING_UNKNOWN,
+    /** The fill has no messages. */
+    EMPTY,
+    /** All messages violate their schema. */
+    ALL_INVALID,
+    /** No message has entered the window. */
+    NONE_COUNTED,
     /** The fill is finished already. */
     FINISHED,
     /** Earlier parts are missing or were dropped. */

@@ -28,8 +28,10 @@ final class FactsState {
   private static final int KEPT = 3;
   private static final int TABLES = 4;
   private static final int HISTORY = 11;
+  private static final int TABLE_COMMANDS = 12;
   private static final int LEVEL = 106;
   private static final int BUFFER_BYTES = 1 << 16;
+  private static final long SPREAD = 0xBF58476D1CE4E5B9L;
   private static final FactsOutcome DONE = new FactsOutcome.Done();
 
   final Windows windows = new Windows();
@@ -38,6 +40,14 @@ final class FactsState {
   private byte[] secret = {};
   private FactsLimits limits = FactsLimits.NONE;
   private int level = LEVEL_MIN;
+
+  /** The number of commands for tables since the log has {@link EngineFeature#UNCOUNT}. */
+  private long tableCommands;
+
+  /** Different rows can have the same checksum, and rows expire without a command. */
+  TableVersion tableVersion() {
+    return new TableVersion(tables.tables(), tableCommands * SPREAD + tables.checksum());
+  }
 
   Moment moment() {
     return new Moment(level, tables.now());
@@ -57,7 +67,10 @@ final class FactsState {
         yield DONE;
       }
       case WindowCommand change -> windows.apply(change, limits, moment());
-      case TableCommand change -> tables.apply(change, limits.tableBytes(), level);
+      case TableCommand change -> {
+        tableCommands += EngineFeature.UNCOUNT.isIn(level) ? 1 : 0;
+        yield tables.apply(change, limits.tableBytes(), level);
+      }
       case FactsCommand.Keep keep -> {
         kept.apply(keep, windows.sequence(), limits);
         yield DONE;
@@ -103,6 +116,10 @@ final class FactsState {
     if (!windows.history().isEmpty()) {
       sections.put(HISTORY, windows.history().copy(windows.state()));
     }
+    long commands = tableCommands;
+    if (commands > 0) {
+      sections.put(TABLE_COMMANDS, out -> new DataOutputStream(out).writeLong(commands));
+    }
     int levelThen = level;
     if (levelThen > LEVEL_MIN) {
       sections.put(LEVEL, out -> out.write(levelThen));
@@ -138,6 +155,7 @@ final class FactsState {
         case KEPT -> state.kept.restore(in);
         case TABLES -> state.tables.restore(in);
         case HISTORY -> state.windows.history().restore(in, state.windows.state());
+        case TABLE_COMMANDS -> state.tableCommands = in.readLong();
         case LEVEL -> state.level = in.readUnsignedByte();
         default ->
             throw new IOException(

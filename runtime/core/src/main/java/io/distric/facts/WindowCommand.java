@@ -23,12 +23,19 @@ public sealed interface WindowCommand extends FactsCommand {
    * @param window see {@link WindowShape#id}
    * @param fill the id that the client has chosen
    * @param number position of the part, from 0; a repeated part is ignored
-   * @param withoutKey number of messages that were left out, because they had no key
-   * @param invalid number of messages that violated their schema
+   * @param messages the messages that the window takes, unless they are too new
    */
-  record FillPart(
-      long window, String fill, int number, List<PastMessage> messages, int withoutKey, int invalid)
+  record FillPart(long window, String fill, int number, List<PastMessage> messages, Sent sent)
       implements WindowCommand {}
+
+  /**
+   * The numbers of the messages that a client has sent in a part.
+   *
+   * @param stored messages with a time of receipt
+   * @param withoutKey messages that were left out, because they had no key
+   * @param invalid messages that violated their schema
+   */
+  record Sent(int all, int stored, int withoutKey, int invalid) {}
 
   /**
    * Replaces the earlier fill of a window.
@@ -66,8 +73,10 @@ public sealed interface WindowCommand extends FactsCommand {
           out.signed(message.time());
           out.signed(message.receivedAt());
         }
-        out.i32(part.withoutKey());
-        out.i32(part.invalid());
+        out.i32(part.sent().all());
+        out.i32(part.sent().stored());
+        out.i32(part.sent().withoutKey());
+        out.i32(part.sent().invalid());
       }
       case FinishFill finish -> {
         out.u8('F');
@@ -94,8 +103,7 @@ public sealed interface WindowCommand extends FactsCommand {
               in.list(
                   1,
                   () -> new PastMessage(FactsCodec.access(in, shapes), in.signed(), in.signed())),
-              in.i32(),
-              in.i32());
+              new Sent(in.i32(), in.i32(), in.i32(), in.i32()));
       case 'F' -> new FinishFill(in.i64(), in.text(), in.i32(), in.signed(), in.varint());
       default -> throw in.unknown("command for a window " + tag);
     };

@@ -31,14 +31,14 @@ final class WindowHistory {
   /** The fills in force, so that a repeated command gets its first answer. */
   private final TreeMap<Long, Fill> finished = new TreeMap<>();
 
-  private final RecentResets resets = new RecentResets();
+  private final RemovedKeys removed = new RemovedKeys();
 
-  RecentResets resets() {
-    return resets;
+  RemovedKeys removed() {
+    return removed;
   }
 
   boolean isEmpty() {
-    return coverage.isEmpty() && resets.isEmpty();
+    return coverage.isEmpty() && removed.isEmpty();
   }
 
   Optional<Coverage> coverage(long window) {
@@ -55,7 +55,7 @@ final class WindowHistory {
   }
 
   long checksum() {
-    long sum = openBytes() + resets.checksum();
+    long sum = openBytes() + removed.checksum();
     for (Coverage known : coverage.values()) {
       sum = 31 * sum + known.completeSince() + known.earliest();
     }
@@ -99,7 +99,7 @@ final class WindowHistory {
   }
 
   void reset(WindowAccess key, long sequence) {
-    resets.add(key, sequence);
+    removed.add(key.window().id(), key.keyHigh(), key.keyLow(), sequence);
     open.values().forEach(fill -> fill.keys().reset(key));
   }
 
@@ -153,6 +153,10 @@ final class WindowHistory {
     if (known == null || fill == null || fill.parts() != finish.parts()) {
       return FillRefused.INTERRUPTED;
     }
+    Optional<FillRefused> useless = fill.counts().refusal(finished.containsKey(window));
+    if (useless.isPresent()) {
+      return useless.get();
+    }
     state.fill(window, fill.keys());
     open.remove(window);
     finished.put(window, new Fill(fill.id(), fill.parts(), fill.counts(), 0, 0, new WindowState()));
@@ -174,7 +178,7 @@ final class WindowHistory {
     Map<Long, Coverage> known = new TreeMap<>(coverage);
     LogMachine.Snapshot openThen = copy(open);
     LogMachine.Snapshot finishedThen = copy(finished);
-    LogMachine.Snapshot resetsThen = resets.copy();
+    LogMachine.Snapshot removedThen = removed.copy();
     WindowState.Snapshot keys = state.snapshotOfFills();
     return stream -> {
       DataOutputStream out = new DataOutputStream(stream);
@@ -185,7 +189,7 @@ final class WindowHistory {
       }
       openThen.writeTo(out);
       finishedThen.writeTo(out);
-      resetsThen.writeTo(out);
+      removedThen.writeTo(out);
       keys.writeTo(out);
     };
   }
@@ -209,7 +213,7 @@ final class WindowHistory {
     }
     restore(in, open);
     restore(in, finished);
-    resets.restore(in);
+    removed.restore(in);
     WindowState keys = WindowState.readFrom(in);
     coverage.keySet().forEach(window -> state.fill(window, keys));
   }

@@ -11,6 +11,8 @@ import java.util.List;
  * @param receivedAt time of receipt, in milliseconds since the epoch
  * @param time time at which the message is counted
  * @param accesses the keys that the message counts or reads
+ * @param basis a hash of all that the rules read besides windows and the time. Copies with one
+ *     basis get the same decision. 0 if no rule can uncount the message
  */
 public record WindowedMessage(
     String client,
@@ -19,7 +21,25 @@ public record WindowedMessage(
     long bodyHash,
     long receivedAt,
     long time,
-    List<WindowAccess> accesses) {
+    List<WindowAccess> accesses,
+    long basis) {
+
+  /** Creates a message that no rule can uncount. */
+  public WindowedMessage(
+      String client,
+      String id,
+      Origin origin,
+      long bodyHash,
+      long receivedAt,
+      long time,
+      List<WindowAccess> accesses) {
+    this(client, id, origin, bodyHash, receivedAt, time, accesses, 0);
+  }
+
+  /** Returns this message with another {@link #basis}. */
+  public WindowedMessage withBasis(long hash) {
+    return new WindowedMessage(client, id, origin, bodyHash, receivedAt, time, accesses, hash);
+  }
 
   /** Where the id comes from. The order of the constants is stored. */
   public enum Origin {

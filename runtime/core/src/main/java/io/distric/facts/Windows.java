@@ -74,6 +74,7 @@ final class Windows {
 
   FactsOutcome apply(FactsCommand.Count count, FactsLimits limits, Moment moment) {
     catalogVersion = Math.max(catalogVersion, count.catalogVersion());
+    history.removed().watch(count.reversible(), sequence);
     List<WindowValues> values = new ArrayList<>(count.messages().size());
     for (WindowedMessage message : count.messages()) {
       CountedIds.Counted first =
@@ -85,7 +86,8 @@ final class Windows {
       if (isNew && moment.has(EngineFeature.WINDOW_FILLS)) {
         noteBeginning(message);
       }
-      values.add(isNew ? count(message, bounds, count.reversible()) : read(message, first, bounds));
+      values.add(
+          isNew ? count(message, bounds, count.reversible()) : repeat(message, first, bounds));
     }
     shrink(
         limits, count.messages().isEmpty() ? evictedAt : count.messages().getLast().receivedAt());
@@ -111,13 +113,25 @@ final class Windows {
       buffer.flag(access.counts());
       buffer.bytes(values);
       if (reversible.contains(access.window().id())) {
-        Contributions.write(access, message.time(), buffer);
+        Contributions.write(access, message, buffer);
       }
     }
     sequence++;
     hash = 31 * hash + Xxh64.hash(buffer.buffer(), 0, buffer.size());
     ids.add(message, sequence, buffer.toByteArray());
     return new WindowValues(sequence, results, false);
+  }
+
+  private WindowValues repeat(
+      WindowedMessage message, CountedIds.@Nullable Counted first, TimeBounds bounds) {
+    WindowValues values = read(message, first, bounds);
+    if (first != null && !values.conflict()) {
+      byte[] changed = Contributions.repeat(first.values(), message.basis());
+      if (changed != null) {
+        ids.replace(ids.ownerOfFound(message), first, changed);
+      }
+    }
+    return values;
   }
 
   /** A message whose id is forgotten stays counted. */
@@ -131,7 +145,7 @@ final class Windows {
               counted.values(),
               message.windows(),
               state,
-              key -> history.resets().hasRemoved(key, message.sequence())));
+              key -> history.removed().hasKept(key, message.sequence())));
     }
   }
 
@@ -206,6 +220,7 @@ final class Windows {
     if (maintain.catalogVersion() >= catalogVersion) {
       Set<Long> windows = new TreeSet<>(maintain.windows());
       state.retain(windows);
+      history.removed().retain(windows);
       if (EngineFeature.WINDOW_FILLS.isIn(maintain.level())) {
         history.retain(windows, maintain.wall(), state);
       }
@@ -222,7 +237,15 @@ final class Windows {
 
   private void shrink(FactsLimits limits, long now) {
     history.makeRoom(limits.windowBytes() - state.bytes());
-    int keys = state.evict(limits.windowBytes(), window -> history.lost(window, now));
+    int keys =
+        state.evict(
+            limits.windowBytes(),
+            (window, keyHigh, keyLow, filled) -> {
+              history.lost(window, now);
+              if (!filled) {
+                history.removed().add(window, keyHigh, keyLow, sequence);
+              }
+            });
     evicted += keys;
     evictedAt = keys > 0 ? now : evictedAt;
     ids.shrink(limits, now);

@@ -2,6 +2,7 @@ package io.distric.facts;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Aggregate;
@@ -53,12 +54,15 @@ final class UncountTest {
   private byte[] snapshot = {};
   private long index;
 
-  /** A message that the naive evaluator keeps. */
+  /** A message that the naive evaluator keeps. Rules deny the copies with an odd basis. */
   private static final class Kept {
     private final WindowedMessage message;
     private final Value amount;
     private long sequence;
     private boolean held = true;
+    private boolean differs;
+    private boolean allowed;
+    private boolean uncounted;
 
     Kept(WindowedMessage message, Value amount) {
       this.message = message;
@@ -68,8 +72,7 @@ final class UncountTest {
 
   @BeforeEach
   void setLimits() {
-    FactsLimits limits = new FactsLimits(1 << 20, 1 << 20, 0, 0, 24 * HOUR, 48 * HOUR, 0);
-    apply(new FactsCommand.Maintain(NOW, SECRET, limits, 1, List.of(1L, 2L), 7, NOW));
+    maintain(1 << 20, List.of(1L, 2L));
   }
 
   @Test
@@ -78,40 +81,116 @@ final class UncountTest {
     System.out.println("distric.seed = " + seed);
     Random random = new Random(seed);
     List<Kept> all = new ArrayList<>();
+    List<Kept> denied = new ArrayList<>();
     List<Kept> filled = List.of();
     takeSnapshot();
     long clock = NOW;
     for (int i = 0; i < 2000; i++) {
       // when
       clock += random.nextInt(i < 1000 ? 3000 : 30_000);
-      if (all.isEmpty() || random.nextBoolean()) {
-        Value amount =
-            random.nextInt(5) == 0
-                ? Value.Null.NULL
-                : new Value.Num(BigDecimal.valueOf(random.nextInt(9000) - 900, random.nextInt(3)));
-        long time = clock - random.nextLong(HOUR / 2);
-        WindowedMessage sent = message("m" + i, SLIDING, time, amount);
-        Kept kept = new Kept(random.nextBoolean() ? sent : receivedAt(clock, sent), amount);
-        kept.sequence = count(kept.message).sequence();
-        all.add(kept);
+      int choice = all.isEmpty() ? 0 : random.nextInt(7);
+      if (choice < 3) {
+        all.add(newMessage("m" + i, clock, random));
+        sendCopy(all.getLast(), all.getLast().message.basis(), denied);
+      } else if (choice < 5 || denied.isEmpty()) {
+        Kept kept = all.get(Math.max(0, all.size() - 1 - random.nextInt(20)));
+        sendCopy(kept, random.nextBoolean() ? kept.message.basis() : random.nextInt(4), denied);
       } else {
-        Kept kept = all.get(Math.max(0, all.size() - 1 - random.nextInt(150)));
-        assertEquals(kept.held, count(kept.message).uncounted().isEmpty());
-        boolean denied = random.nextInt(4) > 0;
-        uncount(kept.message, kept.sequence, denied ? List.of(1L) : List.of());
-        kept.held &= !denied;
+        takeBack(denied.remove(random.nextInt(denied.size())));
       }
       switch (random.nextInt(100)) {
         case 0 -> takeSnapshot();
         case 1, 2 -> loseLeader();
         case 3 -> filled = fill("f" + i, random);
+        case 4 -> {
+          removeKey(random.nextInt(3));
+          Stream.concat(filled.stream(), all.stream()).forEach(it -> it.held = false);
+        }
         default -> {}
       }
 
       // then
       List<Kept> both = Stream.concat(filled.stream(), all.stream()).toList();
       assertEquals(naive(both, clock), values(SLIDING, clock), "seed " + seed + ", step " + i);
+      assertFalse(all.stream().anyMatch(it -> it.allowed && it.uncounted), "seed " + seed);
     }
+  }
+
+  private static Kept newMessage(String id, long clock, Random random) {
+    Value amount =
+        random.nextInt(5) == 0
+            ? Value.Null.NULL
+            : new Value.Num(BigDecimal.valueOf(random.nextInt(9000) - 900, random.nextInt(3)));
+    WindowedMessage sent = message(id, SLIDING, clock - random.nextLong(HOUR / 2), amount);
+    WindowedMessage timed = random.nextBoolean() ? sent : receivedAt(clock, sent);
+    return new Kept(timed.withBasis(random.nextInt(4)), amount);
+  }
+
+  /** Counts a copy. If the rules deny it, its command {@link Uncount} is sent later. */
+  private void sendCopy(Kept kept, long basis, List<Kept> denied) {
+    WindowValues values = count(kept.message.withBasis(basis));
+    assertEquals(kept.uncounted, !values.uncounted().isEmpty());
+    kept.sequence = values.sequence();
+    kept.differs |= basis != kept.message.basis();
+    if (basis % 2 == 1) {
+      denied.add(kept);
+    } else {
+      kept.allowed |= !kept.uncounted;
+    }
+  }
+
+  private void takeBack(Kept kept) {
+    uncount(kept.message, kept.sequence, List.of(1L));
+    kept.uncounted |= !kept.differs;
+    kept.held &= !kept.uncounted;
+  }
+
+  /** Resets the only key of the sliding window, evicts it, or removes its window for a moment. */
+  private void removeKey(int way) {
+    switch (way) {
+      case 0 -> apply(new WindowCommand.Reset(message("", SLIDING, NOW, null).accesses().get(0)));
+      case 1 -> maintain(0, List.of(1L, 2L));
+      default -> maintain(1 << 20, List.of());
+    }
+    setLimits();
+  }
+
+  @Test
+  void shouldUncountAMessageWhoseKeyHasLostOnlyItsFill() throws IOException {
+    // given
+    takeSnapshot();
+    fill("f", new Random(1));
+    WindowedMessage message = message("a", SLIDING, NOW, Value.Num.of(5));
+    long sequence = count(message).sequence();
+    maintain(machine.gauges().windowBytes() - 1, List.of(1L, 2L));
+
+    // when
+    uncount(message, sequence, List.of(1L));
+
+    // then
+    assertEquals(naive(List.of()), values(SLIDING, NOW));
+  }
+
+  @Test
+  void shouldNotSubtractFromAKeyWhoseRemovalIsForgotten() {
+    // given
+    WindowedMessage denied = message("a", DAILY, NOW, Value.Num.of(5));
+    long sequence = count(denied).sequence();
+    apply(new WindowCommand.Reset(denied.accesses().getFirst()));
+    for (int key = 0; key < RemovedKeys.KEYS_MAX; key++) {
+      apply(
+          new WindowCommand.Reset(
+              new WindowAccess(denied.accesses().getFirst().window(), key, 0, 0, null)));
+    }
+    count(message("b", DAILY, NOW, Value.Num.of(7)));
+    WindowedMessage later = message("c", DAILY, NOW, Value.Num.of(9));
+
+    // when
+    uncount(denied, sequence, List.of(2L));
+    uncount(later, count(later).sequence(), List.of(2L));
+
+    // then
+    assertEquals(naive(List.of(Value.Num.of(7))), values(DAILY, NOW));
   }
 
   @Test
@@ -153,7 +232,9 @@ final class UncountTest {
       var sent =
           new WindowCommand.PastMessage(
               message.accesses().getFirst(), time, WindowCommand.NOT_RECEIVED);
-      apply(new WindowCommand.FillPart(1, id, part, List.of(sent), 0, 0));
+      apply(
+          new WindowCommand.FillPart(
+              1, id, part, List.of(sent), new WindowCommand.Sent(1, 0, 0, 0)));
       switch (random.nextInt(4)) {
         case 0 -> takeSnapshot();
         case 1 -> loseLeader();
@@ -162,6 +243,11 @@ final class UncountTest {
     }
     apply(new WindowCommand.FinishFill(1, id, 3, NOW - HOUR, 1));
     return past;
+  }
+
+  private void maintain(long windowBytes, List<Long> windows) {
+    FactsLimits limits = new FactsLimits(windowBytes, 1 << 20, 0, 0, 24 * HOUR, 48 * HOUR, 0);
+    apply(new FactsCommand.Maintain(NOW, SECRET, limits, 1, windows, 7, NOW));
   }
 
   private void takeSnapshot() throws IOException {

@@ -77,7 +77,7 @@ final class WindowHistoryTest {
         }
         case 2 -> {
           FactsOutcome outcome = apply(new FinishFill(ID, "f" + fill++, parts, 0, 1));
-          // A fill without parts, or one that has paused for too long, is refused.
+          // A fill without messages, or one that has paused for too long, is refused.
           filled = outcome instanceof FactsOutcome.Filled ? staged : filled;
           staged = new ArrayList<>();
           parts = 0;
@@ -113,12 +113,12 @@ final class WindowHistoryTest {
             past(stored, stored.time()));
 
     // when
-    apply(new FillPart(ID, "f", 0, messages, 0, 0));
+    apply(new FillPart(ID, "f", 0, messages, sent(4, 2)));
     restart();
     FactsOutcome outcome = apply(new FinishFill(ID, "f", 1, BEGAN - HOUR, 1));
 
     // then
-    assertEquals(new FactsOutcome.Filled(new FillCounts(2, 2, 0, 0), coverage()), outcome);
+    assertEquals(new FactsOutcome.Filled(new FillCounts(2, 2, 0, 0, 4, 2), coverage()), outcome);
     assertEquals(outcome, apply(new FinishFill(ID, "f", 1, BEGAN - HOUR, 1)));
     assertEquals(Value.Num.of(111), read("c", BEGAN + 2).fields().get("sum"));
     assertEquals(late.time() + 1, coverage().completeSince());
@@ -140,7 +140,7 @@ final class WindowHistoryTest {
     apply(new FinishFill(ID, "file", 2, BEGAN - HOUR, 1));
     long afterFile = coverage().completeSince();
     List<PastMessage> stored = Stream.of(early, lost, live).map(it -> past(it, it.time())).toList();
-    apply(new FillPart(ID, "stored", 0, stored, 0, 0));
+    apply(new FillPart(ID, "stored", 0, stored, sent(3, 3)));
     apply(new FinishFill(ID, "stored", 1, BEGAN - HOUR, 1));
 
     // then
@@ -152,6 +152,7 @@ final class WindowHistoryTest {
   void shouldHaveTheResetKeysInItsChecksum() throws IOException {
     // given
     maintain(7, BEGAN);
+    apply(new FactsCommand.Count(1, List.of(), List.of(ID)));
     long before = machine.gauges().hash();
 
     // when
@@ -168,7 +169,7 @@ final class WindowHistoryTest {
     // given
     maintain(7, BEGAN);
     PastMessage future = past(new Payment("c", BEGAN + 100 * HOUR, 100), BEGAN - 1);
-    apply(new FillPart(ID, "f", 0, List.of(future), 0, 0));
+    apply(new FillPart(ID, "f", 0, List.of(future), sent(1, 1)));
     apply(new FinishFill(ID, "f", 1, BEGAN - HOUR, 1));
 
     // when
@@ -190,6 +191,40 @@ final class WindowHistoryTest {
     maintain(7, BEGAN + 11 * MINUTE);
     assertEquals(FillRefused.INTERRUPTED, apply(new FinishFill(ID, "b", 1, 0, 1)));
     assertEquals(BEGAN, coverage().completeSince());
+  }
+
+  @Test
+  void shouldRefuseAFillThatAddsNothingUnlessItHasStoredMessagesAndIsTheFirst() {
+    maintain(7, BEGAN);
+    assertEquals(FillRefused.EMPTY, finish("a", sent(0, 0)));
+    assertEquals(FillRefused.ALL_INVALID, finish("b", new WindowCommand.Sent(2, 2, 0, 2)));
+    assertEquals(FillRefused.NONE_COUNTED, finish("c", sent(2, 1)));
+    assertEquals(BEGAN, coverage().completeSince());
+    assertInstanceOf(FactsOutcome.Filled.class, finish("d", sent(2, 2)));
+    assertEquals(FillRefused.NONE_COUNTED, finish("e", sent(2, 2)));
+  }
+
+  private FactsOutcome finish(String fill, WindowCommand.Sent sent) {
+    apply(new FillPart(ID, fill, 0, List.of(), sent));
+    return apply(new FinishFill(ID, fill, 1, 0, 1));
+  }
+
+  @Test
+  void shouldCountAMessageThatArrivesAfterItsFillOnceIfTheFillIsRepeated() {
+    // given
+    maintain(7, BEGAN);
+    Payment late = new Payment("c", BEGAN - MINUTE, 1);
+    List<Payment> file = List.of(new Payment("c", BEGAN - 2 * MINUTE, 10), late);
+    apply(part("first", 0, file));
+    apply(new FinishFill(ID, "first", 1, 0, 1));
+    assertEquals(Value.Num.of(12), count(late, BEGAN + 1).fields().get("sum"));
+
+    // when
+    apply(part("second", 0, file));
+    apply(new FinishFill(ID, "second", 1, 0, 1));
+
+    // then
+    assertEquals(Value.Num.of(11), read("c", BEGAN + 2).fields().get("sum"));
   }
 
   @Test
@@ -314,7 +349,11 @@ final class WindowHistoryTest {
   private FillPart part(String fill, int number, List<Payment> payments) {
     List<PastMessage> messages =
         payments.stream().map(it -> past(it, WindowCommand.NOT_RECEIVED)).toList();
-    return new FillPart(ID, fill, number, messages, 0, 0);
+    return new FillPart(ID, fill, number, messages, sent(messages.size(), 0));
+  }
+
+  private static WindowCommand.Sent sent(int all, int stored) {
+    return new WindowCommand.Sent(all, stored, 0, 0);
   }
 
   private WindowAccess access(Payment payment) {

@@ -73,7 +73,10 @@ final class OpenApiAnswersTest {
       400 GET /api/v1/decisions?before=never
       400 GET /api/v1/decisions?cursor=1
       200 POST /api/v1/windows/per_kind/fills/a?part=0 {"messages": []}
-      200 POST /api/v1/windows/per_kind/fills/a/finish?parts=1&since=2026-01-15T12:00:00Z
+      409 POST /api/v1/windows/per_kind/fills/a/finish?parts=1&since=2026-01-15T12:00:00Z
+      200 POST /api/v1/windows/per_kind/fills/a?part=1 {"messages": [\
+      {"time": "2020-01-15T12:00:00Z", "message": {"kind": "a"}}]}
+      200 POST /api/v1/windows/per_kind/fills/a/finish?parts=2&since=2026-01-15T12:00:00Z
       200 POST /api/v1/windows/per_kind/reset {"key": ["a"]}
       200 GET /api/v1/windows
       200 GET /api/v1/stored-messages

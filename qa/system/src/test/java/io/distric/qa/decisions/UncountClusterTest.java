@@ -61,6 +61,7 @@ final class UncountClusterTest {
       }
       neverPassTheLimit(cluster, threads);
       refuseToAllowADeniedPayment(cluster);
+      keepAnAllowedPayment(cluster);
       uncountOnceWhileTheLeaderFails(cluster, threads);
     }
   }
@@ -96,6 +97,14 @@ final class UncountClusterTest {
     assertTrue(repeated.body().contains("with a new id"), repeated::body);
     assertFalse(isAllowed(node, payment("anew", "lost", 30, LIMIT)));
     assertEquals(JsonObject.of("count", 1, "spent", 990), held(node, "lost"));
+  }
+
+  private static void keepAnAllowedPayment(LocalCluster cluster) throws Exception {
+    JsonObject payment = payment("paid", "found", 990, LIMIT);
+    assertTrue(isAllowed(cluster.node(1), payment));
+    run(cluster, "table put blocked found --row {}");
+    assertFalse(isAllowed(cluster.node(0), payment));
+    assertEquals(JsonObject.of("count", 1, "spent", 990), held(cluster.node(2), "found"));
   }
 
   private void uncountOnceWhileTheLeaderFails(LocalCluster cluster, ExecutorService threads)

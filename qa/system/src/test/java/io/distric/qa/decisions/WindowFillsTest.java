@@ -85,11 +85,11 @@ final class WindowFillsTest {
       String windows = run(node, 0, "window list");
 
       // when
-      String noKey = run(node, 2, fill.replace("per_card", "pans"));
+      String noKey = run(node, 5, fill.replace("per_card", "pans"));
       Files.write(file, List.of(past("a", "10", 30), past("a", "10", 1)));
-      String invalid = run(node, 2, fill);
+      String invalid = run(node, 5, fill);
       Files.write(file, List.of(past("a", 10, 30).replace("payment", "refund")));
-      String otherType = run(node, 2, fill);
+      String otherType = run(node, 5, fill);
 
       // then
       assertTrue(noKey.contains("2 of 2 messages, which have no key"), noKey);

@@ -51,6 +51,11 @@ final class NewExpressions {
     model.macros().forEach(macro -> functions.remove(macro.name()));
   }
 
+  /** Returns false if the cluster has all expressions, so that no item needs a search. */
+  boolean lacksAny() {
+    return lacksOperators || lacksPowers || !functions.isEmpty();
+  }
+
   /** Names a new part of an expression in a declaration, if there is one. */
   Optional<String> firstIn(Declaration declaration) {
     Deque<Object> open = new ArrayDeque<>();

@@ -67,9 +67,9 @@ public final class UpgradeGate {
     if (!available.test(EngineFeature.LARGE_CATALOG_ITEMS)) {
       refuseLargeItems(plan);
     }
-    if (!available.test(EngineFeature.MORE_EXPRESSIONS)
-        || !available.test(EngineFeature.SENDER_ROLES)) {
-      refuseNewExpressions(plan);
+    NewExpressions expressions = new NewExpressions(plan.model(), available);
+    if (expressions.lacksAny()) {
+      refuseNewExpressions(plan, expressions);
     }
     if (!available.test(EngineFeature.MORE_WINDOW_VALUES)) {
       Map.Entry<ItemKey, String> use = NewWindowValues.in(plan.model()).firstEntry();
@@ -100,8 +100,8 @@ public final class UpgradeGate {
     }
   }
 
-  private void refuseNewExpressions(ChangePlan plan) throws RefusedException {
-    NewExpressions expressions = new NewExpressions(plan.model(), available);
+  private static void refuseNewExpressions(ChangePlan plan, NewExpressions expressions)
+      throws RefusedException {
     // After the deletion of a macro, unchanged items call the function that it has hidden.
     boolean all = plan.edits().keySet().stream().anyMatch(key -> key.kind() == ItemKind.MACRO);
     NavigableMap<ItemKey, String> uses = new TreeMap<>();

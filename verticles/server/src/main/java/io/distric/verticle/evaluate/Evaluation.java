@@ -22,6 +22,7 @@ import io.distric.dsl.window.LiveRows;
 import io.distric.dsl.window.RecordedRows;
 import io.distric.dsl.window.WindowAccess;
 import io.distric.facts.KeptMessage;
+import io.distric.facts.LiveTables;
 import io.distric.facts.UsedRows;
 import io.distric.message.JsonHash;
 import io.distric.protocol.InboundMessage;
@@ -260,8 +261,7 @@ final class Evaluation {
   }
 
   private void match(InboundMessage sent, InboundMessage message, long now) {
-    RecordedRows rows =
-        liveKeys.isEmpty() ? null : new RecordedRows(sender.machine().tables().at(now));
+    RecordedRows rows = liveKeys.isEmpty() ? null : new RecordedRows(tables().at(now));
     Value.Fields windows = known == null ? Facts.NONE.windows() : known.windows();
     if (known != null || rows != null) {
       view.setFacts(new Facts(windows, rows == null ? LiveRows.NONE : rows));
@@ -311,6 +311,11 @@ final class Evaluation {
       }
       output.reply(message, notStored(id));
     }
+  }
+
+  private LiveTables tables() {
+    LiveTables fixed = known == null ? null : known.tables;
+    return fixed == null ? sender.machine().tables() : fixed;
   }
 
   /** Its partition remembers its id for longer than the windows do. */

@@ -5,6 +5,7 @@ import io.distric.api.ProblemCode;
 import io.distric.dsl.match.WindowRequest;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.WindowAccess;
+import io.distric.facts.LiveTables;
 import io.distric.facts.Uncount;
 import io.distric.facts.WindowValues;
 import io.distric.facts.WindowedMessage;
@@ -34,6 +35,9 @@ final class MessageFacts {
 
   /** The ids of the windows out of which the rules can take messages. */
   List<Long> reversible = List.of();
+
+  /** The rows that belong to {@link WindowedMessage#basis}; null if rules read the newest ones. */
+  @Nullable LiveTables tables;
 
   /** Whether an entry with the message has an unknown outcome. */
   boolean maybeCounted;

@@ -2,6 +2,7 @@ package io.distric.verticle.evaluate;
 
 import io.distric.api.Problem;
 import io.distric.catalog.ActiveCatalog;
+import io.distric.codec.WireWriter;
 import io.distric.command.SourceOffset;
 import io.distric.dsl.ast.Uncounts;
 import io.distric.dsl.match.MalformedMessage;
@@ -12,10 +13,12 @@ import io.distric.dsl.window.Facts;
 import io.distric.dsl.window.WindowHasher;
 import io.distric.dsl.window.WindowShape;
 import io.distric.dsl.window.WindowState;
+import io.distric.facts.TableVersion;
 import io.distric.facts.WindowValues;
 import io.distric.facts.WindowedMessage;
 import io.distric.facts.WindowedMessage.Origin;
 import io.distric.message.JsonHash;
+import io.distric.message.Xxh64;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.Refusals;
 import io.distric.verticle.StorageLimits;
@@ -39,6 +42,7 @@ final class WindowInputs {
   private final MessageView view;
   private final MessageReader reader;
   private final JsonHash hash = new JsonHash();
+  private final WireWriter basis = new WireWriter(64);
   private final List<Long> reversible;
   private @Nullable Matches matches;
 
@@ -117,12 +121,51 @@ final class WindowInputs {
             ? new WindowedMessage(
                 message.client(), id, Origin.GENERATED, 0, receivedAt, time, request.accesses())
             : withSentId(message, id, partition, receivedAt, time, request);
-    MessageFacts facts = new MessageFacts(id, request, windowed, catalog.version(), deadline);
+    MessageFacts facts =
+        isReversible(request)
+            ? withBasis(id, request, windowed, message, deadline)
+            : new MessageFacts(id, request, windowed, catalog.version(), deadline);
     facts.decoded = decoded;
-    facts.reversible = reversible;
     completeWithoutLog(facts, partition);
     batch.add(sent, facts);
     return facts;
+  }
+
+  private boolean isReversible(WindowRequest request) {
+    return !reversible.isEmpty()
+        && request.accesses().stream()
+            .anyMatch(it -> it.counts() && reversible.contains(it.window().id()));
+  }
+
+  /** Fixes the rows that the rules will read, and computes {@link WindowedMessage#basis}. */
+  private MessageFacts withBasis(
+      String id,
+      WindowRequest request,
+      WindowedMessage windowed,
+      InboundMessage complete,
+      long deadline) {
+    TableVersion rows = parts.access().log().machine().tableVersion();
+    basis.clear();
+    basis.i64(catalog.version());
+    basis.i64(catalog.matcher().windows().liveTables().isEmpty() ? 0 : rows.number());
+    basis.i64(contentHash(windowed, complete));
+    basis.textOrNull(complete.type());
+    reader.sender(complete).roles().forEach(basis::text);
+    WindowedMessage based = windowed.withBasis(Xxh64.hash(basis.buffer(), 0, basis.size()) | 1);
+    MessageFacts facts = new MessageFacts(id, request, based, catalog.version(), deadline);
+    facts.reversible = reversible;
+    facts.tables = rows.tables();
+    return facts;
+  }
+
+  /** A client can repeat an id with other headers, and an endpoint with another body. */
+  private long contentHash(WindowedMessage windowed, InboundMessage complete) {
+    boolean isFixed =
+        windowed.origin() == Origin.GENERATED
+            || (windowed.bodyHash() != 0 && complete.context() == null);
+    return isFixed
+        ? windowed.bodyHash()
+        : hash.of(complete.bytes(), complete.offset(), complete.length());
   }
 
   private WindowedMessage withSentId(

@@ -48,6 +48,7 @@ final class FillMessages {
 
   private final List<PastMessage> messages = new ArrayList<>();
   private int position;
+  private int stored;
   private int withoutKey;
   private int invalid;
 
@@ -84,6 +85,7 @@ final class FillMessages {
     }
     long time = time(entry, "time").orElseThrow(() -> refused("needs \"time\""));
     long receivedAt = time(entry, "received_at").orElse(WindowCommand.NOT_RECEIVED);
+    stored += receivedAt == WindowCommand.NOT_RECEIVED ? 0 : 1;
     List<String> lost = texts(entry, "lost");
     lost.forEach(this::refuseIfRead);
     read(entry, Json.write(message), time);
@@ -105,7 +107,12 @@ final class FillMessages {
   }
 
   WindowCommand.FillPart command(String fill, int number) {
-    return new WindowCommand.FillPart(window.id(), fill, number, messages, withoutKey, invalid);
+    return new WindowCommand.FillPart(
+        window.id(),
+        fill,
+        number,
+        messages,
+        new WindowCommand.Sent(position, stored, withoutKey, invalid));
   }
 
   private void read(Value.Fields entry, byte[] json, long time) {

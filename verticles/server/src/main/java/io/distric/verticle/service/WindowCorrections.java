@@ -134,6 +134,14 @@ public record WindowCorrections(
 
   private Problem problem(String name, FactsOutcome.FillRefused refusal) {
     return switch (refusal) {
+      case EMPTY -> unchanged(name, "the fill has no messages");
+      case ALL_INVALID ->
+          unchanged(
+              name, "all messages violate their schema; check the names and types of the fields");
+      case NONE_COUNTED ->
+          unchanged(
+              name,
+              "no message of the fill entered it; check its 'on', 'where' and 'key', and the times");
       case FINISHED ->
           ProblemCode.BAD_LOAD.problem("this fill is finished; use a new id for another one");
       case INTERRUPTED ->
@@ -153,5 +161,10 @@ public record WindowCorrections(
                       + " window '%s' is unchanged; fill a shorter period, or raise the limit")
                   .formatted(log.machine().gauges().limits().windowBytes(), name));
     };
+  }
+
+  private static Problem unchanged(String name, String reason) {
+    return ProblemCode.BAD_LOAD.problem(
+        "window '%s' is unchanged, because %s".formatted(name, reason));
   }
 }

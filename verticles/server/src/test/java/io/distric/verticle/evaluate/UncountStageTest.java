@@ -3,16 +3,23 @@ package io.distric.verticle.evaluate;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.catalog.ActiveCatalog;
+import io.distric.command.MessageContext;
+import io.distric.command.TaggedFields;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.EvaluatedBatch;
+import io.distric.protocol.InboundMessage;
 import io.distric.protocol.ReplyBatch;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -97,6 +104,44 @@ final class UncountStageTest {
 
     // then
     assertEquals(List.of("1: v1 {'denied':1}", "2: 409"), stages.replies);
+  }
+
+  @Test
+  void shouldGiveCopiesOneBasisOnlyIfRulesSeeTheSame() {
+    MessageContext header = new MessageContext(null, null, Map.of("retry", "1"));
+    long first = basis(catalog, "{'a':1,'b':2}", null, null);
+    assertEquals(first, basis(catalog, "{'b':2, 'a':1}", null, null));
+    assertNotEquals(first, basis(Stages.catalog(2, RULES), "{'a':1,'b':2}", null, null));
+    assertNotEquals(first, basis(catalog, "{'a':1,'b':2}", header, null));
+    assertNotEquals(first, basis(catalog, "{'a':1,'b':2}", null, "Refund"));
+    assertEquals(0, basis(Stages.catalog(1, Stages.WINDOW), "{'t':'pay','card':'a'}", null, null));
+  }
+
+  private long basis(
+      ActiveCatalog rules, String json, @Nullable MessageContext context, @Nullable String type) {
+    byte[] body = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+    InboundMessage message =
+        new InboundMessage(
+            1,
+            "client",
+            "id",
+            type,
+            null,
+            null,
+            body,
+            0,
+            body.length,
+            null,
+            TaggedFields.NONE,
+            InboundMessage.Format.JSON,
+            context,
+            false);
+    Batch batch = stages.batch("server", List.of(message));
+    batch.use(rules);
+    CountStage count = stages.countStage(HOUR);
+    count.add(batch);
+    count.prepare(Stages.noDeadline());
+    return stages.counting.removeLast().windowed.basis();
   }
 
   private <T> CompletableFuture<T> next(String address) {

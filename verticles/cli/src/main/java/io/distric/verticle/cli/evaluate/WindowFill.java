@@ -60,9 +60,7 @@ final class WindowFill {
       fill.addStored(stored(line));
       progress.show(++sent);
     }
-    if (sendRest().counted() == 0) {
-      warn("no message entered the window; check its 'on' and 'where'");
-    }
+    sendRest();
     return finish(start);
   }
 
@@ -86,12 +84,7 @@ final class WindowFill {
         add(spool.get(position), timeField, type);
       }
     }
-    FillResult counts = sendRest();
-    if (counts.counted() == 0) {
-      throw unchanged(
-          "no message of %s entered it; check its 'on', 'where' and 'key', and the times"
-              .formatted(file));
-    }
+    sendRest();
     FillResult result = finish(Instant.ofEpochMilli(first));
     if (last < result.until().toEpochMilli()) {
       warn(
@@ -146,11 +139,8 @@ final class WindowFill {
   }
 
   /** Reports what became of the messages, while the earlier fill is still in force. */
-  private FillResult sendRest() throws CliException {
+  private void sendRest() {
     FillResult counts = fill.flush();
-    if (sent > 0 && counts.invalid() == sent) {
-      throw unchanged("all messages violate their schema; check the names and types of the fields");
-    }
     report(counts.tooNew(), "are from the time since the window began to count");
     report(counts.withoutKey(), "have no key");
     if (counts.invalid() > 0) {
@@ -158,17 +148,14 @@ final class WindowFill {
           "%d of %d messages violate their schema, so the window can lack them or their values"
               .formatted(counts.invalid(), sent));
     }
-    return counts;
-  }
-
-  private CliException unchanged(String reason) {
-    return CliException.usage("window '%s' is unchanged, because %s".formatted(window, reason));
   }
 
   private FillResult finish(Instant since) {
     boolean uncounted = isUncounted();
     FillResult result = fill.finish(since);
-    if (uncounted && result.counted() > 0) {
+    if (result.counted() == 0) {
+      warn("no message entered the window; check its 'on' and 'where'");
+    } else if (uncounted) {
       warn(
           ("a rule uncounts window '%s', but a fill runs no rule, so it also counts denied"
                   + " messages; if it had any, fill again from a file without them")
