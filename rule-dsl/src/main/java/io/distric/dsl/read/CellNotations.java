@@ -119,7 +119,7 @@ final class CellNotations {
 
   /** Returns a hint if a text is probably a number or a date; otherwise an empty text. */
   static String ofValue(String cell, char separator) {
-    if (cell.length() > LENGTH_MAX || cell.chars().noneMatch(c -> c >= '0' && c <= '9')) {
+    if (cell.length() > LENGTH_MAX || !hasDigit(cell)) {
       return invisible(cell);
     }
     boolean decimal = DECIMAL_COMMA.matcher(cell).matches();
@@ -148,6 +148,15 @@ final class CellNotations {
       return "write a date as year-month-day: 2026-01-31, or 2026-01-31T12:00:00Z with a time";
     }
     return invisible(cell);
+  }
+
+  private static boolean hasDigit(String cell) {
+    for (int i = 0; i < cell.length(); i++) {
+      if (cell.charAt(i) >= '0' && cell.charAt(i) <= '9') {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether a text is true or false in another language than English. */

@@ -162,7 +162,8 @@ final class CsvRows implements FileRows {
   /** All cells of the next line that is not empty. An empty list at the end of the file. */
   private List<String> cells() throws IOException {
     List<String> cells = new ArrayList<>();
-    while (cells.stream().allMatch(String::isBlank)) {
+    boolean blank = true;
+    while (blank) {
       cells.clear();
       if (parser.nextToken() != JsonToken.START_ARRAY) {
         return cells;
@@ -174,6 +175,7 @@ final class CsvRows implements FileRows {
         }
         quoted.set(cells.size(), isAtQuote());
         cells.add(parser.getText());
+        blank = blank && cells.getLast().isBlank();
         if (quoted.get(cells.size() - 1)) {
           breaks += (int) cells.getLast().chars().filter(c -> c == '\n').count();
         }

@@ -37,10 +37,13 @@ public final class SortedRows {
     }
 
     static Page of(LiveRow[] rows) {
-      return of(
-          rows,
-          Stream.of(rows).mapToLong(LiveRow::bytes).sum(),
-          Stream.of(rows).mapToLong(LiveRow::checksum).sum());
+      long bytes = 0;
+      long checksum = 0;
+      for (LiveRow row : rows) {
+        bytes += row.bytes();
+        checksum += row.checksum();
+      }
+      return of(rows, bytes, checksum);
     }
 
     /** Like {@link Arrays#binarySearch}. */

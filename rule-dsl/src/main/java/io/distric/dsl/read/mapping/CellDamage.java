@@ -39,11 +39,15 @@ public final class CellDamage {
       return "a program has probably added the fraction; write "
           + text.substring(0, text.length() - 2);
     }
-    if (text.chars().anyMatch(c -> c < ' ' && !Character.isWhitespace(c))) {
-      return "remove the invisible control characters";
+    boolean accents = false;
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c < ' ' && !Character.isWhitespace(c)) {
+        return "remove the invisible control characters";
+      }
+      accents |= c >= ACCENT_FIRST && c <= ACCENT_LAST;
     }
-    if (text.chars().anyMatch(c -> c >= ACCENT_FIRST && c <= ACCENT_LAST)
-        && !Normalizer.isNormalized(text, Normalizer.Form.NFC)) {
+    if (accents && !Normalizer.isNormalized(text, Normalizer.Form.NFC)) {
       return "its accents are separate characters, unlike those of most messages; type it again";
     }
     return text.startsWith("'") && APOSTROPHE.matcher(text).matches()

@@ -12,6 +12,7 @@ import io.distric.dsl.window.StoredKeys;
 import io.distric.facts.LiveRow;
 import io.distric.verticle.RefusedException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 
@@ -60,7 +61,11 @@ record RowFormat(String table, List<String> columns, KeyMatch by) {
    * @param what names the row in errors
    */
   LiveRow row(Value row, long expiresAt, String what) {
-    String key = joined(columns.stream().map(column -> Paths.field(row, column)).toList(), what);
+    List<Value> parts = new ArrayList<>(columns.size());
+    for (String column : columns) {
+      parts.add(Paths.field(row, column));
+    }
+    String key = joined(parts, what);
     byte[] json = Json.write(row);
     if (json.length > ROW_BYTES_MAX) {
       throw RefusedException.badParameter(

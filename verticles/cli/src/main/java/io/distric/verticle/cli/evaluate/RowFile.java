@@ -34,17 +34,18 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** Reads the rows of a live table from a CSV file, an xlsx file or a file with JSON lines. */
 final class RowFile {
@@ -54,9 +55,6 @@ final class RowFile {
 
   private static final List<String> OTHER_SPREADSHEETS =
       List.of(".xls", ".xlsm", ".xlsb", ".ods", ".numbers");
-
-  /** A row as text, which needs much less memory than its values. */
-  private record Row(String key, String json, long line) {}
 
   /** Receives the rows of a file. */
   private interface Sink {
@@ -134,7 +132,10 @@ final class RowFile {
   static List<String> forLoad(
       String name, List<String> keys, KeyMatch by, Path file, Consumer<String> warnings)
       throws IOException {
-    List<Row> rows = new ArrayList<>();
+    PackedTexts rowKeys = new PackedTexts();
+    PackedTexts rows = new PackedTexts();
+    LongStream.Builder lines = LongStream.builder();
+    JsonWriter json = new JsonWriter();
     List<String> expired = new ArrayList<>();
     Instant now = Instant.now();
     read(
@@ -148,42 +149,45 @@ final class RowFile {
               && Times.instant(time).filter(now::isAfter).isPresent()) {
             expired.add(key);
           } else {
-            rows.add(new Row(key, Json.text(row), line));
+            json.reset();
+            json.value(row);
+            rows.add(json.array(), json.size());
+            rowKeys.add(key);
+            lines.add(line);
           }
         });
     if (!expired.isEmpty()) {
       warnings.accept("warning: %d rows have expired, and are left out".formatted(expired.size()));
     }
-    checkKeys(by, rows.stream().map(Row::key).toList(), file);
-    Row[] sorted = rows.toArray(Row[]::new);
-    // The sort is stable, so the later of two rows with the same key is reported.
-    Arrays.parallelSort(sorted, (one, other) -> one.key().compareTo(other.key()));
-    Set<Row> repeated = repetitions(sorted, file);
-    return (rows.size() > UNSORTED_ROWS_MAX ? Arrays.asList(sorted) : rows)
-        .stream()
-            .filter(row -> repeated.isEmpty() || !repeated.contains(row))
-            .map(Row::json)
-            .toList();
+    checkKeys(by, rowKeys, file);
+    int[] sorted = rowKeys.sorted();
+    BitSet repeated = repetitions(sorted, rowKeys, rows, lines.build().toArray(), file);
+    IntStream order =
+        rows.size() > UNSORTED_ROWS_MAX ? IntStream.of(sorted) : IntStream.range(0, rows.size());
+    return rows.select(order.filter(row -> !repeated.get(row)).toArray());
   }
 
   /** Returns the rows that are equal to an earlier one. Refuses different rows with one key. */
-  private static Set<Row> repetitions(Row[] sorted, Path file) throws IOException {
-    Set<Row> repeated = new HashSet<>();
-    int first = 0;
-    for (int i = 1; i < sorted.length; i++) {
-      if (!sorted[i].key().equals(sorted[first].key())) {
-        first = i;
-      } else if (cells(sorted[i]).equals(cells(sorted[first]))) {
-        repeated.add(sorted[i]);
+  private static BitSet repetitions(
+      int[] sorted, PackedTexts keys, PackedTexts rows, long[] lines, Path file)
+      throws IOException {
+    BitSet repeated = new BitSet();
+    // The sort is stable, so the later of two rows with the same key is reported.
+    int first = -1;
+    for (int row : sorted) {
+      if (first < 0 || !keys.areEqual(first, row)) {
+        first = row;
+      } else if (cells(rows.get(row)).equals(cells(rows.get(first)))) {
+        repeated.set(row);
       } else {
-        throw repeated(file, sorted[i].key(), sorted[first].line(), sorted[i].line());
+        throw repeated(file, keys.get(row), lines[first], lines[row]);
       }
     }
     return repeated;
   }
 
-  private static Value cells(Row row) {
-    return Json.trusted(row.json().getBytes(StandardCharsets.UTF_8));
+  private static Value cells(String row) {
+    return Json.trusted(row.getBytes(StandardCharsets.UTF_8));
   }
 
   private static IOException repeated(Path file, String key, long earlier, long line) {
