@@ -35,6 +35,7 @@ final class FillMessages {
 
   private static final Set<String> KEYS =
       Set.of("message", "time", "received_at", "type", "client", "roles", "lost");
+  private static final Instant TIME_MAX = Instant.parse("9999-12-31T23:59:59Z");
   private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}_]+");
 
   private final ActiveCatalog catalog;
@@ -155,7 +156,7 @@ final class FillMessages {
   static Optional<Long> millis(String text) {
     return Times.instant(text)
         .filter(it -> !it.isBefore(Instant.EPOCH))
-        .filter(it -> !it.isAfter(Instant.parse("9999-12-31T23:59:59Z")))
+        .filter(it -> !it.isAfter(TIME_MAX))
         .map(Instant::toEpochMilli);
   }
 

@@ -91,6 +91,10 @@ final class Spool implements Closeable {
     return Arrays.stream(ranked).mapToInt(it -> (int) it).toArray();
   }
 
+  long key(int position) {
+    return keys[position];
+  }
+
   byte[] get(int position) throws IOException {
     long start = starts[position];
     ByteBuffer record = ByteBuffer.allocate((int) (starts[position + 1] - start));

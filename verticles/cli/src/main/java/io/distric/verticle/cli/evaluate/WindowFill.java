@@ -72,7 +72,7 @@ final class WindowFill {
       MessageLines lines = new MessageLines(in);
       while (lines.next()) {
         byte[] line = lines.copy();
-        long time = check(line, timeField, type, "line %d of %s".formatted(lines.number(), file));
+        long time = check(line, timeField, type, "line " + lines.number() + " of " + file);
         first = Math.min(first, time);
         last = Math.max(last, time);
         spool.add(time, line);
@@ -81,7 +81,7 @@ final class WindowFill {
         throw CliException.usage(file + " has no messages, so the window is unchanged");
       }
       for (int position : spool.sorted()) {
-        add(spool.get(position), timeField, type);
+        add(spool.get(position), spool.key(position), timeField, type);
       }
     }
     sendRest();
@@ -122,13 +122,12 @@ final class WindowFill {
     }
   }
 
-  private void add(byte[] line, @Nullable String timeField, @Nullable String type)
-      throws CliException {
+  private void add(byte[] line, long time, @Nullable String timeField, @Nullable String type) {
     String text = new String(line, UTF_8);
     if (timeField == null) {
       fill.addStored(stored(text));
     } else {
-      fill.addJson(text, Instant.ofEpochMilli(check(line, timeField, type, "a line")), type);
+      fill.addJson(text, Instant.ofEpochMilli(time), type);
     }
     progress.show(++sent);
   }
