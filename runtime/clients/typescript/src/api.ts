@@ -2214,6 +2214,8 @@ export interface components {
         ReplayExample: {
             /** @description its id */
             message: string;
+            /** @description its sender */
+            client?: string;
             /** Format: date-time */
             time: string;
             changes: string[];
@@ -4141,6 +4143,8 @@ export interface operations {
                 rule?: string;
                 /** @description sender of the message; default: the client that asks if it has used the id, else the last one that has */
                 client?: string;
+                /** @description selects the last message with this id that was received up to this time; without client, that of any sender */
+                at?: string;
                 /** @description all rules, not only those that matched or nearly did */
                 all?: boolean;
                 /** @description position of a receipt or of the answer to a command: the answer includes this change, at any coordinator */

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +32,10 @@ public final class KeptMessages {
 
     WireReader reader() {
       return new WireReader(chunk.messages(), offset, length);
+    }
+
+    KeptMessage read() {
+      return KeptMessage.read(reader());
     }
 
     /** A message that was not counted follows those that were counted before it was kept. */
@@ -65,18 +69,24 @@ public final class KeptMessages {
    * @param client null: any client
    */
   public Optional<KeptMessage> find(String id, @Nullable String client) {
-    List<Place> found = new ArrayList<>();
+    return find(id, client, _ -> true);
+  }
+
+  /** Does the same among the messages that have a copy with a wanted time of receipt. */
+  public Optional<KeptMessage> find(String id, @Nullable String client, LongPredicate received) {
+    List<Place> copies = new ArrayList<>();
     forEach(
         Long.MIN_VALUE,
         place -> {
-          boolean repeats = !found.isEmpty() && isRepetition(found.getLast(), place);
-          if (!repeats && place.isOf(id, client)) {
-            found.add(place);
+          if (place.isOf(id, client)) {
+            copies.add(place);
           }
         });
-    return found.isEmpty()
-        ? Optional.empty()
-        : Optional.of(KeptMessage.read(found.getLast().reader()));
+    return copies.reversed().stream()
+        .filter(copy -> received.test(copy.read().receivedAt()))
+        .findFirst()
+        .map(last -> copies.stream().filter(it -> isRepetition(it, last)).findFirst().orElse(last))
+        .map(Place::read);
   }
 
   /**
@@ -84,13 +94,27 @@ public final class KeptMessages {
    * counted them. A message that windows recognized as repeated appears once.
    */
   public Stream<KeptMessage> since(long millis) {
+    return since(millis, null);
+  }
+
+  /**
+   * Does the same.
+   *
+   * @param repetitions gets the further copies of repeated messages before this method returns
+   */
+  public Stream<KeptMessage> since(long millis, @Nullable Consumer<KeptMessage> repetitions) {
     List<Place> all = new ArrayList<>();
     forEach(millis, all::add);
     all.sort(Comparator.comparingLong(Place::order));
-    return IntStream.range(0, all.size())
-        .filter(i -> i == 0 || !isRepetition(all.get(i - 1), all.get(i)))
-        .mapToObj(i -> KeptMessage.read(all.get(i).reader()))
-        .filter(message -> message.receivedAt() >= millis);
+    List<Place> firsts = new ArrayList<>(all.size());
+    for (Place place : all) {
+      if (firsts.isEmpty() || !isRepetition(firsts.getLast(), place)) {
+        firsts.add(place);
+      } else if (repetitions != null) {
+        repetitions.accept(place.read());
+      }
+    }
+    return firsts.stream().map(Place::read).filter(message -> message.receivedAt() >= millis);
   }
 
   private static boolean isRepetition(Place first, Place later) {

@@ -111,9 +111,8 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
   }
 
   @Override
-  public Optional<Event.MessageAccepted> message(String messageId, @Nullable String client)
-      throws IOException {
-    return files.message(messageId, client);
+  public Optional<Event.MessageAccepted> message(MessageQuery query) throws IOException {
+    return files.message(query);
   }
 
   @Override

@@ -15,7 +15,6 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds accepted messages and finished instances in the event journals of all partitions.
@@ -53,11 +52,10 @@ public final class FileHistory implements HistoryStore {
   }
 
   @Override
-  public Optional<Event.MessageAccepted> message(String messageId, @Nullable String client)
-      throws IOException {
+  public Optional<Event.MessageAccepted> message(MessageQuery query) throws IOException {
     Optional<Event.MessageAccepted> latest = Optional.empty();
     for (FileJournal journal : journals) {
-      latest = SegmentReads.later(latest, journal.message(messageId, client));
+      latest = SegmentReads.later(latest, journal.message(query));
     }
     return latest;
   }

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -339,10 +338,9 @@ public final class FileJournal implements EventJournal {
     return SegmentReads.find(segments, id);
   }
 
-  /** The last accepted message with an id. */
-  Optional<Event.MessageAccepted> message(String messageId, @Nullable String client)
-      throws IOException {
-    return SegmentReads.message(segments, messageId, client);
+  /** The last accepted message that a query selects. */
+  Optional<Event.MessageAccepted> message(MessageQuery query) throws IOException {
+    return SegmentReads.message(segments, query);
   }
 
   /** The segments, oldest first. */

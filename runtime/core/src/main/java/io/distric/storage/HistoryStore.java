@@ -17,13 +17,8 @@ public interface HistoryStore {
   /** The finished instance with an id. */
   Optional<InstanceRecord> find(UUID instance) throws IOException;
 
-  /**
-   * The last accepted message with an id, if {@code journal.messages} is on.
-   *
-   * @param client its sender; null: any
-   */
-  Optional<Event.MessageAccepted> message(String messageId, @Nullable String client)
-      throws IOException;
+  /** The last accepted message that a query selects, if {@code journal.messages} is on. */
+  Optional<Event.MessageAccepted> message(MessageQuery query) throws IOException;
 
   /**
    * Lists finished instances, the last finished one first.

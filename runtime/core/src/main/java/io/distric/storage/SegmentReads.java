@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads events, messages and instances from a list of segments. If a segment was deleted in the
@@ -154,8 +153,8 @@ final class SegmentReads {
     if (frames.damaged()) {
       throw new IOException(
           ("journal segment '%s' is damaged at byte %d: this node cannot read the events and"
-               + " finished instances after it. Other coordinators, if any, still have them. Check"
-               + " the disk")
+                  + " finished instances after it. Other coordinators, if any, still have them. Check"
+                  + " the disk")
               .formatted(segment.file(), frames.offset()));
     }
   }
@@ -180,15 +179,15 @@ final class SegmentReads {
     return Optional.empty();
   }
 
-  /** The last accepted message with an id, of one client or of any. */
-  static Optional<Event.MessageAccepted> message(
-      List<Segment> segments, String id, @Nullable String client) throws IOException {
+  /** The last accepted message that a query selects. */
+  static Optional<Event.MessageAccepted> message(List<Segment> segments, MessageQuery query)
+      throws IOException {
     for (Segment segment : segments.reversed()) {
       try {
         Optional<Event.MessageAccepted> found = Optional.empty();
-        for (long location : segment.locations(id)) {
+        for (long location : segment.locations(query.id())) {
           if (IdTable.ordinal(location) == IdTable.MESSAGE) {
-            found = later(found, messageAt(segment, location, id, client));
+            found = later(found, messageAt(segment, location, query));
           }
         }
         if (found.isPresent()) {
@@ -202,10 +201,9 @@ final class SegmentReads {
   }
 
   private static Optional<Event.MessageAccepted> messageAt(
-      Segment segment, long location, String id, @Nullable String client) throws IOException {
+      Segment segment, long location, MessageQuery query) throws IOException {
     return payloadAt(segment, location).map(SegmentReads::messages).orElse(List.of()).stream()
-        .filter(message -> message.messageId().equals(id))
-        .filter(message -> client == null || client.equals(message.client()))
+        .filter(query::selects)
         .reduce((_, last) -> last);
   }
 

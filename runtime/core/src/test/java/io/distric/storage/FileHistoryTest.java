@@ -60,7 +60,7 @@ class FileHistoryTest {
       FileHistory history = new FileHistory(List.of(journal), 9);
       assertEquals("{\"n\":7}", payload(history, "m-7"));
       assertEquals("{\"n\":2000}", payload(history, "m-2000"));
-      assertTrue(history.message("m-2001", null).isEmpty());
+      assertTrue(history.message(new MessageQuery("m-2001", null)).isEmpty());
       assertEquals(TestRecords.id(7), history.find(TestRecords.id(7)).orElseThrow().id());
     }
   }
@@ -87,7 +87,8 @@ class FileHistoryTest {
       journal.append(accepted(1, "m", 1), List.of());
 
       // when, then
-      assertTrue(new FileHistory(List.of(journal), 9).message("m", null).isEmpty());
+      assertTrue(
+          new FileHistory(List.of(journal), 9).message(new MessageQuery("m", null)).isEmpty());
       Event event = journal.read(1, 9).getFirst().events().getFirst();
       assertEquals("m", event.messageId());
     }
@@ -106,7 +107,7 @@ class FileHistoryTest {
   }
 
   private static String payload(FileHistory history, String id) throws IOException {
-    Event.KeptMessage kept = history.message(id, null).orElseThrow().message();
+    Event.KeptMessage kept = history.message(new MessageQuery(id, null)).orElseThrow().message();
     return new String(Objects.requireNonNull(kept).payload(), StandardCharsets.UTF_8);
   }
 

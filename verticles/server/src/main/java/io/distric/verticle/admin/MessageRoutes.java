@@ -15,6 +15,7 @@ import io.distric.dsl.window.Facts;
 import io.distric.facts.KeptMessage;
 import io.distric.protocol.Refusals;
 import io.distric.storage.HistoryStore;
+import io.distric.storage.MessageQuery;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.http.BlockingReads;
 import io.distric.verticle.http.Call;
@@ -30,7 +31,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * HTTP route that explains why rules match a stored message or not. Each event loop adds it to its
@@ -89,36 +89,58 @@ public final class MessageRoutes implements Routes {
     Optional<String> rule = Optional.ofNullable(call.request().getParam("rule"));
     boolean all = CatalogRequest.flag(call.request(), "all");
     String client = call.request().getParam("client");
-    String own = call.client().name();
-    reads.json(call, () -> explain(find(id, client, own), rule, all));
+    String at = call.request().getParam("at");
+    // A time says which message is meant, so that of the client that asks is not preferred.
+    MessageQuery wanted =
+        at == null
+            ? new MessageQuery(id, client)
+            : new MessageQuery(id, client, StoredMessageRoute.millis(at, "at"));
+    MessageQuery preferred =
+        at == null && client == null ? new MessageQuery(id, call.client().name()) : wanted;
+    reads.json(call, () -> explain(find(preferred, wanted), rule, all));
   }
 
-  /** Without a client, prefers the message of the client that asks to those of others. */
-  private Event.MessageAccepted find(String id, @Nullable String client, String own)
+  private Event.MessageAccepted find(MessageQuery preferred, MessageQuery wanted)
       throws IOException {
-    String preferred = client == null ? own : client;
-    Optional<Event.MessageAccepted> found = newest(id, preferred);
+    Optional<Event.MessageAccepted> found = newest(preferred);
     if (found.isPresent()) {
       return found.get();
     }
     // Also if another client has used the id, because this node may lack the preferred message.
     Optional<Problem> unconfirmed = gateway.catchUp().join();
-    found = newest(id, preferred);
+    found = newest(preferred);
     if (found.isEmpty() && unconfirmed.isEmpty()) {
-      found = facts.await(id, preferred).map(MessageRoutes::asEvent);
+      found =
+          facts
+              .await(preferred.id(), preferred.client(), time -> time <= preferred.until())
+              .map(MessageRoutes::asEvent);
     }
-    if (found.isEmpty() && client == null) {
-      found = newest(id, null);
+    if (found.isEmpty() && !wanted.equals(preferred)) {
+      found = newest(wanted);
     }
-    return found.orElseThrow(() -> new RefusedException(unconfirmed.orElseGet(() -> notKept(id))));
+    return found.orElseThrow(
+        () -> new RefusedException(unconfirmed.orElseGet(() -> notKept(wanted.id()))));
   }
 
-  private Optional<Event.MessageAccepted> newest(String id, @Nullable String client)
-      throws IOException {
-    return Stream.concat(history.message(id, client).stream(), unmatched.find(id).stream())
-        .filter(message -> client == null || client.equals(message.client()))
-        .max(Comparator.comparingLong(Event.MessageAccepted::time))
-        .or(() -> facts.find(id, client).map(MessageRoutes::asEvent));
+  private Optional<Event.MessageAccepted> newest(MessageQuery query) throws IOException {
+    Optional<Event.MessageAccepted> accepted =
+        Stream.concat(history.message(query).stream(), unmatched.find(query.id()).stream())
+            .filter(query::selects)
+            .max(Comparator.comparingLong(Event.MessageAccepted::time));
+    // A later copy in the log facts can be a duplicate, so only a time selects it.
+    if (accepted.isPresent() && query.until() == Long.MAX_VALUE) {
+      return accepted;
+    }
+    long earliest = accepted.map(it -> body(it).receivedAt()).orElse(Long.MIN_VALUE);
+    return facts
+        .find(query.id(), query.client(), time -> time <= query.until())
+        .filter(it -> it.receivedAt() > earliest)
+        .map(MessageRoutes::asEvent)
+        .or(() -> accepted);
+  }
+
+  private static Event.KeptMessage body(Event.MessageAccepted accepted) {
+    return Objects.requireNonNull(accepted.message(), "history keeps messages");
   }
 
   private static Event.MessageAccepted asEvent(KeptMessage message) {
@@ -139,14 +161,15 @@ public final class MessageRoutes implements Routes {
 
   /** Returns the values of windows and the reply of a message. */
   private Optional<KeptMessage> decision(Event.MessageAccepted accepted) {
+    long receivedAt = body(accepted).receivedAt();
     return InstantSource.system().millis() - accepted.time() < KEPT_WITHIN_MILLIS
-        ? facts.await(accepted.messageId(), accepted.client())
-        : facts.find(accepted.messageId(), accepted.client());
+        ? facts.await(accepted.messageId(), accepted.client(), time -> time == receivedAt)
+        : facts.find(accepted.messageId(), accepted.client(), time -> time == receivedAt);
   }
 
   private JsonText explain(Event.MessageAccepted accepted, Optional<String> rule, boolean all)
       throws IOException {
-    Event.KeptMessage kept = Objects.requireNonNull(accepted.message(), "history keeps messages");
+    Event.KeptMessage kept = body(accepted);
     try {
       Optional<KeptMessage> decision = decision(accepted);
       Optional<Facts> used = decision.map(facts::used);

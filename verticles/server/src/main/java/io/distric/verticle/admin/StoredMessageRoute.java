@@ -67,7 +67,7 @@ public final class StoredMessageRoute implements Routes {
     return since == null ? 0 : millis(since, "since");
   }
 
-  private static long millis(String time, String name) {
+  static long millis(String time, String name) {
     try {
       return Math.max(0, Instant.parse(time).toEpochMilli());
     } catch (DateTimeParseException | ArithmeticException e) {

@@ -143,7 +143,9 @@ public final class Replay {
       boolean isFirst = parts.stream().anyMatch(it -> changes.getOrDefault(it, 0L) == 0);
       parts.forEach(it -> changes.merge(it, 1L, Long::sum));
       if (examples.size() < examplesMax || (isFirst && examplesMax > 0)) {
-        examples.add(new ReplayReport.Example(input.name(), input.now(), parts, old, fresh));
+        examples.add(
+            new ReplayReport.Example(
+                input.name(), input.sender().name(), input.now(), parts, old, fresh));
       }
     }
   }

@@ -30,9 +30,18 @@ public record ReplayReport(
   /** The matches of a rule in the old and in the new catalog. */
   public record Counts(long before, long after) {}
 
-  /** A message whose decision differs in some parts. */
+  /**
+   * A message whose decision differs in some parts.
+   *
+   * @param client its sender; empty if it is unknown
+   */
   public record Example(
-      String message, long time, List<String> parts, Value.Fields before, Value.Fields after) {}
+      String message,
+      String client,
+      long time,
+      List<String> parts,
+      Value.Fields before,
+      Value.Fields after) {}
 
   /** Returns the report as a JSON object. */
   public JsonText json() {
@@ -49,6 +58,9 @@ public record ReplayReport(
     out.endObject().name("examples").list();
     for (Example example : examples) {
       out.object().name("message").text(example.message()).name("time").time(example.time());
+      if (!example.client().isEmpty()) {
+        out.name("client").text(example.client());
+      }
       out.name("changes").texts(example.parts());
       out.name("before").raw(Json.write(example.before()));
       out.name("after").raw(Json.write(example.after())).endObject();

@@ -10,7 +10,8 @@ import java.util.function.Consumer;
 /** Reads a journal in blocks, from a time back to its start. Confined to one thread; blocks. */
 final class BackwardReader {
 
-  private static final int BLOCK_ENTRIES = 128;
+  private static final int BLOCK_ENTRIES_MAX = 128;
+  private static final int BLOCK_BYTES = 4 << 20;
   private static final int EVENTS_AT_ONCE = 100;
 
   private final EventJournal journal;
@@ -18,6 +19,8 @@ final class BackwardReader {
   private long end;
   private long oldest = Long.MAX_VALUE;
   private long events;
+  private long bytes;
+  private long blockEntries = 1;
   private boolean gaps;
 
   /** Begins with the last entry that has an event at or before a time. */
@@ -43,13 +46,15 @@ final class BackwardReader {
     return end > first;
   }
 
-  /** Passes on the events of the next older block. */
+  /** Passes on the events of the next older block. Blocks of large events have fewer entries. */
   void readBlock(Consumer<Event> taker) throws IOException {
-    long start = Math.max(first, end - BLOCK_ENTRIES);
+    long start = Math.max(first, end - blockEntries);
+    long bytesBefore = bytes;
     for (long index = start; index < end; ) {
-      List<EventBatch> batches = read(index, EVENTS_AT_ONCE);
+      List<EventBatch> batches = read(index, (int) Math.min(EVENTS_AT_ONCE, end - index));
       for (EventBatch batch : batches) {
         events += batch.events().size();
+        bytes += batch.events().stream().mapToLong(BackwardReader::size).sum();
         if (batch.index() < end) {
           oldest = Math.min(oldest, batch.events().getFirst().time());
           batch.events().forEach(taker);
@@ -58,6 +63,8 @@ final class BackwardReader {
       index = batches.isEmpty() ? end : batches.getLast().index() + 1;
     }
     end = start;
+    long fitting = blockEntries * BLOCK_BYTES / Math.max(1, bytes - bytesBefore);
+    blockEntries = Math.clamp(Math.min(fitting, 2 * blockEntries), 1, BLOCK_ENTRIES_MAX);
   }
 
   /** The time of the oldest event so far. No event that is still unread is later. */
@@ -70,9 +77,28 @@ final class BackwardReader {
     return events;
   }
 
+  /** The size of the messages and results in these events. */
+  long bytes() {
+    return bytes;
+  }
+
   /** Whether the blocks lacked entries. */
   boolean hasGaps() {
     return gaps;
+  }
+
+  private static int size(Event event) {
+    byte[] data =
+        switch (event) {
+          case Event.MessageAccepted it -> it.message() == null ? null : it.message().payload();
+          case Event.RuleEmitted it -> it.data();
+          case Event.SignalChanged it -> it.payload();
+          case Event.InstanceChanged it -> it.output();
+          case Event.TaskChanged it -> it.result();
+          case Event.WaitTimedOut it -> it.step().result();
+          case Event.ClusterChanged it -> it.data();
+        };
+    return data == null ? 0 : data.length;
   }
 
   private List<EventBatch> read(long index, int eventsMax) throws IOException {

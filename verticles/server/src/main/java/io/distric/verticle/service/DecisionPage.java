@@ -33,8 +33,11 @@ final class DecisionPage {
   /** Has one row more than the page, if there is a next page. */
   private final NavigableMap<DecisionPlace, Row> rows = new TreeMap<>();
 
-  /** The selected messages of the log facts. A journal can have them too, without the reply. */
-  private final Set<String> kept = new HashSet<>();
+  /**
+   * The receipts of selected messages of the log facts. A journal can have them too, without the
+   * reply. A message with the same id and another time of receipt is another message.
+   */
+  private final Set<DecisionPlace> kept = new HashSet<>();
 
   /** A journal has unread events up to this time; -1 if all were read as far as needed. */
   private long unreadUntil = -1;
@@ -60,18 +63,24 @@ final class DecisionPage {
               + Instant.ofEpochMilli(messages.droppedUntil())
               + "; see facts.keptBytesMax");
     }
-    messages.since(filter.since() - StoredMessages.SKEW_MILLIS).forEach(this::add);
+    messages
+        .since(
+            filter.since() - StoredMessages.SKEW_MILLIS,
+            copy -> kept.add(DecisionPlace.of(copy.receivedAt(), copy.client(), copy.id())))
+        .forEach(this::add);
   }
 
   /**
    * Adds the messages of a journal.
    *
    * @param eventsMax after this number of events, the rest is left to the next page
+   * @param bytesMax the same for the bytes of their messages and results
    */
-  void add(EventJournal journal, int partition, long eventsMax) throws IOException {
+  void add(EventJournal journal, int partition, long eventsMax, long bytesMax) throws IOException {
     BackwardReader reader = new BackwardReader(journal, start.time());
     while (reader.hasMore() && reader.oldest() >= oldestWanted()) {
-      if (reader.events() >= eventsMax && reader.oldest() < start.time()) {
+      boolean hasReadEnough = reader.events() >= eventsMax || reader.bytes() >= bytesMax;
+      if (hasReadEnough && reader.oldest() < start.time()) {
         unreadUntil = Math.max(unreadUntil, reader.oldest());
         break;
       }
@@ -109,10 +118,10 @@ final class DecisionPage {
     return out.name("next").text(next == null ? null : next.cursor()).endObject();
   }
 
-  private void add(KeptMessage it) {
+  void add(KeptMessage it) {
     if (filter.selects(it.id(), it.matched(), it.reply(), it.payload())) {
       DecisionPlace place = DecisionPlace.of(it.receivedAt(), it.client(), it.id());
-      kept.add(place.identity());
+      kept.add(place);
       offer(place, new Row(it.id(), it.client(), it.matched(), it.reply(), preview(it.payload())));
     }
   }
@@ -124,7 +133,7 @@ final class DecisionPage {
     Event.KeptMessage body = it.message();
     DecisionPlace place = DecisionPlace.of(it.time(), it.client(), it.messageId());
     if (body != null
-        && !kept.contains(place.identity())
+        && !kept.contains(new DecisionPlace(body.receivedAt(), place.identity()))
         && filter.selects(it.messageId(), it.matched(), null, body.payload())) {
       offer(
           place, new Row(it.messageId(), it.client(), it.matched(), null, preview(body.payload())));

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -171,8 +172,8 @@ public final class FactsReads {
    *
    * @param client null: any client
    */
-  public Optional<KeptMessage> find(String id, @Nullable String client) {
-    return log.machine().kept().find(id, client);
+  public Optional<KeptMessage> find(String id, @Nullable String client, LongPredicate received) {
+    return log.machine().kept().find(id, client, received);
   }
 
   /**
@@ -180,12 +181,12 @@ public final class FactsReads {
    *
    * @param client null: any client
    */
-  public Optional<KeptMessage> await(String id, @Nullable String client) {
-    Optional<KeptMessage> found = find(id, client);
+  public Optional<KeptMessage> await(String id, @Nullable String client, LongPredicate received) {
+    Optional<KeptMessage> found = find(id, client, received);
     for (long pause : PAUSES_MILLIS) {
       if (found.isEmpty() && log.isInUse()) {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pause));
-        found = kept().find(id, client);
+        found = kept().find(id, client, received);
       }
     }
     return found;

@@ -39,6 +39,9 @@ public final class StoredMessages {
   /** A search for decisions reads about so many events of the journals for one page. */
   private static final int SEARCHED_EVENTS_MAX = 200_000;
 
+  /** The same limit for the bytes of their messages and results. */
+  private static final int SEARCHED_BYTES_MAX = 64 << 20;
+
   /** The clocks of the node that receives a message and of the leader can differ by this. */
   static final long SKEW_MILLIS = 60_000;
 
@@ -112,7 +115,11 @@ public final class StoredMessages {
     page.add(facts.kept());
     // Journals have no replies.
     for (int i = 0; i < journals.size() && filter.reply().isEmpty(); i++) {
-      page.add(journals.get(i), i, SEARCHED_EVENTS_MAX / journals.size());
+      page.add(
+          journals.get(i),
+          i,
+          SEARCHED_EVENTS_MAX / journals.size(),
+          SEARCHED_BYTES_MAX / journals.size());
     }
     return page.json();
   }

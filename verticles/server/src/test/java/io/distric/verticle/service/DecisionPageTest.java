@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.command.FieldChanges;
+import io.distric.dsl.value.Value;
+import io.distric.dsl.window.Facts;
+import io.distric.facts.KeptMessage;
 import io.distric.protocol.EventBatch;
 import io.distric.storage.EventJournal;
 import io.vertx.core.json.JsonObject;
@@ -26,6 +29,8 @@ final class DecisionPageTest {
 
   private final List<Journal> journals = List.of(new Journal(), new Journal());
   private final List<String> notes = new ArrayList<>();
+  private final List<KeptMessage> kept = new ArrayList<>();
+  private long bytesMax = Long.MAX_VALUE;
   private int pages;
 
   /** Five messages share a millisecond. The first journal has twice as many as the second. */
@@ -64,6 +69,27 @@ final class DecisionPageTest {
   }
 
   @Test
+  void shouldGoOnAfterAPageHasReadItsShareOfBytes() throws IOException {
+    bytesMax = 2000;
+
+    List<String> found =
+        ids(new DecisionFilter(0, Long.MAX_VALUE, "rare", "", "", ""), 100, Long.MAX_VALUE);
+
+    assertEquals(List.of(id(2800), id(2100), id(1400), id(700), id(0)), found);
+    assertTrue(pages > 3, "pages: " + pages);
+  }
+
+  @Test
+  void shouldListAMessageOfBothStoresOnceAndAnOlderOneWithTheSameIdToo() throws IOException {
+    kept.add(keptMessage(id(700), 1140));
+    kept.add(keptMessage(id(0), 9000));
+
+    List<String> found = ids(new DecisionFilter(0, Long.MAX_VALUE, "rare", "", "", ""), 2, 200);
+
+    assertEquals(List.of(id(0), id(2800), id(2100), id(1400), id(700), id(0)), found);
+  }
+
+  @Test
   void shouldReadBothSidesOfAGapAndNameIt() throws IOException {
     journals.forEach(journal -> journal.lose(1000, 2000));
 
@@ -71,6 +97,26 @@ final class DecisionPageTest {
 
     assertEquals(List.of(id(2800), id(2100), id(700), id(0)), found);
     assertTrue(notes.stream().anyMatch(it -> it.contains("lacks entries of partition 1")));
+  }
+
+  private static KeptMessage keptMessage(String id, long time) {
+    byte[] json = "{}".getBytes(StandardCharsets.UTF_8);
+    Value.Fields none = Facts.NONE.windows();
+    return new KeptMessage(
+        0,
+        id,
+        "shop",
+        null,
+        time,
+        time,
+        1,
+        List.of("rare"),
+        json,
+        FieldChanges.NONE,
+        none,
+        json,
+        none,
+        List.of());
   }
 
   /** Later messages have smaller ids, so that the list has the reverse order of arrival. */
@@ -83,8 +129,9 @@ final class DecisionPageTest {
     @Nullable String cursor = null;
     do {
       DecisionPage page = new DecisionPage(filter, cursor, limit, List.of());
+      kept.forEach(page::add);
       for (int i = 0; i < journals.size(); i++) {
-        page.add(journals.get(i), i, eventsMax);
+        page.add(journals.get(i), i, eventsMax, bytesMax);
       }
       JsonObject json = new JsonObject(page.json().toString());
       json.getJsonArray("items").forEach(it -> ids.add(((JsonObject) it).getString("message_id")));
