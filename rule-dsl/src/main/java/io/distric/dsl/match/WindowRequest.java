@@ -1,11 +1,12 @@
 package io.distric.dsl.match;
 
 import io.distric.dsl.value.Value;
+import io.distric.dsl.window.FewFields;
 import io.distric.dsl.window.WindowAccess;
 import io.distric.dsl.window.WindowCodec;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 
 /**
  * The accesses of one message to the state of windows.
@@ -47,8 +48,8 @@ public record WindowRequest(List<WindowAccess> accesses, List<Named> names) {
 
   /** Whether a window with {@code time} counts the message at its receipt. */
   public boolean lacksTime() {
-    for (WindowAccess access : accesses) {
-      if (access.lacksTime()) {
+    for (int i = 0; i < accesses.size(); i++) {
+      if (accesses.get(i).lacksTime()) {
         return true;
       }
     }
@@ -61,8 +62,9 @@ public record WindowRequest(List<WindowAccess> accesses, List<Named> names) {
    * @param results the result of each access, in their order
    */
   public Value.Fields values(List<byte[]> results) {
-    LinkedHashMap<String, Value> values = LinkedHashMap.newLinkedHashMap(names.size());
-    for (Named named : names) {
+    SequencedMap<String, Value> values = FewFields.withRoomFor(names.size());
+    for (int i = 0; i < names.size(); i++) {
+      Named named = names.get(i);
       values.put(named.name(), named.window().values(results.get(named.access())));
     }
     return new Value.Fields(values);

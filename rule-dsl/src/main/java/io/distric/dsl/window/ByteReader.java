@@ -71,7 +71,12 @@ final class ByteReader {
       int scale = (int) signed();
       return new BigDecimal(new BigInteger(sized()), scale);
     }
-    return BigDecimal.valueOf(signed(), (int) signed(first - ByteWriter.SHORT_DECIMAL));
+    return BigDecimal.valueOf(signed(), scale(first));
+  }
+
+  /** Returns the scale of a short decimal from its first number. */
+  static int scale(long first) {
+    return (int) signed(first - ByteWriter.SHORT_DECIMAL);
   }
 
   void skipDecimal() {

@@ -1,6 +1,7 @@
 package io.distric.dsl.window;
 
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,8 @@ final class ByteWriter {
   /** The first number of a decimal is this plus its scale, and its digits follow as a number. */
   static final int SHORT_DECIMAL = 2;
 
-  private static final int SHORT_DIGITS_MAX = 18;
+  /** A decimal with more digits is long. */
+  static final int SHORT_DIGITS_MAX = 18;
 
   private byte[] bytes = new byte[64];
   private int length;
@@ -27,6 +29,11 @@ final class ByteWriter {
 
   void reset() {
     length = 0;
+  }
+
+  /** Returns the buffer. Its first {@link #length} bytes are valid until the next write. */
+  byte[] buffer() {
+    return bytes;
   }
 
   byte[] toBytes() {
@@ -68,13 +75,37 @@ final class ByteWriter {
     if (value == null) {
       number(NO_DECIMAL);
     } else if (value.precision() <= SHORT_DIGITS_MAX) {
-      number(SHORT_DECIMAL + unsigned(value.scale()));
-      signed(value.scaleByPowerOfTen(value.scale()).longValue());
+      BigDecimal digits = value.scale() == 0 ? value : value.scaleByPowerOfTen(value.scale());
+      decimal(digits.longValue(), value.scale());
     } else {
       number(LONG_DECIMAL);
       signed(value.scale());
       sized(value.unscaledValue().toByteArray());
     }
+  }
+
+  /** Writes a decimal with at most {@link #SHORT_DIGITS_MAX} digits. */
+  void decimal(long digits, int scale) {
+    number(SHORT_DECIMAL + unsigned(scale));
+    signed(digits);
+  }
+
+  /** Writes a text in UTF-8 with its length. */
+  void text(String text) {
+    int start = length;
+    number(text.length());
+    reserve(text.length());
+    int end = length;
+    for (int i = 0; i < text.length(); i++) {
+      char next = text.charAt(i);
+      if (next >= 0x80) {
+        length = start;
+        sized(text.getBytes(StandardCharsets.UTF_8));
+        return;
+      }
+      bytes[end++] = (byte) next;
+    }
+    length = end;
   }
 
   /** Writes bytes with their length. */

@@ -1,9 +1,11 @@
 package io.distric.dsl.window;
 
 import io.distric.dsl.ast.FactNames;
+import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
 import java.util.LinkedHashMap;
+import java.util.function.Function;
 
 /**
  * The data that rules read besides the message and the catalog.
@@ -20,9 +22,16 @@ public record Facts(Value.Fields windows, LiveRows rows) {
 
   /** Returns the value of the first name of a resolved path, see {@link FactNames}. */
   public Value value(String name) {
+    return source(name).apply(this);
+  }
+
+  /** Returns {@link #value} for a name as a function, which does not parse the name again. */
+  public static Function<Facts, Value> source(String name) {
     String written = FactNames.written(name);
-    return FactNames.isTable(name)
-        ? new Value.Fields(new LiveTable(written, FactNames.match(name), rows))
-        : Paths.field(windows, written);
+    if (!FactNames.isTable(name)) {
+      return facts -> Paths.field(facts.windows, written);
+    }
+    KeyMatch match = FactNames.match(name);
+    return facts -> new Value.Fields(new LiveTable(written, match, facts.rows));
   }
 }

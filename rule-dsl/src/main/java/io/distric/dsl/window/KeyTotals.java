@@ -5,11 +5,9 @@ import io.distric.dsl.value.Value;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -22,20 +20,32 @@ final class KeyTotals {
   private static final MathContext SUM_DIGITS =
       new MathContext(Arithmetic.DIGITS_MAX, RoundingMode.HALF_EVEN);
 
-  private final List<Aggregate> aggregates;
-  private final @Nullable BigDecimal[] numbers;
-
-  /** For {@code stddev} the sum of the squares. */
-  private final @Nullable BigDecimal[] squares;
-
-  /** The number of numbers or, for {@code distinct}, of values. */
-  private final long[] counts;
-
-  private final Value[] previous;
+  private final Column[] columns;
   private long count;
 
-  /** The hashes of each {@code distinct} by its position, if two records can share values. */
-  private final @Nullable Map<Integer, Set<Long>> shared;
+  /** The state of one aggregate. */
+  private static final class Column {
+    final Aggregate aggregate;
+    final Total number;
+
+    /** For {@code stddev} the sum of the squares. */
+    final @Nullable Total squares;
+
+    /** The hashes of a {@code distinct}, if two records can share values. */
+    final @Nullable Set<Long> shared;
+
+    /** The number of numbers or, for {@code distinct}, of values. */
+    long count;
+
+    Value previous = Value.Missing.MISSING;
+
+    Column(Aggregate aggregate, boolean twoRecords) {
+      this.aggregate = aggregate;
+      this.number = new Total(aggregate);
+      this.squares = aggregate == Aggregate.STDDEV ? new Total(aggregate) : null;
+      this.shared = aggregate == Aggregate.DISTINCT && twoRecords ? new HashSet<>() : null;
+    }
+  }
 
   /**
    * Adds up the steps of a record.
@@ -46,43 +56,35 @@ final class KeyTotals {
    */
   KeyTotals(
       WindowShape shape, byte @Nullable [] filled, byte @Nullable [] record, long oldestStep) {
-    aggregates = shape.aggregates();
-    numbers = new BigDecimal[aggregates.size()];
-    squares = new BigDecimal[aggregates.size()];
-    counts = new long[aggregates.size()];
-    previous = new Value[aggregates.size()];
-    Arrays.fill(previous, Value.Missing.MISSING);
-    shared = filled == null || record == null ? null : new HashMap<>();
-    add(filled, oldestStep);
-    add(record, oldestStep);
+    List<Aggregate> aggregates = shape.aggregates();
+    columns = new Column[aggregates.size()];
+    for (int i = 0; i < columns.length; i++) {
+      columns[i] = new Column(aggregates.get(i), filled != null && record != null);
+    }
+    add(aggregates, filled, oldestStep);
+    add(aggregates, record, oldestStep);
   }
 
-  private void add(byte @Nullable [] record, long oldestStep) {
+  private void add(List<Aggregate> aggregates, byte @Nullable [] record, long oldestStep) {
     if (record != null) {
       ByteReader in = new ByteReader(record, KeyRecord.STEP_COUNT);
       long newest = KeyRecord.newestStep(record);
       for (int left = in.octet(); left > 0; left--) {
-        readStep(in, KeyRecord.step(newest, in.octet()) >= oldestStep);
+        if (KeyRecord.step(newest, in.octet()) >= oldestStep) {
+          readStep(in);
+        } else {
+          KeyUpdate.skipStep(in, aggregates);
+        }
       }
       readSections(in, newest, oldestStep);
     }
   }
 
-  static @Nullable BigDecimal combine(
-      Aggregate aggregate, @Nullable BigDecimal left, @Nullable BigDecimal right) {
-    if (left == null || right == null) {
-      return left == null ? right : left;
-    }
-    if (aggregate == Aggregate.MIN || aggregate == Aggregate.EARLIEST) {
-      return left.min(right);
-    }
-    boolean largest = aggregate == Aggregate.MAX || aggregate == Aggregate.LATEST;
-    return largest ? left.max(right) : left.add(right);
-  }
-
   /** Replaces the values of {@code previous} by those before the current message was counted. */
   void takePrevious(KeyTotals before) {
-    System.arraycopy(before.previous, 0, previous, 0, previous.length);
+    for (int i = 0; i < columns.length; i++) {
+      columns[i].previous = before.columns[i].previous;
+    }
   }
 
   /** Writes the result that {@link WindowCodec#values} reads. */
@@ -108,62 +110,58 @@ final class KeyTotals {
 
   private void write(ByteWriter out) {
     out.number(count);
-    for (int i = 0; i < numbers.length; i++) {
-      ValueBytes.write(value(i), out);
+    for (Column column : columns) {
+      ValueBytes.write(value(column), out);
     }
   }
 
-  private void readStep(ByteReader in, boolean held) {
-    long messages = in.number();
-    count += held ? messages : 0;
-    for (int i = 0; i < numbers.length; i++) {
-      Aggregate aggregate = aggregates.get(i);
-      if (aggregate.isNumeric()) {
-        BigDecimal number = in.decimal();
-        long inputs = aggregate.countsInputs() ? in.number() : 0;
-        BigDecimal square = aggregate == Aggregate.STDDEV ? in.decimal() : null;
-        if (held) {
-          numbers[i] = combine(aggregate, numbers[i], number);
-          squares[i] = combine(aggregate, squares[i], square);
-          counts[i] += inputs;
-        }
+  private void readStep(ByteReader in) {
+    count += in.number();
+    for (Column column : columns) {
+      if (column.aggregate.isNumeric()) {
+        column.number.add(in);
+      }
+      if (column.aggregate.countsInputs()) {
+        column.count += in.number();
+      }
+      if (column.squares != null) {
+        column.squares.add(in);
       }
     }
   }
 
   private void readSections(ByteReader in, long newest, long oldestStep) {
-    for (int i = 0; i < numbers.length; i++) {
-      if (aggregates.get(i) == Aggregate.DISTINCT) {
+    for (Column column : columns) {
+      if (column.aggregate == Aggregate.DISTINCT) {
         for (long left = in.number(); left > 0; left--) {
           long hash = in.word();
-          counts[i] += KeyRecord.step(newest, in.octet()) >= oldestStep && isNew(i, hash) ? 1 : 0;
+          boolean held = KeyRecord.step(newest, in.octet()) >= oldestStep;
+          column.count += held && (column.shared == null || column.shared.add(hash)) ? 1 : 0;
         }
-      } else if (aggregates.get(i) == Aggregate.PREVIOUS) {
+      } else if (column.aggregate == Aggregate.PREVIOUS) {
         boolean held = KeyRecord.step(newest, in.octet()) >= oldestStep;
         in.number();
         Value value = ValueBytes.read(in);
-        previous[i] = held ? value : Value.Missing.MISSING;
+        column.previous = held ? value : Value.Missing.MISSING;
       }
     }
   }
 
-  private boolean isNew(int aggregate, long hash) {
-    return shared == null || shared.computeIfAbsent(aggregate, _ -> new HashSet<>()).add(hash);
-  }
-
-  private Value value(int i) {
-    BigDecimal number = numbers[i];
+  private static Value value(Column column) {
+    BigDecimal number = column.number.value();
     Value exact = number == null ? Value.Missing.MISSING : new Value.Num(number.round(SUM_DIGITS));
-    return switch (aggregates.get(i)) {
+    return switch (column.aggregate) {
       case SUM -> number == null ? Value.Num.of(0) : exact;
       case AVG ->
           number == null
               ? exact
-              : new Value.Num(number.divide(BigDecimal.valueOf(counts[i]), MathContext.DECIMAL128));
+              : new Value.Num(
+                  number.divide(BigDecimal.valueOf(column.count), MathContext.DECIMAL128));
       case MIN, MAX -> exact;
-      case DISTINCT -> Value.Num.of(Math.min(counts[i], Aggregate.DISTINCT_MAX));
-      case PREVIOUS -> previous[i];
-      case STDDEV -> deviation(counts[i], number, squares[i]);
+      case DISTINCT -> Value.Num.of(Math.min(column.count, Aggregate.DISTINCT_MAX));
+      case PREVIOUS -> column.previous;
+      case STDDEV ->
+          deviation(column.count, number, Objects.requireNonNull(column.squares).value());
       case EARLIEST, LATEST -> StoredTimes.time(number);
     };
   }

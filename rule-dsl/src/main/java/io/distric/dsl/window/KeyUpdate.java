@@ -104,26 +104,35 @@ final class KeyUpdate {
     ByteReader given = new ByteReader(inputs, 0);
     out.octet(step);
     out.number(before == null ? 1 : before.number() + 1);
-    for (Aggregate aggregate : aggregates) {
+    for (int i = 0; i < aggregates.size(); i++) {
+      Aggregate aggregate = aggregates.get(i);
       if (!aggregate.isNumeric()) {
         given.skip(aggregate == Aggregate.DISTINCT ? given.octet() * 8 : (int) given.number());
         continue;
       }
-      BigDecimal input = given.decimal();
-      out.decimal(KeyTotals.combine(aggregate, before == null ? null : before.decimal(), input));
+      int input = given.position();
+      Total total = new Total(aggregate);
+      if (before != null) {
+        total.add(before);
+      }
+      total.add(given);
+      total.writeTo(out);
       if (aggregate.countsInputs()) {
-        out.number((before == null ? 0 : before.number()) + (input == null ? 0 : 1));
+        boolean missing = inputs[input] == ByteWriter.NO_DECIMAL;
+        out.number((before == null ? 0 : before.number()) + (missing ? 0 : 1));
       }
       if (aggregate == Aggregate.STDDEV) {
-        BigDecimal square = input == null ? null : input.multiply(input);
-        out.decimal(KeyTotals.combine(aggregate, before == null ? null : before.decimal(), square));
+        BigDecimal number = new ByteReader(inputs, input).decimal();
+        BigDecimal square = number == null ? null : number.multiply(number);
+        out.decimal(Total.combine(aggregate, before == null ? null : before.decimal(), square));
       }
     }
   }
 
   private void writeSections() {
     ByteReader given = new ByteReader(inputs, 0);
-    for (Aggregate aggregate : aggregates) {
+    for (int i = 0; i < aggregates.size(); i++) {
+      Aggregate aggregate = aggregates.get(i);
       switch (aggregate) {
         case SUM, AVG, MIN, MAX, STDDEV, EARLIEST, LATEST -> given.skipDecimal();
         case DISTINCT -> {

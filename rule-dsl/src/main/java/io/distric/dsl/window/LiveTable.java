@@ -29,6 +29,12 @@ final class LiveTable extends AbstractMap<String, Value> implements SequencedMap
   }
 
   @Override
+  public Value getOrDefault(@Nullable Object key, Value absent) {
+    Value found = get(key);
+    return found == null ? absent : found;
+  }
+
+  @Override
   public boolean containsKey(@Nullable Object key) {
     return get(key) != null;
   }

@@ -47,7 +47,7 @@ public final class ValueBytes {
       }
       case Value.Text(var text) -> {
         out.octet(TEXT);
-        out.sized(text.getBytes(StandardCharsets.UTF_8));
+        out.text(text);
       }
       case Value.Time(var time) -> {
         out.octet(TIME);
@@ -69,7 +69,7 @@ public final class ValueBytes {
         out.number(fields.size());
         fields.forEach(
             (name, field) -> {
-              out.sized(name.getBytes(StandardCharsets.UTF_8));
+              out.text(name);
               write(field, out);
             });
       }

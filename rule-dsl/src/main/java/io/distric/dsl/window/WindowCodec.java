@@ -3,8 +3,8 @@ package io.distric.dsl.window;
 import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Value;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +25,8 @@ public record WindowCodec(
 
   /** After the name of a value, this names the value without the current message. */
   public static final String BEFORE = "_before";
+
+  private static final byte[] NO_INPUTS = {};
 
   public WindowCodec {
     labels = List.copyOf(labels);
@@ -73,11 +75,11 @@ public record WindowCodec(
   /** Decodes a result of {@link WindowState#apply}. Missing values are left out. */
   public Value.Fields values(byte[] result) {
     ByteReader in = new ByteReader(result, 0);
-    LinkedHashMap<String, Value> values = read(in);
+    SequencedMap<String, Value> values = read(in);
     // A repeated message gets its first result, which can be from rules without derived values.
     if (!derived.isEmpty() && in.position() < result.length) {
       Value now = new Value.Time(Instant.ofEpochMilli(in.signed()));
-      LinkedHashMap<String, Value> before = read(in);
+      SequencedMap<String, Value> before = read(in);
       for (String name : derived) {
         Value value =
             name.equals(NOW) ? now : before.get(name.substring(0, name.length() - BEFORE.length()));
@@ -89,20 +91,23 @@ public record WindowCodec(
     return new Value.Fields(values);
   }
 
-  private LinkedHashMap<String, Value> read(ByteReader in) {
-    LinkedHashMap<String, Value> values = LinkedHashMap.newLinkedHashMap(labels.size() + 1);
+  private SequencedMap<String, Value> read(ByteReader in) {
+    SequencedMap<String, Value> values = FewFields.withRoomFor(1 + labels.size() + derived.size());
     values.put(COUNT, Value.Num.of(in.number()));
-    for (String label : labels) {
+    for (int i = 0; i < labels.size(); i++) {
       Value value = ValueBytes.read(in);
       if (!(value instanceof Value.Missing)) {
-        values.put(label, value);
+        values.put(labels.get(i), value);
       }
     }
     return values;
   }
 
   private byte[] encode(List<Value> inputs, long key, WindowHasher hasher) {
-    ByteWriter out = new ByteWriter();
+    if (inputs.isEmpty()) {
+      return NO_INPUTS;
+    }
+    ByteWriter out = hasher.inputs();
     for (int i = 0; i < inputs.size(); i++) {
       Value input = inputs.get(i);
       switch (shape.aggregates().get(i)) {

@@ -22,6 +22,7 @@ public final class WindowHasher {
 
   private final MessageDigest digest = sha256();
   private final ByteWriter input = new ByteWriter();
+  private final ByteWriter inputs = new ByteWriter();
   private final byte[] secret;
 
   /** Creates a hasher. All hashers that work with one state need the same secret. */
@@ -46,14 +47,22 @@ public final class WindowHasher {
     input.raw(secret, 0, SECRET_BYTES);
     input.word(scope);
     input.signed(period);
-    for (Value part : parts) {
+    for (int i = 0; i < parts.size(); i++) {
+      Value part = parts.get(i);
       boolean nested = part instanceof Value.Items || part instanceof Value.Fields;
       if (nested || !(Functions.text(part) instanceof Value.Text(var text))) {
         return null;
       }
-      input.sized(text.getBytes(StandardCharsets.UTF_8));
+      input.text(text);
     }
-    return digest.digest(input.toBytes());
+    digest.update(input.buffer(), 0, input.length());
+    return digest.digest();
+  }
+
+  /** Returns the emptied working memory for the inputs of an access. */
+  ByteWriter inputs() {
+    inputs.reset();
+    return inputs;
   }
 
   private static MessageDigest sha256() {

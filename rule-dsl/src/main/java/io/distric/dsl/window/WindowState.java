@@ -141,7 +141,7 @@ public final class WindowState {
     }
     byte[] updated = KeyUpdate.counted(old, access, inputs, step, buffer);
     if (stores && !tooLate) {
-      KeyTable target = windows.computeIfAbsent(shape.id(), _ -> new KeyTable(shape, 0));
+      KeyTable target = table == null ? create(shape) : table;
       target.use(shape);
       if (old != null && timeMillis > bounds.trusted() && KeyRecord.end(old) <= timeMillis) {
         target.keepSpare(access, bounds.trusted());
@@ -155,6 +155,12 @@ public final class WindowState {
     KeyTotals before = new KeyTotals(shape, past, old, oldestStep);
     totals.takePrevious(before);
     return shape.detailed() ? totals.toBytes(before, timeMillis, buffer) : totals.toBytes(buffer);
+  }
+
+  private KeyTable create(WindowShape shape) {
+    KeyTable table = new KeyTable(shape, 0);
+    windows.put(shape.id(), table);
+    return table;
   }
 
   /** Whether a window has counted a message. */

@@ -70,7 +70,7 @@ public final class JsonText {
     int length = value.length();
     separate(length + 2);
     bytes[size++] = '"';
-    for (int i = 0; i < length; i++) {
+    for (int i = plainStart(value); i < length; i++) {
       char c = value.charAt(i);
       if (c >= ' ' && c < 0x7f && c != '"' && c != '\\') {
         // separate() has reserved one byte for each character, and special() reserves more.
@@ -82,6 +82,22 @@ public final class JsonText {
     bytes[size++] = '"';
     comma = true;
     return this;
+  }
+
+  /** Writes the characters before the first one that is escaped or not ASCII, and counts them. */
+  private int plainStart(String value) {
+    byte[] target = bytes;
+    int start = size;
+    int count = 0;
+    for (; count < value.length(); count++) {
+      char c = value.charAt(count);
+      if (c < ' ' || c >= 0x7f || c == '"' || c == '\\') {
+        break;
+      }
+      target[start + count] = (byte) c;
+    }
+    size = start + count;
+    return count;
   }
 
   /** Writes a whole number. */

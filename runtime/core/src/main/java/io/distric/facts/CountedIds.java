@@ -1,16 +1,14 @@
 package io.distric.facts;
 
+import io.distric.codec.WireWriter;
 import io.distric.message.ForgottenIds;
 import io.distric.replica.LogMachine;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Comparator;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SequencedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +27,8 @@ final class CountedIds {
   /** Estimated memory of an id without its characters and values. */
   private static final int OVERHEAD = 144;
 
-  private final Map<String, Client> clients = new TreeMap<>();
+  private final Map<String, ClientIds> clients = new TreeMap<>();
+  private final WireWriter scratch = new WireWriter(256);
   private final ForgottenIds forgotten = new ForgottenIds();
   private long bytes;
   private long dropped;
@@ -46,12 +45,15 @@ final class CountedIds {
     long bytes() {
       return (long) OVERHEAD + id.length() + values.length;
     }
-  }
 
-  /** The ids of one client, the oldest first. */
-  private static final class Client {
-    private final SequencedMap<String, Counted> ids = new LinkedHashMap<>();
-    private long bytes;
+    void writeTo(DataOutputStream out) throws IOException {
+      out.writeUTF(id);
+      out.writeLong(bodyHash);
+      out.writeLong(at);
+      out.writeLong(sequence);
+      out.writeInt(values.length);
+      out.write(values);
+    }
   }
 
   long bytes() {
@@ -88,8 +90,8 @@ final class CountedIds {
   }
 
   @Nullable Counted find(String client, String id) {
-    Client known = clients.get(client);
-    return known == null ? null : known.ids.get(id);
+    ClientIds known = clients.get(client);
+    return known == null ? null : known.find(id);
   }
 
   /** Remembers a message that {@link #find} has not found. */
@@ -100,39 +102,43 @@ final class CountedIds {
   }
 
   private void add(String name, Counted counted) {
-    Client client = clients.computeIfAbsent(name, _ -> new Client());
-    client.ids.put(counted.id(), counted);
-    client.bytes += counted.bytes();
+    ClientIds client = clients.get(name);
+    if (client == null) {
+      client = new ClientIds(scratch);
+      clients.put(name, client);
+    }
+    client.add(counted);
     bytes += counted.bytes();
   }
 
   /** Gives a remembered message other values of the same size. It keeps its position. */
   void replace(String owner, Counted old, byte[] values) {
     Objects.requireNonNull(clients.get(owner), "the message is remembered")
-        .ids
-        .put(old.id(), new Counted(old.id(), old.bodyHash(), old.at(), old.sequence(), values));
+        .replace(new Counted(old.id(), old.bodyHash(), old.at(), old.sequence(), values));
   }
 
   /** Forgets the oldest ids of the clients that use the most memory, until the rest fits. */
   void shrink(FactsLimits limits, long now) {
     long bytesMax = limits.idBytes();
     while (bytes > bytesMax) {
-      Map.Entry<String, Client> largest =
+      Map.Entry<String, ClientIds> largest =
           clients.entrySet().stream()
-              .max(Comparator.comparingLong(it -> it.getValue().bytes))
+              .max(Comparator.comparingLong(it -> it.getValue().bytes()))
               .orElseThrow();
-      Client client = largest.getValue();
+      ClientIds client = largest.getValue();
       // Several ids at once, because the search takes time in proportion to the clients.
-      long bytesMin = client.bytes - client.bytes / 64;
-      long millis = largest.getKey().equals(GENERATED) ? GENERATED_MILLIS : limits.idMillis();
+      long bytesMin = client.bytes() - client.bytes() / 64;
+      boolean generated = largest.getKey().equals(GENERATED);
+      long millis = generated ? GENERATED_MILLIS : limits.idMillis();
+      long others = bytes - client.bytes();
       do {
-        long at = client.ids.firstEntry().getValue().at();
+        long at = client.removeOldest();
         if (at >= now - millis) {
           forgotten.note(at, now);
         }
-        removeOldest(client);
-        dropped += largest.getKey().equals(GENERATED) ? 0 : 1;
-      } while (bytes > bytesMax && client.bytes > bytesMin);
+        bytes = others + client.bytes();
+        dropped += generated ? 0 : 1;
+      } while (bytes > bytesMax && client.bytes() > bytesMin);
     }
   }
 
@@ -143,61 +149,31 @@ final class CountedIds {
    */
   boolean expire(long now, long millis, long latest, int idsMax) {
     int left = idsMax;
-    for (Map.Entry<String, Client> entry : clients.entrySet()) {
-      Client client = entry.getValue();
+    for (Map.Entry<String, ClientIds> entry : clients.entrySet()) {
+      ClientIds client = entry.getValue();
       long before = now - (entry.getKey().equals(GENERATED) ? GENERATED_MILLIS : millis);
-      Iterator<Counted> ids = client.ids.values().iterator();
-      while (left > 0 && ids.hasNext()) {
-        Counted counted = ids.next();
-        if (counted.at() < before) {
-          ids.remove();
-          free(client, counted);
-          left--;
-        } else if (counted.at() <= latest) {
-          break;
-        }
-      }
+      long others = bytes - client.bytes();
+      left -= client.expire(before, latest, left);
+      bytes = others + client.bytes();
     }
-    clients.values().removeIf(client -> client.ids.isEmpty());
+    clients.values().removeIf(ClientIds::isEmpty);
     return left > 0;
   }
 
-  private void removeOldest(Client client) {
-    free(client, client.ids.pollFirstEntry().getValue());
-  }
-
-  private void free(Client client, Counted removed) {
-    long freed = removed.bytes();
-    client.bytes -= freed;
-    bytes -= freed;
-  }
-
   LogMachine.Snapshot copy() {
-    Map<String, Counted[]> copy = new TreeMap<>();
-    clients.forEach((name, client) -> copy.put(name, client.ids.values().toArray(Counted[]::new)));
-    copy.values().removeIf(ids -> ids.length == 0);
+    Map<String, ClientIds.Copy> copy = new TreeMap<>();
+    clients.forEach((name, client) -> copy.put(name, client.copy()));
+    copy.values().removeIf(ids -> ids.size() == 0);
     long droppedThen = dropped;
     return stream -> {
       DataOutputStream out = new DataOutputStream(stream);
       out.writeLong(droppedThen);
       out.writeInt(copy.size());
-      for (Map.Entry<String, Counted[]> client : copy.entrySet()) {
+      for (Map.Entry<String, ClientIds.Copy> client : copy.entrySet()) {
         out.writeUTF(client.getKey());
-        out.writeInt(client.getValue().length);
-        for (Counted counted : client.getValue()) {
-          write(out, counted);
-        }
+        client.getValue().writeTo(out);
       }
     };
-  }
-
-  private static void write(DataOutputStream out, Counted counted) throws IOException {
-    out.writeUTF(counted.id());
-    out.writeLong(counted.bodyHash());
-    out.writeLong(counted.at());
-    out.writeLong(counted.sequence());
-    out.writeInt(counted.values().length);
-    out.write(counted.values());
   }
 
   void restore(DataInputStream in) throws IOException {

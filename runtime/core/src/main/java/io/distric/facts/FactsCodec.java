@@ -10,6 +10,7 @@ import io.distric.facts.FactsCommand.Keep;
 import io.distric.facts.FactsCommand.Maintain;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** The stored format of the entries of the log {@code facts}: a list of commands with tags. */
 @SuppressWarnings("EnumOrdinal") // constants are only appended
@@ -36,7 +37,12 @@ public final class FactsCodec {
 
   /** Returns an entry with commands. */
   static byte[] encode(List<FactsCommand> commands) {
-    WireWriter out = new WireWriter(1024);
+    return encode(commands, new WireWriter(1024));
+  }
+
+  /** Like {@link #encode(List)}, with working memory that is used again. */
+  static byte[] encode(List<FactsCommand> commands, WireWriter out) {
+    out.clear();
     out.varint(commands.size());
     for (FactsCommand command : commands) {
       switch (command) {
@@ -64,8 +70,8 @@ public final class FactsCodec {
   public static int size(WindowedMessage message) {
     int bytes = FIXED_BYTES + message.client().length() + message.id().length();
     bytes += message.basis() == 0 ? 0 : Long.BYTES;
-    for (WindowAccess access : message.accesses()) {
-      byte[] inputs = access.inputs();
+    for (int i = 0; i < message.accesses().size(); i++) {
+      byte[] inputs = message.accesses().get(i).inputs();
       bytes += FIXED_BYTES + (inputs == null ? 0 : inputs.length);
     }
     return bytes;
@@ -113,14 +119,16 @@ public final class FactsCodec {
       out.signed(message.receivedAt());
       out.signed(message.receivedAt() - message.time());
       out.varint(message.accesses().size());
-      message.accesses().forEach(access -> write(out, access, shapes));
+      for (int i = 0; i < message.accesses().size(); i++) {
+        write(out, message.accesses().get(i), shapes);
+      }
     }
   }
 
   /** The first access to a window in a command carries the shape, and later ones its number. */
   static void write(WireWriter out, WindowAccess access, List<WindowShape> shapes) {
     int number = 0;
-    while (number < shapes.size() && !shapes.get(number).equals(access.window())) {
+    while (number < shapes.size() && !isSame(shapes.get(number), access.window())) {
       number++;
     }
     out.varint(number);
@@ -137,9 +145,18 @@ public final class FactsCodec {
     }
   }
 
+  /** Avoids comparing the names and aggregates for each message. */
+  private static boolean isSame(WindowShape one, WindowShape other) {
+    return one.id() == other.id() && Objects.equals(one, other);
+  }
+
   /** Reads the commands of an entry. */
   static List<FactsCommand> decode(byte[] entry) {
-    WireReader in = new WireReader(entry);
+    return decode(new WireReader(entry));
+  }
+
+  /** The commands share no bytes with the entry. */
+  static List<FactsCommand> decode(WireReader in) {
     List<FactsCommand> commands = in.list(1, () -> command(in));
     in.expectEnd();
     return commands;

@@ -2,6 +2,7 @@ package io.distric.facts;
 
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.codec.WireWriter;
 import io.distric.replica.ReplicaGroup;
 import io.distric.replica.SupervisedGroup;
 import java.util.List;
@@ -43,9 +44,15 @@ public record FactsLog(
    * has applied them, with an outcome for each. Fails as {@link ReplicaGroup#submit} does.
    */
   public CompletableFuture<List<FactsOutcome>> submit(List<FactsCommand> commands) {
+    return submit(commands, new WireWriter(1024));
+  }
+
+  /** Like {@link #submit(List)}, with working memory that the caller can use again at once. */
+  public CompletableFuture<List<FactsOutcome>> submit(
+      List<FactsCommand> commands, WireWriter buffer) {
     return group
         .get()
-        .map(log -> log.submitToLeader(FactsCodec.encode(commands)))
+        .map(log -> log.submitToLeader(FactsCodec.encode(commands, buffer)))
         .orElseGet(FactsLog::notCreated)
         .thenApply(FactsLog::outcomes);
   }

@@ -1,5 +1,6 @@
 package io.distric.facts;
 
+import io.distric.codec.WireReader;
 import io.distric.message.ForgottenIds;
 import io.distric.replica.LogMachine;
 import java.io.IOException;
@@ -29,6 +30,9 @@ public final class FactsMachine implements LogMachine {
   /** The index of the entry after which {@link #tables} were taken. */
   private long tablesIndex;
 
+  /** Holds the entry that is applied. Only the apply thread uses it. */
+  private byte[] buffer = {};
+
   /**
    * The result of an entry.
    *
@@ -43,9 +47,10 @@ public final class FactsMachine implements LogMachine {
 
   @Override
   public Object apply(long index, ByteBuffer entry) {
-    byte[] bytes = new byte[entry.remaining()];
-    entry.get(bytes);
-    List<FactsCommand> commands = FactsCodec.decode(bytes);
+    int length = entry.remaining();
+    buffer = length > buffer.length ? new byte[length] : buffer;
+    entry.get(buffer, 0, length);
+    List<FactsCommand> commands = FactsCodec.decode(new WireReader(buffer, 0, length));
     List<FactsOutcome> outcomes = new ArrayList<>(commands.size());
     synchronized (this) {
       commands.forEach(command -> outcomes.add(state.apply(command)));

@@ -41,6 +41,8 @@ public record KeptMessage(
     Value.Fields rows,
     List<String> roles) {
 
+  private static final byte[] NO_FIELDS = ValueBytes.write(UsedRows.NONE);
+
   /** Appends the message with its length. A search reads only the first fields. */
   public void write(WireWriter out) {
     int start = out.size();
@@ -58,14 +60,16 @@ public record KeptMessage(
     write(out, changes.lost());
     out.bytes(ValueBytes.write(windows));
     out.bytesOrNull(reply);
-    out.bytes(ValueBytes.write(rows));
+    out.bytes(rows.fields().isEmpty() ? NO_FIELDS : ValueBytes.write(rows));
     write(out, roles);
     out.patchI32(start, out.size() - start - Integer.BYTES);
   }
 
   private static void write(WireWriter out, List<String> texts) {
     out.varint(texts.size());
-    texts.forEach(out::text);
+    for (int i = 0; i < texts.size(); i++) {
+      out.text(texts.get(i));
+    }
   }
 
   /** Reads a message after its length. Later releases can append fields, which are ignored. */

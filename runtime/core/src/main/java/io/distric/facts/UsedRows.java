@@ -30,18 +30,20 @@ public final class UsedRows {
    */
   public static Value.Fields of(
       List<RecordedRows.Read> reads, Map<String, List<String>> keyColumns, byte[] secret) {
-    LinkedHashMap<String, Value> rows = new LinkedHashMap<>();
-    for (RecordedRows.Read read : reads) {
+    LinkedHashMap<String, Value> rows = null;
+    for (int i = 0; i < reads.size(); i++) {
+      RecordedRows.Read read = reads.get(i);
       if (secret.length > 0 && read.row() instanceof Value.Fields(var cells)) {
         LinkedHashMap<String, Value> others = new LinkedHashMap<>(cells);
         List<String> columns = keyColumns.getOrDefault(read.table(), List.of());
         if (tellsValue(read, columns)) {
           columns.forEach(others::remove);
         }
+        rows = rows == null ? new LinkedHashMap<>() : rows;
         rows.put(hash(read.table(), read.key(), secret), new Value.Fields(others));
       }
     }
-    return new Value.Fields(rows);
+    return rows == null ? NONE : new Value.Fields(rows);
   }
 
   private static boolean tellsValue(RecordedRows.Read read, List<String> columns) {

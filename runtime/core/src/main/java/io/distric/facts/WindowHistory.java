@@ -79,7 +79,12 @@ final class WindowHistory {
   }
 
   private Coverage begin(long window, long time, WindowState state) {
-    return coverage.computeIfAbsent(window, _ -> Coverage.beginning(time, !state.has(window)));
+    Coverage known = coverage.get(window);
+    if (known == null) {
+      known = Coverage.beginning(time, !state.has(window));
+      coverage.put(window, known);
+    }
+    return known;
   }
 
   void dropIdle(long now) {

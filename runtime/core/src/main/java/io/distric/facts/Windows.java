@@ -112,7 +112,7 @@ final class Windows {
       buffer.i64(access.window().id());
       buffer.flag(access.counts());
       buffer.bytes(values);
-      if (reversible.contains(access.window().id())) {
+      if (!reversible.isEmpty() && reversible.contains(access.window().id())) {
         Contributions.write(access, message, buffer);
       }
     }

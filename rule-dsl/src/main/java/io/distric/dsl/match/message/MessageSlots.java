@@ -319,7 +319,9 @@ public final class MessageSlots {
       values[slot] = new Value.Num(number);
       inexact = true;
     } else {
-      setNumber(slot, shortened.unscaledValue().longValueExact(), shortened.scale());
+      int scale = shortened.scale();
+      setNumber(
+          slot, (scale == 0 ? shortened : shortened.movePointRight(scale)).longValue(), scale);
     }
   }
 

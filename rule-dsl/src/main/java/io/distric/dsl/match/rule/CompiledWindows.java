@@ -86,7 +86,8 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
     MessageSlots slots = view.slots();
     List<WindowAccess> accesses = new ArrayList<>();
     List<WindowRequest.Named> names = new ArrayList<>();
-    for (Source source : sources) {
+    for (int i = 0; i < sources.size(); i++) {
+      Source source = sources.get(i);
       WindowAccess access =
           applies(source, slots) && isNew(source, names) ? access(source, slots, hasher) : null;
       if (access != null) {
@@ -159,8 +160,8 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
   }
 
   private static boolean isNew(Source source, List<WindowRequest.Named> names) {
-    for (WindowRequest.Named named : names) {
-      if (named.name().equals(source.name())) {
+    for (int i = 0; i < names.size(); i++) {
+      if (names.get(i).name().equals(source.name())) {
         return false;
       }
     }
@@ -194,6 +195,9 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
   }
 
   private List<Value> values(List<Integer> expressions, MessageSlots slots) {
+    if (expressions.size() < 2) {
+      return expressions.isEmpty() ? List.of() : List.of(code.value(expressions.getFirst(), slots));
+    }
     List<Value> values = new ArrayList<>(expressions.size());
     for (int expression : expressions) {
       values.add(code.value(expression, slots));

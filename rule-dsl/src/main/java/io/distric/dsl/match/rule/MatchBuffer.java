@@ -325,7 +325,7 @@ final class MatchBuffer implements Matches {
 
   @Override
   public boolean rewritten() {
-    return !edits().isEmpty();
+    return view != null && !view.edits().isEmpty();
   }
 
   @Override

@@ -48,6 +48,10 @@ public final class MessageEdits {
     return new Source(bytes, offset, length);
   }
 
+  boolean isEmpty() {
+    return all.isEmpty();
+  }
+
   List<Matches.Edit> all() {
     return Collections.unmodifiableList(all);
   }

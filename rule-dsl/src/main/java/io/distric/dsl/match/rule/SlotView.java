@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,10 +41,21 @@ final class SlotView implements MessageView {
   private final IndexScratch[] scratches;
   private final int[] next;
   private final int[] scoreSlots;
+  private final FactSlots[] factSlots;
   private long stalePriority = SlotReaders.NONE;
   private final MessageEdits edits = new MessageEdits();
   private @Nullable String type;
   private List<Violation> violations = List.of();
+
+  /** The slots that read from one window or live table. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record FactSlots(Function<Facts, Value> source, int[] slots) {
+
+    static FactSlots of(Map.Entry<String, List<Integer>> name) {
+      int[] slots = name.getValue().stream().mapToInt(slot -> slot).toArray();
+      return new FactSlots(Facts.source(name.getKey()), slots);
+    }
+  }
 
   private record Saved(
       Matcher owner, @Nullable String type, MessageEdits.Source source, MessageSlots.Copy slots)
@@ -68,6 +80,7 @@ final class SlotView implements MessageView {
     this.scratches = scratches;
     this.next = new int[scratches.length];
     this.scoreSlots = trie.scores().values().stream().mapToInt(slot -> slot).toArray();
+    this.factSlots = trie.facts().entrySet().stream().map(FactSlots::of).toArray(FactSlots[]::new);
     this.slots = new MessageSlots(trie.size());
     this.decoder = new JsonDecoder(limits, trie, slots);
   }
@@ -100,9 +113,9 @@ final class SlotView implements MessageView {
 
   @Override
   public void setFacts(Facts facts) {
-    for (Map.Entry<String, List<Integer>> name : trie.facts().entrySet()) {
-      Value root = facts.value(name.getKey());
-      for (int slot : name.getValue()) {
+    for (FactSlots fact : factSlots) {
+      Value root = fact.source().apply(facts);
+      for (int slot : fact.slots()) {
         slots.set(slot, below(root, trie.steps(slot)));
       }
     }

@@ -1,6 +1,8 @@
 package io.distric.workflow.state;
 
 import io.distric.codec.WireReader;
+import io.distric.message.DedupIndex;
+import io.distric.message.DedupLog;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -20,9 +20,6 @@ import java.util.UUID;
 public record DedupRecord(
     String client, String messageId, long bodyHash, long time, Outcome.Accepted receipt) {
 
-  /** Position of the key in a serialized record, after the hash and the time. */
-  static final int KEY_OFFSET = 2 * Long.BYTES;
-
   /** Writes the record. The hash of its key and the time come first, with a fixed length. */
   void writeTo(WireWriter out, long hash) {
     out.i64(hash);

@@ -2,6 +2,8 @@ package io.distric.workflow.state;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
+import io.distric.message.DedupIndex;
+import io.distric.message.DedupLog;
 import io.distric.message.ForgottenIds;
 import io.distric.workflow.plan.Mix;
 import java.io.IOException;
@@ -188,12 +190,6 @@ public final class DedupWindow implements StatePart<DedupRecord> {
   private long key(String client, String messageId) {
     scratch.clear();
     DedupRecord.writeKey(scratch, client, messageId);
-    long hash = salt;
-    byte[] buffer = scratch.buffer();
-    for (int i = 0; i < scratch.size(); i++) {
-      hash = (hash ^ buffer[i]) * 0xFF51_AFD7_ED55_8CCDL;
-      hash ^= hash >>> 32;
-    }
-    return Mix.mix(hash);
+    return Mix.mix(DedupIndex.hash(salt, scratch.buffer(), scratch.size()));
   }
 }

@@ -3,6 +3,7 @@ package io.distric.workflow.state;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.dsl.ast.Endpoint;
+import io.distric.message.DedupLog;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.command.Command;
 import io.distric.command.EngineLimits;
 import io.distric.dsl.ast.Options;
+import io.distric.message.DedupLog;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.decide.Applied;
 import java.io.IOException;

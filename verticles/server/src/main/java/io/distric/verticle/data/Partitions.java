@@ -264,7 +264,12 @@ public final class Partitions implements AutoCloseable {
 
   /** Whether a partition has a {@link Hold}. */
   public boolean isHeld() {
-    return IntStream.range(0, size()).anyMatch(p -> Hold.isIn(machine(p).engine().values()));
+    for (int p = 0; p < size(); p++) {
+      if (Hold.isIn(machine(p).engine().values())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The latest time of all partitions, in milliseconds since the epoch. */

@@ -34,7 +34,7 @@ final class Batch {
     return open.messages().size();
   }
 
-  /** Removes all other messages. */
+  /** Removes all other messages. After the {@link CountStage}, only {@link #skip} may do this. */
   void retain(List<InboundMessage> messages) {
     open = new MessageBatch(open.replyTo(), open.receivedAt(), List.copyOf(messages));
   }
@@ -43,6 +43,9 @@ final class Batch {
   void skip(int messages) {
     retain(open.messages().subList(messages, size()));
     rest = true;
+    if (facts != null) {
+      facts.skip(messages);
+    }
   }
 
   /** Whether a part of the batch is evaluated. */

@@ -1,29 +1,37 @@
 package io.distric.verticle.evaluate;
 
 import io.distric.api.Problem;
-import io.distric.protocol.InboundMessage;
-import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The values of the windows for the messages of a batch. Confined to the evaluator's context. */
+/**
+ * The values of the windows for the messages of a batch, by their positions in {@link Batch#open}.
+ * Confined to the evaluator's context.
+ */
 final class BatchFacts {
 
-  private final IdentityHashMap<InboundMessage, MessageFacts> messages;
-  private final IdentityHashMap<InboundMessage, Problem> refused = new IdentityHashMap<>(1);
+  private final @Nullable MessageFacts[] messages;
+  private final @Nullable Problem[] refused;
   private @Nullable MessageFacts lastSent;
+  private int skipped;
 
   BatchFacts(int size) {
-    this.messages = new IdentityHashMap<>(size);
+    this.messages = new MessageFacts[size];
+    this.refused = new Problem[size];
   }
 
-  void add(InboundMessage message, MessageFacts facts) {
-    messages.put(message, facts);
+  void add(int position, MessageFacts facts) {
+    messages[skipped + position] = facts;
     lastSent = facts.isComplete() ? lastSent : facts;
   }
 
   /** Refuses a message before it is counted. */
-  void refuse(InboundMessage message, Problem problem) {
-    refused.put(message, problem);
+  void refuse(int position, Problem problem) {
+    refused[skipped + position] = problem;
+  }
+
+  /** See {@link Batch#skip}. */
+  void skip(int count) {
+    skipped += count;
   }
 
   /** Whether all messages have values or a refusal. The log answers them in their order. */
@@ -32,12 +40,12 @@ final class BatchFacts {
   }
 
   /** Returns null for a message that is invalid or refused, or that needs no rules. */
-  @Nullable MessageFacts of(InboundMessage message) {
-    return messages.get(message);
+  @Nullable MessageFacts of(int position) {
+    return messages[skipped + position];
   }
 
-  @Nullable Problem refusal(InboundMessage message) {
-    MessageFacts facts = messages.get(message);
-    return facts == null ? refused.get(message) : facts.refusal();
+  @Nullable Problem refusal(int position) {
+    MessageFacts facts = of(position);
+    return facts == null ? refused[skipped + position] : facts.refusal();
   }
 }

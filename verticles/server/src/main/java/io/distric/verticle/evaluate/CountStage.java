@@ -146,7 +146,8 @@ final class CountStage {
     }
     List<InboundMessage> messages = job.batch.open().messages();
     while (job.position < messages.size()) {
-      prepare(inputs, job, messages.get(job.position++));
+      prepare(inputs, job, messages.get(job.position));
+      job.position++;
       if (job.position % CLOCK_EVERY == 0 && System.nanoTime() - end > 0) {
         break;
       }
@@ -160,7 +161,8 @@ final class CountStage {
     }
     try {
       MessageFacts facts =
-          current.prepare(message, job.batch.open().receivedAt(), job.deadline, job.facts);
+          current.prepare(
+              message, job.batch.open().receivedAt(), job.deadline, job.facts, job.position);
       if (facts != null && !facts.isComplete()) {
         log.count(facts);
       }
@@ -169,7 +171,7 @@ final class CountStage {
           "The windows of a message could not be computed because of a bug; its client gets an"
               + " error",
           bug);
-      job.facts.refuse(message, Evaluation.BUG);
+      job.facts.refuse(job.position, Evaluation.BUG);
     }
   }
 
@@ -178,10 +180,12 @@ final class CountStage {
     if (System.nanoTime() - job.deadline < 0) {
       return Progress.WAITS_FOR_LOG;
     }
-    job.batch.open().messages().stream()
-        .skip(job.position)
-        .filter(message -> message.workflow() == null)
-        .forEach(message -> job.facts.refuse(message, problem));
+    List<InboundMessage> messages = job.batch.open().messages();
+    for (int i = job.position; i < messages.size(); i++) {
+      if (messages.get(i).workflow() == null) {
+        job.facts.refuse(i, problem);
+      }
+    }
     return Progress.DONE;
   }
 

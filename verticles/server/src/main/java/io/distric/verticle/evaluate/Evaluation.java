@@ -205,9 +205,9 @@ final class Evaluation {
   }
 
   private void evaluate(InboundMessage sent, long receivedAt) {
-    known = facts == null ? null : facts.of(sent);
+    known = facts == null ? null : facts.of(position);
     long now = known == null ? receivedAt : known.now();
-    Problem refusal = facts == null ? null : facts.refusal(sent);
+    Problem refusal = facts == null ? null : facts.refusal(position);
     if (refusal == null) {
       refusal = reader.tooLarge(sent);
     }

@@ -2,6 +2,7 @@ package io.distric.verticle.evaluate;
 
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.codec.WireWriter;
 import io.distric.config.NodeConfig;
 import io.distric.facts.FactsCodec;
 import io.distric.facts.FactsCommand;
@@ -12,6 +13,7 @@ import io.distric.facts.FactsOutcome;
 import io.distric.facts.KeptMessage;
 import io.distric.facts.Uncount;
 import io.distric.facts.WindowValues;
+import io.distric.facts.WindowedMessage;
 import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -21,8 +23,10 @@ import io.vertx.core.Promise;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +55,7 @@ final class FactsSender implements CountStage.Log {
   private final int partBytes;
   private final boolean keeps;
   private final KeptBuffer kept;
+  private final WireWriter buffer = new WireWriter(4096);
   private final Deque<MessageFacts> waiting = new ArrayDeque<>();
   private final UncountQueue uncounts = new UncountQueue();
   private Runnable onAnswers = () -> {};
@@ -165,11 +170,7 @@ final class FactsSender implements CountStage.Log {
       commands.add(uncount);
     }
     if (!messages.isEmpty()) {
-      commands.add(
-          new FactsCommand.Count(
-              messages.getLast().catalogVersion,
-              messages.stream().map(it -> it.windowed).toList(),
-              messages.stream().flatMap(it -> it.reversible.stream()).distinct().toList()));
+      commands.add(counting(messages));
     }
     if (keep != null) {
       commands.add(keep);
@@ -177,7 +178,7 @@ final class FactsSender implements CountStage.Log {
     if (!commands.isEmpty()) {
       busy = true;
       var _ =
-          log.submit(commands)
+          log.submit(commands, buffer)
               .whenComplete(
                   (outcomes, failure) ->
                       context.runOnContext(
@@ -189,6 +190,19 @@ final class FactsSender implements CountStage.Log {
                             }
                           }));
     }
+  }
+
+  private static FactsCommand.Count counting(List<MessageFacts> messages) {
+    List<WindowedMessage> windowed = new ArrayList<>(messages.size());
+    Set<Long> reversible = new LinkedHashSet<>();
+    for (MessageFacts message : messages) {
+      windowed.add(message.windowed);
+      if (!message.reversible.isEmpty()) {
+        reversible.addAll(message.reversible);
+      }
+    }
+    return new FactsCommand.Count(
+        messages.getLast().catalogVersion, windowed, List.copyOf(reversible));
   }
 
   private void restartKeepTimer() {

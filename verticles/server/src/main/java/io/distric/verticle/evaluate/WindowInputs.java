@@ -81,13 +81,14 @@ final class WindowInputs {
    * Prepares a message, and adds it or its refusal to the facts of its batch.
    *
    * @param deadline see {@link MessageFacts#deadline}
+   * @param position of the message in its batch
    * @return null if the message is invalid
    */
   @Nullable MessageFacts prepare(
-      InboundMessage sent, long receivedAt, long deadline, BatchFacts batch) {
+      InboundMessage sent, long receivedAt, long deadline, BatchFacts batch, int position) {
     Problem tooLarge = reader.tooLarge(sent);
     if (tooLarge != null) {
-      batch.refuse(sent, tooLarge);
+      batch.refuse(position, tooLarge);
       return null;
     }
     String recordTime = sent.recordTime();
@@ -99,7 +100,7 @@ final class WindowInputs {
     try {
       message = reader.readToKeep(sent, view, time);
     } catch (MalformedMessage invalid) {
-      batch.refuse(sent, Refusals.of(invalid, sent.format()));
+      batch.refuse(position, Refusals.of(invalid, sent.format()));
       return null;
     }
     MessageReader.Decoded decoded = reader.save(message, view);
@@ -107,7 +108,7 @@ final class WindowInputs {
     if (settings.strict()
         && !view.violations().isEmpty()
         && !EndpointIds.isKnown(message, settings)) {
-      batch.refuse(sent, Refusals.of(view.violations()));
+      batch.refuse(position, Refusals.of(view.violations()));
       return null;
     }
     if (request.lacksTime()) {
@@ -127,7 +128,7 @@ final class WindowInputs {
             : new MessageFacts(id, request, windowed, catalog.version(), deadline);
     facts.decoded = decoded;
     completeWithoutLog(facts, partition);
-    batch.add(sent, facts);
+    batch.add(position, facts);
     return facts;
   }
 

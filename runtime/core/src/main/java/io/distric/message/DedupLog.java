@@ -1,4 +1,4 @@
-package io.distric.workflow.state;
+package io.distric.message;
 
 import io.distric.codec.WireReader;
 import java.io.IOException;
@@ -10,17 +10,21 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A log of serialized {@link DedupRecord}s. New records are appended to the last chunk, and old
- * ones are removed from the first chunk. Because bytes are never overwritten, a view only copies
- * the list of chunks. The position of a record never changes: the number of its chunk, and the
- * offset in the chunk.
+ * A log of serialized records of message ids. A record begins with the hash of its key and a time,
+ * with eight bytes each, and the key. So the garbage collector has no objects to copy for it. Not
+ * thread-safe.
+ *
+ * <p>New records are appended to the last chunk, and old ones are removed from the first chunk.
+ * Because bytes are never overwritten, a view only copies the list of chunks. The position of a
+ * record never changes: the number of its chunk, and the offset in the chunk.
  */
-final class DedupLog {
+public final class DedupLog {
 
-  static final int CHUNK_BITS = 18;
+  /** The offset in a chunk has so many bits. A larger record has a chunk of its own. */
+  public static final int CHUNK_BITS = 18;
 
   private static final int CHUNK_BYTES_MAX = 1 << CHUNK_BITS;
-  private static final int CHUNK_BYTES_MIN = 4096;
+  private static final int KEY_OFFSET = 2 * Long.BYTES;
   private static final int LENGTH_BYTES = 4;
 
   private static final VarHandle I32 =
@@ -35,39 +39,50 @@ final class DedupLog {
   private int firstChunk;
   private int headOffset;
 
+  /** The bytes of all records with their lengths. */
+  private long size;
+
   private static final class Chunk {
-    byte[] bytes = new byte[CHUNK_BYTES_MIN];
+    final byte[] bytes;
     int used;
+
+    Chunk(int capacity) {
+      bytes = new byte[capacity];
+    }
+  }
+
+  public boolean isEmpty() {
+    return size == 0;
   }
 
   /** Adds a record and returns its position, a number from 0 to 2^39 - 1. */
-  long append(byte[] packed, int length) {
+  public long append(byte[] packed, int length) {
+    int needed = LENGTH_BYTES + length;
     Chunk chunk = chunks.isEmpty() ? null : chunks.getLast();
-    if (chunk == null || chunk.used + LENGTH_BYTES + length > CHUNK_BYTES_MAX) {
-      chunk = new Chunk();
+    if (chunk == null || needed > chunk.bytes.length - chunk.used) {
+      // Chunks grow with the log, so that a small log wastes little memory.
+      chunk = new Chunk(Math.max(needed, (int) Math.min(size / 4, CHUNK_BYTES_MAX)));
       chunks.add(chunk);
-    }
-    int needed = chunk.used + LENGTH_BYTES + length;
-    if (needed > chunk.bytes.length) {
-      int doubled = Math.min(chunk.bytes.length * 2, CHUNK_BYTES_MAX);
-      chunk.bytes = Arrays.copyOf(chunk.bytes, Math.max(doubled, needed));
     }
     int offset = chunk.used;
     I32.set(chunk.bytes, offset, length);
     System.arraycopy(packed, 0, chunk.bytes, offset + LENGTH_BYTES, length);
-    chunk.used = needed;
+    chunk.used += needed;
+    size += needed;
     int number = (firstChunk + chunks.size() - 1) % CHUNKS;
     return (long) number << CHUNK_BITS | offset;
   }
 
   /** Returns the position of the oldest record. */
-  long head() {
+  public long head() {
     return (long) firstChunk << CHUNK_BITS | headOffset;
   }
 
-  void dropHead() {
+  public void dropHead() {
     Chunk chunk = chunks.getFirst();
-    headOffset += LENGTH_BYTES + length(chunk.bytes, headOffset);
+    int freed = LENGTH_BYTES + length(chunk.bytes, headOffset);
+    headOffset += freed;
+    size -= freed;
     if (headOffset >= chunk.used) {
       chunks.removeFirst();
       firstChunk = (firstChunk + 1) % CHUNKS;
@@ -75,33 +90,33 @@ final class DedupLog {
     }
   }
 
-  int length(long position) {
+  public int length(long position) {
     return length(chunk(position).bytes, offset(position));
   }
 
-  long hash(long position) {
+  public long hash(long position) {
     return i64(position, 0);
   }
 
-  long time(long position) {
+  public long time(long position) {
     return i64(position, 8);
   }
 
-  WireReader reader(long position) {
+  public WireReader reader(long position) {
     return new WireReader(chunk(position).bytes, offset(position) + LENGTH_BYTES, length(position));
   }
 
   /** Returns whether a record has this hash and key. */
   boolean matches(long position, long hash, byte[] key, int keyLength) {
     byte[] bytes = chunk(position).bytes;
-    int from = offset(position) + LENGTH_BYTES + DedupRecord.KEY_OFFSET;
+    int from = offset(position) + LENGTH_BYTES + KEY_OFFSET;
     int to = from + keyLength;
     return hash(position) == hash
         && to <= bytes.length
         && Arrays.equals(bytes, from, to, key, 0, keyLength);
   }
 
-  Records records() {
+  public Records records() {
     List<byte[]> bytes = new ArrayList<>(chunks.size());
     int[] used = new int[chunks.size()];
     for (Chunk chunk : chunks) {
@@ -117,15 +132,15 @@ final class DedupLog {
    * @param used number of valid bytes in each chunk
    * @param head offset of the oldest record in the first chunk
    */
-  record Records(List<byte[]> chunks, int[] used, int head) {
+  public record Records(List<byte[]> chunks, int[] used, int head) {
 
     /** Takes a copy of a record. */
-    interface Visitor {
+    public interface Visitor {
       void visit(byte[] record) throws IOException;
     }
 
     /** Passes a copy of each record to a function, the oldest first. */
-    void forEach(Visitor visitor) throws IOException {
+    public void forEach(Visitor visitor) throws IOException {
       int offset = head;
       for (int i = 0; i < used.length; i++) {
         byte[] bytes = chunks.get(i);

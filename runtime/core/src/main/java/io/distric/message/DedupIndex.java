@@ -1,13 +1,13 @@
-package io.distric.workflow.state;
+package io.distric.message;
 
 /**
  * A hash table that finds the position of a record in the {@link DedupLog}. It uses open
  * addressing. Each slot contains 24 bits of the key's hash and the position + 1 in 40 bits; 0 is a
- * free slot.
+ * free slot. Not thread-safe.
  */
-final class DedupIndex {
+public final class DedupIndex {
 
-  private static final int CAPACITY_MIN = 256;
+  private static final int CAPACITY_MIN = 4;
   private static final int TAG_BITS = 24;
   private static final int POSITION_BITS = 64 - TAG_BITS;
   private static final long POSITION_MASK = (1L << POSITION_BITS) - 1;
@@ -16,12 +16,22 @@ final class DedupIndex {
   private long[] slots = new long[CAPACITY_MIN];
   private int size;
 
-  DedupIndex(DedupLog log) {
+  public DedupIndex(DedupLog log) {
     this.log = log;
   }
 
+  /** Returns the hash of a key. Partitions store it, so the function must not change. */
+  public static long hash(long salt, byte[] key, int keyLength) {
+    long hash = salt;
+    for (int i = 0; i < keyLength; i++) {
+      hash = (hash ^ key[i]) * 0xFF51_AFD7_ED55_8CCDL;
+      hash ^= hash >>> 32;
+    }
+    return hash;
+  }
+
   /** Returns the position of the record with a key, or -1. */
-  long find(long hash, byte[] key, int keyLength) {
+  public long find(long hash, byte[] key, int keyLength) {
     int mask = slots.length - 1;
     long tag = tag(hash);
     for (int at = home(tag); slots[at] != 0; at = (at + 1) & mask) {
@@ -33,14 +43,14 @@ final class DedupIndex {
     return -1;
   }
 
-  void put(long hash, long position) {
+  public void put(long hash, long position) {
     if (++size > slots.length / 2) {
-      grow();
+      resize(slots.length * 2);
     }
     insert(tag(hash) << POSITION_BITS | (position + 1));
   }
 
-  void remove(long hash, long position) {
+  public void remove(long hash, long position) {
     int mask = slots.length - 1;
     long wanted = tag(hash) << POSITION_BITS | (position + 1);
     int at = home(tag(hash));
@@ -53,6 +63,9 @@ final class DedupIndex {
     }
     size--;
     closeGap(at);
+    if (size < slots.length / 16) {
+      resize(slots.length / 2);
+    }
   }
 
   /** Frees a slot and moves the following entries back, so that searches still find them. */
@@ -70,9 +83,9 @@ final class DedupIndex {
     slots[gap] = 0;
   }
 
-  private void grow() {
+  private void resize(int capacity) {
     long[] from = slots;
-    slots = new long[from.length * 2];
+    slots = new long[capacity];
     for (long slot : from) {
       if (slot != 0) {
         insert(slot);
@@ -89,8 +102,9 @@ final class DedupIndex {
     slots[at] = slot;
   }
 
+  /** Spreads the tags over all slots, also if there are more slots than tags. */
   private int home(long tag) {
-    return (int) tag & (slots.length - 1);
+    return (int) ((tag * slots.length) >>> TAG_BITS);
   }
 
   private static long tag(long hash) {

@@ -1,0 +1,185 @@
+package io.distric.facts;
+
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import io.distric.facts.CountedIds.Counted;
+import io.distric.message.DedupIndex;
+import io.distric.message.DedupLog;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The counted messages of one client, the oldest first. Guarded by the lock of the {@link
+ * FactsMachine}.
+ */
+final class ClientIds {
+
+  /** Clients must not be able to choose ids that collide. No result depends on the hashes. */
+  private static final long SALT = new SecureRandom().nextLong();
+
+  private final WireWriter scratch;
+  private final DedupLog log = new DedupLog();
+  private final DedupIndex index = new DedupIndex(log);
+
+  /**
+   * Messages that precede those of the log. Their times were in the future, so they would have
+   * delayed the expiry of the others.
+   */
+  private final SequencedMap<String, Counted> early = new LinkedHashMap<>();
+
+  /** Messages of the log that have got other values. Snapshots share the bytes of the log. */
+  private final Map<String, Counted> replaced = new TreeMap<>();
+
+  private int size;
+  private long bytes;
+
+  /** The messages at one moment. Immutable. */
+  record Copy(int size, List<Counted> early, DedupLog.Records log, Map<String, Counted> replaced) {
+
+    void writeTo(DataOutputStream out) throws IOException {
+      out.writeInt(size);
+      for (Counted counted : early) {
+        counted.writeTo(out);
+      }
+      log.forEach(record -> read(new WireReader(record), replaced).writeTo(out));
+    }
+  }
+
+  /**
+   * Creates an empty list.
+   *
+   * @param scratch working memory, which all clients share
+   */
+  ClientIds(WireWriter scratch) {
+    this.scratch = scratch;
+  }
+
+  boolean isEmpty() {
+    return size == 0;
+  }
+
+  /** The sum of {@link Counted#bytes}. */
+  long bytes() {
+    return bytes;
+  }
+
+  @Nullable Counted find(String id) {
+    long position = index.find(hash(id), scratch.buffer(), scratch.size());
+    if (position >= 0) {
+      return read(log.reader(position), replaced);
+    }
+    return early.isEmpty() ? null : early.get(id);
+  }
+
+  /** Adds a message with a new id. */
+  void add(Counted counted) {
+    long hash = hash(counted.id());
+    scratch.clear();
+    scratch.i64(hash);
+    scratch.i64(counted.at());
+    scratch.text(counted.id());
+    scratch.varint(counted.bytes());
+    scratch.i64(counted.bodyHash());
+    scratch.varint(counted.sequence());
+    scratch.bytes(counted.values());
+    index.put(hash, log.append(scratch.buffer(), scratch.size()));
+    size++;
+    bytes += counted.bytes();
+  }
+
+  private static Counted read(WireReader in, Map<String, Counted> replaced) {
+    in.i64(); // the hash
+    long at = in.i64();
+    String id = in.text();
+    in.varint(); // the estimated memory
+    Counted changed = replaced.get(id);
+    return changed == null ? new Counted(id, in.i64(), at, in.varint(), in.bytes()) : changed;
+  }
+
+  /** Replaces a message by one with the same id and size. It keeps its position. */
+  void replace(Counted counted) {
+    (early.containsKey(counted.id()) ? early : replaced).put(counted.id(), counted);
+  }
+
+  /** Removes the oldest message, and returns its time. */
+  long removeOldest() {
+    size--;
+    if (!early.isEmpty()) {
+      Counted counted = early.pollFirstEntry().getValue();
+      bytes -= counted.bytes();
+      return counted.at();
+    }
+    WireReader in = log.reader(log.head());
+    in.i64(); // the hash
+    long at = in.i64();
+    in.skipBytes();
+    bytes -= in.varint();
+    dropHead();
+    return at;
+  }
+
+  /**
+   * Removes the messages before a time, and returns their number.
+   *
+   * @param latest messages with a later time stay, but do not delay the expiry of those after them
+   */
+  int expire(long before, long latest, int idsMax) {
+    int removed = 0;
+    for (Iterator<Counted> ids = early.values().iterator(); removed < idsMax && ids.hasNext(); ) {
+      Counted counted = ids.next();
+      if (counted.at() < before) {
+        ids.remove();
+        free(counted);
+        removed++;
+      } else if (counted.at() <= latest) {
+        return removed;
+      }
+    }
+    while (removed < idsMax && !log.isEmpty()) {
+      Counted counted = read(log.reader(log.head()), replaced);
+      if (counted.at() < before) {
+        free(counted);
+        removed++;
+      } else if (counted.at() <= latest) {
+        return removed;
+      } else {
+        early.put(counted.id(), counted);
+      }
+      dropHead();
+    }
+    return removed;
+  }
+
+  private void free(Counted counted) {
+    size--;
+    bytes -= counted.bytes();
+  }
+
+  private void dropHead() {
+    long head = log.head();
+    if (!replaced.isEmpty()) {
+      replaced.remove(read(log.reader(head), replaced).id());
+    }
+    index.remove(log.hash(head), head);
+    log.dropHead();
+  }
+
+  Copy copy() {
+    return new Copy(size, List.copyOf(early.values()), log.records(), new TreeMap<>(replaced));
+  }
+
+  /** Writes the key of an id to {@link #scratch}, and returns its hash. */
+  private long hash(String id) {
+    scratch.clear();
+    scratch.text(id);
+    return DedupIndex.hash(SALT, scratch.buffer(), scratch.size());
+  }
+}
