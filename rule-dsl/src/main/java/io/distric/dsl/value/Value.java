@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.stream.IntStream;
 
 /** The value of an expression: JSON, a timestamp, a duration, or missing. Immutable. */
 public sealed interface Value {
@@ -36,6 +37,9 @@ public sealed interface Value {
    * @param value without trailing zeros
    */
   record Num(BigDecimal value) implements Value {
+    private static final Num[] SMALL =
+        IntStream.range(0, 256).mapToObj(i -> new Num(BigDecimal.valueOf(i))).toArray(Num[]::new);
+
     /** Removes trailing zeros, so that equal numbers are equal records. */
     public Num {
       value = value.stripTrailingZeros();
@@ -43,7 +47,9 @@ public sealed interface Value {
 
     /** A whole number. */
     public static Num of(long value) {
-      return new Num(BigDecimal.valueOf(value));
+      return value >= 0 && value < SMALL.length
+          ? SMALL[(int) value]
+          : new Num(BigDecimal.valueOf(value));
     }
   }
 

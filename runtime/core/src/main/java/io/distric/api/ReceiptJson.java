@@ -1,6 +1,7 @@
 package io.distric.api;
 
 import io.distric.codec.JsonText;
+import io.distric.codec.JsonText.Name;
 import io.distric.dsl.match.Violation;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -8,6 +9,17 @@ import java.util.Objects;
 
 /** Writes receipts as JSON. */
 public final class ReceiptJson {
+
+  private static final Name INDEX = new Name("index");
+  private static final Name MESSAGE_ID = new Name("message_id");
+  private static final Name STATUS = new Name("status");
+  private static final Name DUPLICATE = new Name("duplicate");
+  private static final Name CATALOG_VERSION = new Name("catalog_version");
+  private static final Name MATCHED = new Name("matched");
+  private static final Name REPLY = new Name("reply");
+  private static final Name INSTANCES = new Name("instances");
+  private static final Name PARTITION = new Name("partition");
+  private static final Name POSITION = new Name("position");
 
   private ReceiptJson() {}
 
@@ -19,18 +31,18 @@ public final class ReceiptJson {
 
   /** Writes the fields of a receipt into an object that the caller opens and closes. */
   public static void fields(JsonText out, Receipt receipt) {
-    out.name("message_id").text(receipt.messageId());
-    out.name("status").text(receipt.status());
-    out.name("duplicate").bool(receipt.duplicate());
-    out.name("catalog_version").number(receipt.catalogVersion());
-    out.name("matched").texts(receipt.matched());
+    out.name(MESSAGE_ID).text(receipt.messageId());
+    out.name(STATUS).text(receipt.status());
+    out.name(DUPLICATE).bool(receipt.duplicate());
+    out.name(CATALOG_VERSION).number(receipt.catalogVersion());
+    out.name(MATCHED).texts(receipt.matched());
     if (receipt.reply() != null) {
-      out.name("reply").raw(receipt.reply().getBytes(StandardCharsets.UTF_8));
+      out.name(REPLY).raw(receipt.reply().getBytes(StandardCharsets.UTF_8));
     }
-    out.name("instances").ids(receipt.instances());
+    out.name(INSTANCES).ids(receipt.instances());
     starts(out, receipt.starts());
-    out.name("partition").number(receipt.partition());
-    out.name("position").text(receipt.position().isEmpty() ? null : receipt.position());
+    out.name(PARTITION).number(receipt.partition());
+    out.name(POSITION).text(receipt.position().isEmpty() ? null : receipt.position());
     violations(out, receipt.violations(), receipt.inputViolations());
     if (!receipt.signals().isEmpty()) {
       actions(out, "signals", receipt.signals(), false);
@@ -99,11 +111,11 @@ public final class ReceiptJson {
    * @param index position of the message in its batch
    */
   public static void itemFields(JsonText out, int index, Reply reply, String instance) {
-    out.name("index").number(index);
+    out.name(INDEX).number(index);
     switch (reply) {
       case Receipt receipt -> fields(out, receipt);
       case Problem problem -> {
-        out.name("status").text("refused");
+        out.name(STATUS).text("refused");
         out.name("error");
         ProblemJson.write(out, problem, instance);
       }

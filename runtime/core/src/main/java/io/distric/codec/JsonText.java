@@ -19,6 +19,15 @@ public final class JsonText {
   private int size;
   private boolean comma;
 
+  /** The name of a field that is written often. Immutable. */
+  public static final class Name {
+    private final byte[] json;
+
+    public Name(String name) {
+      json = new JsonText(0).name(name).toBytes();
+    }
+  }
+
   /**
    * Creates an empty text.
    *
@@ -53,6 +62,13 @@ public final class JsonText {
     text(name);
     reserve(1);
     bytes[size++] = ':';
+    comma = false;
+    return this;
+  }
+
+  /** Like {@link #name(String)}, but faster. */
+  public JsonText name(Name name) {
+    raw(name.json);
     comma = false;
     return this;
   }

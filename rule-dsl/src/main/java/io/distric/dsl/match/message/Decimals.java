@@ -32,10 +32,15 @@ public final class Decimals {
   /** Converts a number to the short form; null if it has too many digits. */
   public static @Nullable BigDecimal shorten(BigDecimal number) {
     BigDecimal stripped = number.stripTrailingZeros();
-    if (stripped.precision() + Math.max(0, -stripped.scale()) > DIGITS_MAX) {
+    if (!isShort(stripped)) {
       return null;
     }
     return stripped.scale() < 0 ? stripped.setScale(0) : stripped;
+  }
+
+  /** Whether a number has few enough digits, including its trailing zeros. */
+  static boolean isShort(BigDecimal number) {
+    return number.precision() + Math.max(0, -number.scale()) <= DIGITS_MAX;
   }
 
   /**

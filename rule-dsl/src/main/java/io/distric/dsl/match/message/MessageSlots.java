@@ -311,7 +311,7 @@ public final class MessageSlots {
   }
 
   void setNumber(int slot, BigDecimal number) {
-    BigDecimal shortened = Decimals.shorten(number);
+    BigDecimal shortened = Decimals.isShort(number) ? number : Decimals.shorten(number);
     if (shortened == null) {
       fill(slot);
       cells[slot * STRIDE + KIND] = VALUE;
@@ -319,7 +319,7 @@ public final class MessageSlots {
       values[slot] = new Value.Num(number);
       inexact = true;
     } else {
-      int scale = shortened.scale();
+      int scale = Math.max(0, shortened.scale());
       setNumber(
           slot, (scale == 0 ? shortened : shortened.movePointRight(scale)).longValue(), scale);
     }
@@ -360,7 +360,10 @@ public final class MessageSlots {
       case Value.Missing _ -> setKind(slot, MISSING);
       case Value.Null _ -> setKind(slot, NULL);
       case Value.Bool bool -> setKind(slot, bool.value() ? TRUE : FALSE);
-      case Value.Num number -> setNumber(slot, number.value());
+      case Value.Num number -> {
+        setNumber(slot, number.value());
+        values[slot] = value;
+      }
       case Value.Text text -> {
         byte[] utf8 = text.value().getBytes(StandardCharsets.UTF_8);
         setOwnText(slot, utf8, 0, utf8.length);

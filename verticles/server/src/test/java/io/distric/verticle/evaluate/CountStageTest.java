@@ -181,7 +181,8 @@ final class CountStageTest {
     Batch batch = stage.removeComplete().getFirst();
     List<String> outcomes = new ArrayList<>();
     for (InboundMessage message : batch.open().messages()) {
-      Problem refusal = Objects.requireNonNull(batch.facts()).refusal(batch.open().messages().indexOf(message));
+      Problem refusal =
+          Objects.requireNonNull(batch.facts()).refusal(batch.open().messages().indexOf(message));
       outcomes.add(refusal == null ? "ok" : String.valueOf(refusal.status()));
     }
     return outcomes;
