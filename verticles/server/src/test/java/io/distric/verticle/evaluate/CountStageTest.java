@@ -13,6 +13,7 @@ import io.distric.protocol.InboundMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -175,6 +176,23 @@ final class CountStageTest {
     // then
     assertNotNull(stages.counting.get(0).decoded);
     assertNull(stages.counting.get(1).decoded);
+  }
+
+  @Test
+  void shouldKeepEachRefusalWithItsMessageWhenABatchIsEvaluatedInParts() {
+    // given
+    Batch batch = stages.batch("server", Collections.nCopies(4, stages.json(PAY, null)));
+    BatchFacts facts = new BatchFacts(4);
+    facts.refuse(2, Evaluation.BUG);
+    batch.setFacts(facts);
+
+    // when
+    batch.skip(1);
+    batch.skip(1);
+
+    // then
+    assertEquals(Evaluation.BUG, facts.refusal(0));
+    assertNull(facts.refusal(1));
   }
 
   private static List<String> outcomes(CountStage stage) {
