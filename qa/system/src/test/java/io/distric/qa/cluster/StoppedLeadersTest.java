@@ -55,15 +55,9 @@ final class StoppedLeadersTest {
   @Test
   void shouldContinueWithAnotherLeaderWithoutWaitingForTheElectionTimeout() throws Exception {
     // given
-    try (LocalCluster cluster =
-        LocalCluster.start(
-            dir,
-            CATALOG,
-            "replica.electionTimeoutMin",
-            ELECTION_SECONDS_MIN + "s",
-            "replica.electionTimeoutMax",
-            "75s")) {
+    try (LocalCluster cluster = LocalCluster.start(dir, CATALOG, "cluster.balanceDelay", "1h")) {
       cluster.awaitMembers(0, 3);
+      restartFollowersWithLongTimeouts(cluster);
       LocalNode leader = cluster.leader();
       List<String> orders = new ArrayList<>();
       for (int n = 0; n < ORDERS; n++) {
@@ -74,7 +68,7 @@ final class StoppedLeadersTest {
       // when
       Duration took = replace(leader, cluster);
       if (took.compareTo(WITHOUT_TIMEOUT_MAX) > 0) {
-        cluster.start(leader.node().nodeId().charAt(1) - '0');
+        startWithLongTimeouts(number(leader), cluster);
         took = replace(cluster.leader(), cluster);
       }
       Instant stoppedAt = Instant.now();
@@ -93,6 +87,35 @@ final class StoppedLeadersTest {
           () -> reports(other).stream().anyMatch(report -> !plannedAt(report).isBefore(next)));
       checkReports(reports(other));
     }
+  }
+
+  /**
+   * The cluster is created with the usual time-outs. The distance between heartbeats grows with
+   * them, and a new member that misses the first entries would have to wait for the next one.
+   */
+  private static void restartFollowersWithLongTimeouts(LocalCluster cluster) throws Exception {
+    LocalNode leader = cluster.leader();
+    for (LocalNode node : cluster.nodes()) {
+      if (!node.equals(leader)) {
+        cluster.stop(node);
+        startWithLongTimeouts(number(node), cluster);
+      }
+    }
+  }
+
+  private static void startWithLongTimeouts(int number, LocalCluster cluster) throws Exception {
+    var _ =
+        cluster.startLater(
+            number,
+            "replica.electionTimeoutMin",
+            ELECTION_SECONDS_MIN + "s",
+            "replica.electionTimeoutMax",
+            "75s");
+    cluster.node(number);
+  }
+
+  private static int number(LocalNode node) {
+    return node.node().nodeId().charAt(1) - '0';
   }
 
   /** Stops the leader. Returns the time until there was another one. */
