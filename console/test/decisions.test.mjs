@@ -20,6 +20,9 @@ const CATALOG = `
   rule hide { priority 3  when pin is present  remove pin }
   rule deny { priority 2  when per_card.spent > 1000  reply { decision: "deny" }  stop }
   rule often { priority 1  when per_pair.count > 1000  emit "often" }
+  workflow noted { task note: core.echo { text: "x" } }
+  rule watch { priority 5  shadow true  when order is present  emit "seen" }
+  rule start { priority 4  when order is present  run noted  stop }
   rule allow { reply { decision: "allow" } }`;
 
 let node;
@@ -100,7 +103,7 @@ test('lists the priorities of rules', async (t) => {
   await see(page.getByRole('row', { name: /^hide/ }), /^3$/);
 });
 
-// This test is the last one, because the catalog needs approvals afterwards.
+// After this test, the catalog needs approvals.
 test('replays a proposal that deletes a rule, and links to the changed decision', async (t) => {
   await node.call('POST', 'catalog/approval?required=true');
   const { proposal } = await node.call('DELETE', 'rules/deny');
@@ -134,4 +137,35 @@ test('ends a search through empty pages when its filter changes', async (t) => {
   await listed(page, 100);
 
   assert.equal(searches.length, 1);
+});
+
+test('opens the right one of three messages with the same id', async (t) => {
+  const headers = { 'X-API-Key': await node.newKey('shop', 'client'), 'Content-Type': 'application/json' };
+  const send = (message) =>
+    fetch(`${node.url}api/v1/messages`, { method: 'POST', headers, body: JSON.stringify(message) });
+  const stored = (count) =>
+    until('it is stored', async () => (await node.call('GET', 'decisions?id=twice')).items.length === count);
+  await send({ message_id: 'twice', order: 'first-order' });
+  await stored(1);
+  await send({ message_id: 'twice', card: 'second-card', shop: 's', amount: 1 });
+  await stored(2);
+  await node.call('POST', 'messages', { message_id: 'twice', card: 'own-card', shop: 's', amount: 1 });
+  await stored(3);
+  const page = await open(t, 'decisions?id=twice');
+  async function follow(origin, text) {
+    await origin.click();
+    await see(page.getByRole('group', { name: 'Payload' }), text);
+    assert.equal(await page.getByText('can be another message').count(), 0);
+  }
+
+  for (const [row, text] of ['own-card', 'second-card', 'first-order'].entries()) {
+    await visit(page, 'decisions?id=twice');
+    await listed(page, 3);
+    await follow(link(page, 'twice').nth(row), text);
+  }
+  await see(page, 'No reply is stored');
+  await link(page, '1 instance').click();
+  await follow(link(page, 'twice'), 'first-order');
+  await visit(page, 'rules/watch?tab=matches');
+  await follow(link(page, 'twice'), 'first-order');
 });

@@ -18,16 +18,23 @@ const RULES_SHOWN_MAX = 500;
 export function MessagePage() {
   const id = route.value.path[1] ?? '';
   const client = parameter('client');
+  const at = parameter('at');
   const all = parameter('rules') === 'all';
   const load = useLoad(
-    () => api('get', '/api/v1/messages/{id}/explain', { path: { id }, query: { client, all }, verbatim: true }),
-    [id, client, all],
+    () => api('get', '/api/v1/messages/{id}/explain', { path: { id }, query: { client, at, all }, verbatim: true }),
+    [id, client, at, all],
   );
   return (
     <Page title={`Message ${id}`} parent={{ title: 'Decisions', href: href(['decisions']) }}>
       <Loaded from={load}>
         {(message) => (
           <>
+            {at && ![message.received_at, message.accepted_at].map(Date.parse).includes(Date.parse(at)) && (
+              <p class="callout warn">
+                This is the last stored message with this id before <Time at={at} millis />. If the id was used more
+                than once, it can be another message than the link meant.
+              </p>
+            )}
             <Summary of={message} />
             <Outcome of={message} />
             <Why of={message} all={all} />
@@ -44,7 +51,9 @@ export function MessagePage() {
 }
 
 function Summary({ of }: { of: Explained }) {
-  const started = href(['instances'], { message: of.message_id });
+  // The list also has the instances of other messages with this id.
+  const started =
+    of.instances.length === 1 ? href(['instances', ...of.instances]) : href(['instances'], { message: of.message_id });
   return (
     <Facts
       across

@@ -1,9 +1,9 @@
 import { href } from '../shell/router.ts';
 
-/** Without a client, the node prefers the user's own message with this id to those of others. */
-export function MessageLink({ id, client }: { id: string; client?: string }) {
+/** Several clients can use an id, and one client can use it again. So a link has the time of its message. */
+export function MessageLink({ id, at, client }: { id: string; at: string; client?: string | undefined }) {
   return (
-    <a class="mono clip" href={href(['messages', id], { client })}>
+    <a class="mono clip" href={href(['messages', id], { client, at })}>
       {id}
     </a>
   );

@@ -21,11 +21,20 @@ const FILTERS = Object.keys({ ...TEXTS, ...TIMES });
 
 const COLUMNS: Column<Decision>[] = [
   { title: 'Time', width: 186, cell: (it) => <Time at={it.time} millis /> },
-  { title: 'Id', width: 200, cell: (it) => <MessageLink id={it.message_id} client={it.client} /> },
+  { title: 'Id', width: 200, cell: (it) => <MessageLink id={it.message_id} at={it.time} client={it.client} /> },
   { title: 'Reply', cell: (it) => it.reply && stringify(it.reply) },
   { title: 'Matched', width: 190, cell: (it) => it.matched.join(', ') },
   { title: 'Message', cell: (it) => it.preview },
 ];
+
+function NoDecisions({ filter }: { filter: Record<string, string> }) {
+  return (
+    <Empty title={Object.keys(filter).length > 0 ? 'No decision matches' : 'No decisions are stored'}>
+      {filter.rule && <p>Matched rule needs the whole name of a rule.</p>}
+      {filter.reply?.includes(': ') && <p>Replies are stored without a space after the colon of a field.</p>}
+    </Empty>
+  );
+}
 
 export function DecisionsPage() {
   const filter = parametersOf(FILTERS);
@@ -55,9 +64,9 @@ export function DecisionsPage() {
             columns={COLUMNS}
             rows={rows}
             rowKey={(it) => `${it.time} ${it.client} ${it.message_id}`}
-            onRowClick={(it) => navigate(['messages', it.message_id], { client: it.client })}
+            onRowClick={(it) => navigate(['messages', it.message_id], { client: it.client, at: it.time })}
             onEnd={list.more}
-            empty={<Empty title={Object.keys(filter).length > 0 ? 'No decision matches' : 'No decisions are stored'} />}
+            empty={<NoDecisions filter={filter} />}
           />
         )}
       </Loaded>

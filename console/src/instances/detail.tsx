@@ -123,7 +123,7 @@ function Summary({ instance }: { instance: Instance }) {
         [planned ? 'Schedule' : 'Rule']: rule && (
           <a href={href(['rules', planned ? 'schedule' : 'rule', rule])}>{rule}</a>
         ),
-        Message: rule && !planned && <a href={href(['messages', message])}>{message}</a>,
+        Message: rule && !planned && <a href={href(['messages', message], { at: instance.created_at })}>{message}</a>,
         Created: <Time at={instance.created_at} />,
         Duration: formatDuration(millisOf(instance.created_at, instance.completed_at) ?? 0),
       }}

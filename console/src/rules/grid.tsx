@@ -5,6 +5,7 @@ import { useLoad } from '../shell/load.ts';
 import { Button } from '../ui/controls.tsx';
 import { Loaded } from '../ui/feedback.tsx';
 import { Table, type Column } from '../ui/table.tsx';
+import { cellText, readCell } from './cells.ts';
 import type { Draft } from './draft.ts';
 
 type Cells = Record<string, unknown>;
@@ -27,6 +28,11 @@ interface GridProps {
 const ANY = ['', 'any', '-', '*'];
 
 const columnName = (declared: string) => declared.replace(/\?$/, '');
+
+/** A decision from a DMN file has no columns of its own. */
+export function hasGrid(item: Schema<'Item'> | undefined): boolean {
+  return item?.kind === 'decision' && (item.content as Partial<Decision> | undefined)?.then !== undefined;
+}
 
 export function DecisionGrid({ stored, draft, onChange }: GridProps) {
   const { kind, id, catalog_version } = stored;
@@ -84,16 +90,16 @@ function Grid({ decision, onChange }: { decision: Decision; onChange: ((changed:
     (part: 'when' | 'then') =>
     (declared: string): Column<number> => {
       const name = columnName(declared);
-      const write = (index: number, text: string) => replace(index, 1, { ...rows[index], [name]: text || undefined });
+      const write = (index: number, text: string) =>
+        replace(index, 1, { ...rows[index], [name]: readCell(part, text) });
       const cell = (index: number) => {
-        const value = rows[index]?.[name];
         return (
           <input
             class={part}
             aria-label={`${name} in row ${index + 1}`}
             placeholder={part === 'when' ? 'any' : ''}
             readOnly={!onChange}
-            value={value === undefined || typeof value === 'string' ? (value ?? '') : stringify(value)}
+            value={cellText(rows[index]?.[name])}
             onFocus={() => setCurrent(index)}
             onKeyDown={onChange && ((event) => moveByKey(event, (step) => move(index, step)))}
             onInput={(event) => write(index, event.currentTarget.value)}

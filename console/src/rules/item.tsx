@@ -12,7 +12,8 @@ import { DeleteButton } from './delete.tsx';
 import type { Check, Draft } from './draft.ts';
 import { useEdit, type Subject } from './edit.ts';
 import { Editor } from './editor.tsx';
-import { DecisionGrid } from './grid.tsx';
+import { FileChoice } from './file.tsx';
+import { DecisionGrid, hasGrid } from './grid.tsx';
 import { folderOf, KINDS } from './kinds.ts';
 import { Matches } from './matches.tsx';
 import { Playground } from './playground.tsx';
@@ -96,30 +97,29 @@ interface PartProps {
 }
 
 function Source({ stored, draft, check, onChange }: PartProps & { onChange: ((draft: Draft) => void) | undefined }) {
-  const [chosen, choose] = useState<Draft['format']>(stored?.kind === 'decision' ? 'json' : 'distric');
+  const [chosen, choose] = useState<Draft['format']>('json');
   if (stored && stored.source === undefined) {
     return (
       <Empty title="This item is too large for the editor">It has more than 1 MiB. Change it with distric apply.</Empty>
     );
   }
   // A draft cannot change between the grid and the text.
-  const format = draft?.format ?? chosen;
+  const format = draft?.format ?? (hasGrid(stored) ? chosen : 'distric');
+  const text = draft?.rules ?? stored?.source ?? '';
+  const write = onChange && ((rules: string) => onChange({ rules, format: 'distric' }));
   const views = { json: 'Grid', distric: 'Text' };
   return (
     <div class="card source">
-      {stored?.kind === 'decision' && (
+      {hasGrid(stored) && (
         <div class="card-head">
           <Choice label="View" options={draft ? { [format]: views[format] } : views} value={format} onChange={choose} />
         </div>
       )}
+      {write && format === 'distric' && <FileChoice text={text} onChange={write} />}
       {stored && format === 'json' ? (
         <DecisionGrid stored={stored} draft={draft} onChange={onChange} />
       ) : (
-        <Editor
-          text={draft?.rules ?? stored?.source ?? ''}
-          diagnostics={draft ? check?.diagnostics : []}
-          onChange={onChange && ((rules) => onChange({ rules, format: 'distric' }))}
-        />
+        <Editor text={text} diagnostics={draft ? check?.diagnostics : []} onChange={write} />
       )}
       {draft && <CheckResult check={check} />}
     </div>

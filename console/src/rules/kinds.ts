@@ -31,6 +31,8 @@ export const KINDS = {
   connection: { title: 'Connections', template: 'connection payments {\n  url "https://pay.example/v1"\n}\n' },
 };
 
+export const DMN_TEMPLATE = 'decision route from "loan.dmn" {\n}\n';
+
 export type Kind = keyof typeof KINDS;
 
 export function isKind(word: string | undefined): word is Kind {

@@ -85,10 +85,17 @@ export function ItemList() {
   const rules = kind === 'rule' ? (items.data ?? []) : [];
   const statistics = useLoad(() => readStatistics(rules), [rules.at(-1)?.id], COUNT_MILLIS);
   const create = may('applyCatalog') && (
-    <a class="button primary" href={href(['rules', 'new', kind])}>
-      <Icon name="plus" />
-      New {kind}
-    </a>
+    <>
+      {kind === 'decision' && (
+        <a class="button" href={href(['rules', 'new', kind], { from: 'dmn' })}>
+          New from a DMN file
+        </a>
+      )}
+      <a class="button primary" href={href(['rules', 'new', kind])}>
+        <Icon name="plus" />
+        New {kind}
+      </a>
+    </>
   );
   return (
     <Page title={KINDS[kind].title} fill actions={create}>

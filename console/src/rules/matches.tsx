@@ -44,7 +44,7 @@ export function Matches({ rule }: { rule: string }) {
               <div key={index} class="explanation">
                 <div class="row">
                   <span class="clip grow">
-                    <MessageLink id={message_id} />
+                    <MessageLink id={message_id} at={at} />
                   </span>
                   <Time at={at} />
                   {message && <Button onClick={() => tryMessage(message)}>Try</Button>}

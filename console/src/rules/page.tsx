@@ -1,19 +1,21 @@
 import { api } from '../shell/api.ts';
 import { useLoad } from '../shell/load.ts';
-import { route } from '../shell/router.ts';
+import { parameter, route } from '../shell/router.ts';
 import { may } from '../shell/session.ts';
 import { Loaded } from '../ui/feedback.tsx';
 import { ItemList } from './list.tsx';
 import './rules.css';
 import { ItemPage } from './item.tsx';
-import { KINDS, isKind } from './kinds.ts';
+import { DMN_TEMPLATE, KINDS, isKind } from './kinds.ts';
 
 /** The paths are `rules`, `rules/ID`, `rules/KIND/ID` and `rules/new/KIND`. */
 export function RulesPage() {
   const [, first, second] = route.value.path;
   if (first === undefined || (first === 'new' && isKind(second) && !may('applyCatalog'))) return <ItemList />;
-  if (first === 'new' && isKind(second))
-    return <ItemPage key={second} kind={second} template={KINDS[second].template} />;
+  if (first === 'new' && isKind(second)) {
+    const template = second === 'decision' && parameter('from') === 'dmn' ? DMN_TEMPLATE : KINDS[second].template;
+    return <ItemPage key={template} kind={second} template={template} />;
+  }
   const [kind, id] = second === undefined ? ['rule', first] : [first, second];
   return <StoredItem key={`${kind} ${id}`} kind={kind} id={id} />;
 }

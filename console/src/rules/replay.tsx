@@ -79,7 +79,7 @@ function Report({ report }: { report: Schema<'ReplayReport'> }) {
       {report.examples.map((example, index) => (
         <div key={index} class="explanation">
           <div class="row spread">
-            <MessageLink id={example.message} />
+            <MessageLink id={example.message} at={example.time} client={example.client} />
             <span class="muted">
               <Time at={example.time} />
             </span>

@@ -6,6 +6,7 @@ import { Field } from '../ui/controls.tsx';
 import { FormDialog } from '../ui/dialog.tsx';
 import { notify } from '../ui/feedback.tsx';
 import { Difference } from '../versions/difference.tsx';
+import { SEARCHES } from './searches.ts';
 
 type Row = Schema<'Row'>;
 
@@ -84,7 +85,7 @@ export function RowDialog({ table, row, onClose, onChanged }: RowDialogProps<Row
     <FormDialog title={row ? 'Edit row' : 'Add row'} action={conflict ? again : 'Save'} onClose={onClose} onSubmit={put}>
       <Field
         label={`Key: ${table.key.join(', ')}`}
-        hint={table.key.length > 1 && 'A JSON list, such as ["DE","5411"].'}
+        hint={table.by ? SEARCHES[table.by].hint : table.key.length > 1 && 'A JSON list, such as ["DE","5411"].'}
       >
         <input name="key" required readOnly={row !== undefined} defaultValue={row?.key} />
       </Field>

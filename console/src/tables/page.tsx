@@ -11,6 +11,7 @@ import { formatCount, Time } from '../ui/format.tsx';
 import { Page } from '../ui/page.tsx';
 import { Table, type Column } from '../ui/table.tsx';
 import { DeleteDialog, RowDialog } from './dialogs.tsx';
+import { SEARCHES } from './searches.ts';
 
 type LiveTable = Schema<'LiveTable'>;
 type Row = Schema<'Row'>;
@@ -21,6 +22,7 @@ const COLUMNS_MAX = 12;
 const TABLE_COLUMNS: Column<LiveTable>[] = [
   { title: 'Table', cell: (it) => <a href={href(['tables', it.name])}>{it.name}</a> },
   { title: 'Key', cell: (it) => (it.declared ? it.key.join(', ') : 'not declared in the catalog') },
+  { title: 'Searched by', width: 140, cell: (it) => it.declared && (it.by ?? 'whole key') },
   { title: 'Rows', width: 120, right: true, cell: (it) => formatCount(it.rows) },
   { title: 'Memory', width: 140, right: true, cell: (it) => `${formatCount(Math.ceil(it.bytes / 1024))} KiB` },
 ];
@@ -76,6 +78,10 @@ function cellColumns(rows: readonly Row[], keys: readonly string[]): Column<Row>
   return [...names].slice(0, COLUMNS_MAX).map((name) => ({ title: name, cell: (it) => text(it.row[name]) }));
 }
 
+function searchText(by: keyof typeof SEARCHES): string {
+  return `Searched by ${by}: rules find ${SEARCHES[by].finds}. The box below finds only whole keys.`;
+}
+
 function Rows({ name, table }: { name: string; table: LiveTable | undefined }) {
   const key = parameter('key');
   const rows = usePages((cursor) => readRows(name, key, cursor), [key]);
@@ -109,9 +115,11 @@ function Rows({ name, table }: { name: string; table: LiveTable | undefined }) {
     </>
   );
   const count = table && <span class="muted">{formatCount(table.rows, 'row')}</span>;
+  const parent = { title: 'Live tables', href: href(['tables']) };
+  const description = table?.by && searchText(table.by);
   const close = () => setDialog(undefined);
   return (
-    <Page title={name} parent={{ title: 'Live tables', href: href(['tables']) }} badges={count} actions={actions} fill>
+    <Page title={name} parent={parent} badges={count} description={description} actions={actions} fill>
       <KeySearch value={key} />
       <Loaded from={rows}>
         {(all) => (
