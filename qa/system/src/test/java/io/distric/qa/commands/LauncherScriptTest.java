@@ -113,7 +113,12 @@ final class LauncherScriptTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"-Xmx77m, true", "-Xshare:off, false", "-XX:SharedArchiveFile=a.jsa, false"})
+  @CsvSource({
+    "-Xmx77m, true",
+    "-Xshare:off, false",
+    "-XX:SharedArchiveFile=a.jsa, false",
+    "-XX:+UseG1GC, false"
+  })
   void shouldUseTheCacheOfThePackageUnlessTheJvmRefusesIt(String option, boolean uses)
       throws Exception {
     // given
@@ -126,6 +131,24 @@ final class LauncherScriptTest {
     String cache = "-XX:AOTCache=" + installed.resolve("lib/distric.aot");
     assertEquals(uses, arguments.contains(cache), arguments::toString);
     assertFalse(arguments.contains(""), arguments::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-Xmx77m, true",
+    "-XX:+UseZGC -XX:+UseGCOverheadLimit, true",
+    "-Xmx77m -XX:+UseG1GC -Xss1m, false",
+    "-XX:+UseShenandoahGC, false",
+    "@own.options, false"
+  })
+  void shouldChooseTheCollectorUnlessTheUserDoes(String options, boolean chooses) throws Exception {
+    for (Path programs : List.of(home("printf '%s\\n' \"$@\""), installed().resolve("bin"))) {
+      // when
+      List<String> arguments = run(programs, dir, "", options);
+
+      // then
+      assertEquals(chooses, arguments.contains("-XX:+UseZGC"), arguments::toString);
+    }
   }
 
   /** Creates an installed package that prints its JVM options. */
