@@ -153,8 +153,8 @@ final class SegmentReads {
     if (frames.damaged()) {
       throw new IOException(
           ("journal segment '%s' is damaged at byte %d: this node cannot read the events and"
-                  + " finished instances after it. Other coordinators, if any, still have them. Check"
-                  + " the disk")
+               + " finished instances after it. Other coordinators, if any, still have them. Check"
+               + " the disk")
               .formatted(segment.file(), frames.offset()));
     }
   }

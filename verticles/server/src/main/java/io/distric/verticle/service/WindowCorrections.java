@@ -141,7 +141,8 @@ public record WindowCorrections(
       case NONE_COUNTED ->
           unchanged(
               name,
-              "no message of the fill entered it; check its 'on', 'where' and 'key', and the times");
+              "no message of the fill entered it; check its 'on', 'where' and 'key', and the"
+                  + " times");
       case FINISHED ->
           ProblemCode.BAD_LOAD.problem("this fill is finished; use a new id for another one");
       case INTERRUPTED ->
