@@ -248,6 +248,10 @@ test('shows HTML as text, and follows links with any character in an id', async 
   await assertAccessible(page);
   await picture(page, 'message');
   await link(page, '1 instance').click();
+  await until('the instance is open', () => page.url().includes('#/instances/'));
+  await link(page, odd).waitFor();
+  await visit(page, `instances?message=${encodeURIComponent(odd)}`);
+  await see(page, /^1 instance$/);
   await see(page.getByRole('table'), odd);
   await picture(page, 'filters');
 });
