@@ -1,0 +1,156 @@
+"""Nodes and clusters on the loopback address, with a process for each node."""
+
+import json
+import os
+import shutil
+import tempfile
+from collections.abc import Iterator, Mapping
+from contextlib import ExitStack, contextmanager, suppress
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from benchmarks import BenchmarkError, web
+from benchmarks.processes import Process, wait_until
+from benchmarks.product import Product
+
+WORKFLOW_LOG = "tasks-0"
+
+
+@dataclass(frozen=True)
+class Layout:
+    """The nodes to start. Without coordinators, one node has all roles, as with `distric dev`."""
+
+    catalog: str
+    coordinators: int = 0
+    workers: int = 0
+    heap: str = "1g"
+    settings: Mapping[str, object] = field(default_factory=dict)
+    catalog_file: str = "rules.distric"
+
+
+@dataclass
+class Node:
+    name: str
+    process: Process
+    data: Path
+    ports: Mapping[str, int]
+
+    @property
+    def port(self) -> int:
+        return self.ports["http.port"]
+
+    @property
+    def url(self) -> str:
+        return f"http://127.0.0.1:{self.port}"
+
+    @property
+    def grpc_address(self) -> str:
+        return f"127.0.0.1:{self.ports['ports.grpc']}"
+
+    def await_ready(self) -> float:
+        """Returns the seconds that it has waited."""
+        return self.process.wait_until(f"{self.name} is ready", self._is_ready)
+
+    def _is_ready(self) -> bool:
+        # A node that was killed leaves its file behind.
+        if json.loads((self.data / "node.json").read_text())["pid"] != self.process.pid:
+            return False
+        return not self.ports or bool(web.get(self.port, "/health/ready"))
+
+    def metric(self, name: str, *labels: str) -> float:
+        """Returns the sum of the series that have all labels; a counter may not exist yet."""
+        return sum(
+            float(line.split()[-1])
+            for line in web.get(self.port, "/metrics").splitlines()
+            if line.startswith((name + " ", name + "{")) and all(it in line for it in labels)
+        )
+
+    def live_heap_megabytes(self) -> float:
+        """Returns the used heap directly after a garbage collection."""
+        self.process.jcmd("GC.run")
+        used = self.metric("jvm_memory_used_bytes", 'area="heap"')
+        if used == 0:
+            raise BenchmarkError(f"{self.name} has no metric of its heap")
+        return used / 1e6
+
+    def disk_megabytes(self) -> float:
+        blocks = 0
+        for folder, _, files in os.walk(self.data):
+            for file in files:
+                with suppress(FileNotFoundError):
+                    blocks += Path(folder, file).stat().st_blocks
+        return blocks * 512 / 1e6
+
+
+@dataclass
+class Cluster:
+    coordinators: list[Node]
+    workers: list[Node]
+
+    @property
+    def nodes(self) -> list[Node]:
+        return self.coordinators + self.workers
+
+    @property
+    def first(self) -> Node:
+        return self.coordinators[0]
+
+    def workflow_log(self) -> Any:
+        status = json.loads(web.get(self.first.port, "/api/v1/cluster/status"))
+        return next(log for log in status["groups"] if log["id"] == WORKFLOW_LOG)
+
+    def leader(self) -> Node:
+        """Waits until the log of the workflows has a leader."""
+        found: list[Node] = []
+
+        def is_known() -> bool:
+            name = self.workflow_log().get("leader")
+            found.extend(node for node in self.coordinators if node.name == name)
+            return bool(found)
+
+        wait_until("there is a leader", is_known)
+        return found[0]
+
+    def followers(self) -> list[Node]:
+        leader = self.leader()
+        return [node for node in self.coordinators if node is not leader]
+
+    def metric(self, name: str, *labels: str) -> float:
+        return sum(node.metric(name, *labels) for node in self.coordinators)
+
+
+@contextmanager
+def start(product: Product, layout: Layout, parent: Path) -> Iterator[Cluster]:
+    """Runs nodes in a new folder. Afterwards their data is deleted, and their logs remain."""
+    folder = Path(tempfile.mkdtemp(prefix="nodes-", dir=parent))
+    (folder / "catalog").mkdir()
+    (folder / "catalog" / layout.catalog_file).write_text(layout.catalog)
+    keys = ("http.port", "ports.grpc", "ports.tcp", "ports.gossip", "replica.port")
+    ports = [{key: web.free_port() for key in keys} for _ in range(max(1, layout.coordinators))]
+    shared: dict[str, object] = {"http.insecure": "true", "telemetry.logFormat": "text"}
+    if layout.coordinators:
+        for setting, key in (
+            ("cluster.coordinators", "ports.grpc"),
+            ("gossip.seeds", "ports.gossip"),
+        ):
+            shared[setting] = ",".join(f"127.0.0.1:{each[key]}" for each in ports)
+
+    with ExitStack() as stack:
+
+        def node(role: str, name: str, own: Mapping[str, int], more: Mapping[str, object]) -> Node:
+            settings = {"node.id": name, "node.data": folder / name, **shared, **own, **more}
+            arguments = [role, *(f"--set={key}={value}" for key, value in settings.items())]
+            stack.callback(shutil.rmtree, folder / name, ignore_errors=True)
+            process = product.start(arguments, folder / f"{name}.log", layout.heap)
+            return Node(name, stack.enter_context(process), folder / name, own)
+
+        role = "coordinator" if layout.coordinators else "dev"
+        settings = {"catalog.dir": folder / "catalog", **layout.settings}
+        cluster = Cluster(
+            [node(role, f"n{number}", own, settings) for number, own in enumerate(ports, 1)],
+            [node("worker", f"w{number + 1}", {}, {}) for number in range(layout.workers)],
+        )
+        for each in cluster.nodes:
+            each.await_ready()
+        yield cluster

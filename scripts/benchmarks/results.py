@@ -1,0 +1,101 @@
+"""The figures of a part, and their file."""
+
+import json
+import math
+import os
+import re
+import statistics
+from collections.abc import Iterable
+from dataclasses import asdict, dataclass, field
+from pathlib import Path
+
+from benchmarks import ROOT, BenchmarkError
+
+FOLDER = ROOT / "scripts/benchmarks/results"
+
+
+@dataclass(frozen=True)
+class Figure:
+    """The median and the spread of some turns of one measurement."""
+
+    median: float
+    low: float
+    high: float
+    turns: int
+    unit: str
+
+    @staticmethod
+    def of(values: Iterable[float], unit: str) -> "Figure":
+        turns = [round(value, 4) for value in values]
+        if not turns:
+            raise BenchmarkError("a measurement has no values")
+        return Figure(round(statistics.median(turns), 4), min(turns), max(turns), len(turns), unit)
+
+    def __format__(self, form: str) -> str:
+        """The forms are `median`, `low`, `high`, `turns`, `exact`, and by default the spread."""
+        if form == "turns":
+            return str(self.turns)
+        if form == "exact":
+            return self._with_unit(grouped(f"{self.median:,.4f}".rstrip("0").rstrip(".")))
+        if form:
+            return self._with_unit(rounded(getattr(self, form)))
+        low, high = rounded(self.low), rounded(self.high)
+        return f"{self:median}" + ("" if low == high else f" ({low} to {high})")
+
+    def _with_unit(self, number: str) -> str:
+        return number + (" " if self.unit[:1] not in ("", "/") else "") + self.unit
+
+
+@dataclass
+class Result:
+    """One run of one part."""
+
+    part: str
+    date: str
+    hardware: str
+    load_average: float
+    arguments: str
+    figures: dict[str, Figure] = field(default_factory=dict)
+
+    def save(self, folder: Path) -> None:
+        """Writes a file with one line for each figure."""
+        text = json.dumps(asdict(self), indent=2, ensure_ascii=False)
+        text = re.sub(
+            r'\{\s+("median[^}]*?)\s+}', lambda it: f"{{{' '.join(it[1].split())}}}", text
+        )
+        folder.mkdir(parents=True, exist_ok=True)
+        (folder / f"{self.part}.json").write_text(text + "\n", "utf-8")
+
+
+def read_all(folder: Path) -> dict[str, Result]:
+    """Returns the results by the names of their parts."""
+    results = {}
+    for file in sorted(folder.glob("*.json")):
+        stored = json.loads(file.read_text("utf-8"))
+        figures = {name: Figure(**values) for name, values in stored.pop("figures").items()}
+        results[file.stem] = Result(**stored, figures=figures)
+    return results
+
+
+def rounded(value: float) -> str:
+    """Keeps three digits of numbers from 100, and two of smaller ones."""
+    if value == 0:
+        return "0"
+    decimals = (2 if abs(value) >= 100 else 1) - math.floor(math.log10(abs(value)))
+    return grouped(f"{round(value, decimals):,.{max(0, decimals)}f}")
+
+
+def grouped(number: str) -> str:
+    return number.replace(",", " ")
+
+
+def percentile(values: Iterable[float], percent: int) -> float:
+    ordered = sorted(values)
+    return ordered[min(len(ordered) - 1, len(ordered) * percent // 100)]
+
+
+def hardware() -> str:
+    model = re.search(r"^model name\s*: (.*)", Path("/proc/cpuinfo").read_text(), re.M)
+    name = re.sub(r"\((R|TM)\)", "", model[1]) if model else os.uname().machine
+    memory = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") / 2**30
+    return f"{len(os.sched_getaffinity(0))} cores of {name}, {memory:.0f} GB of memory"

@@ -1,0 +1,63 @@
+"""HTTP requests to the servers that a part has started."""
+
+import http.client
+import json
+import random
+import socket
+from contextlib import suppress
+from typing import Any
+
+JSON = "application/json"
+NDJSON = "application/x-ndjson"
+# Linux uses higher ports for outgoing connections.
+_PORTS = iter(random.sample(range(20_000, 32_000), 12_000))
+
+
+def free_port() -> int:
+    for port in _PORTS:
+        with (
+            suppress(OSError),
+            socket.socket() as tcp,
+            socket.socket(type=socket.SOCK_DGRAM) as udp,
+        ):
+            tcp.bind(("127.0.0.1", port))
+            udp.bind(("127.0.0.1", port))
+            return port
+    raise OSError("no port is free")
+
+
+class Connection:
+    """A connection to a port of this machine. Each failure of a request is an OSError."""
+
+    def __init__(self, port: int, timeout: float = 60) -> None:
+        self._http = http.client.HTTPConnection("127.0.0.1", port, timeout=timeout)
+
+    def __enter__(self) -> "Connection":
+        return self
+
+    def __exit__(self, *failure: object) -> None:
+        self._http.close()
+
+    def send(self, method: str, path: str, body: bytes | None = None, kind: str = JSON) -> bytes:
+        try:
+            self._http.request(method, path, body, {"Content-Type": kind} if body else {})
+            answer = self._http.getresponse()
+            content = answer.read()
+        except http.client.HTTPException as broken:
+            raise OSError(f"{method} {path}: {broken!r}") from broken
+        if answer.status // 100 != 2:
+            raise OSError(f"{method} {path}: {answer.status} {content[:500]!r}")
+        return content
+
+    def post(self, path: str, body: object) -> Any:
+        return json.loads(self.send("POST", path, json.dumps(body).encode()))
+
+
+def get(port: int, path: str, timeout: float = 30) -> str:
+    with Connection(port, timeout) as connection:
+        return connection.send("GET", path).decode()
+
+
+def post(port: int, path: str, body: object, timeout: float = 60) -> Any:
+    with Connection(port, timeout) as connection:
+        return connection.post(path, body)
