@@ -1088,7 +1088,7 @@
       </modules>
     </profile>
     <profile>
-      <!-- -Ppeers: other engines beside this one, see scripts/peers. -->
+      <!-- -Ppeers: other engines beside this one, see scripts/benchmark. -->
       <id>peers</id>
       <modules>
         <module>rule-dsl/peers</module>

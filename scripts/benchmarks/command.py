@@ -9,65 +9,127 @@ import signal
 import sys
 import time
 import traceback
-from pathlib import Path
 
-from benchmarks import ROOT, BenchmarkError, results
-from benchmarks.parts import PARTS
+from benchmarks import ROOT, BenchmarkError, pages, results
+from benchmarks.goals import GOALS
+from benchmarks.parts import PARTS, USUAL, availability
 from benchmarks.product import Product
-from benchmarks.run import Options, Part, Run
+from benchmarks.run import LONG_FACTOR, Options, Part, Run
 
 WORK = ROOT / "target/benchmark"
+DESCRIPTION = """\
+Measures DistriC on this machine, and writes the figures into docs/benchmarks.md and README.md.
+Without a name, all parts except availability run, which takes about 20 minutes.
+Exits with 1 if a part fails or a goal is missed; the other parts still run.
+
+Run it on a quiet machine with Linux, Maven and Node.js. Logs are in target/benchmark.
+The environment variable DISTRIC can name another command than ./distric.
+"""
+
+
+def positive(text: str) -> float:
+    if not float(text) > 0:
+        raise argparse.ArgumentTypeError(f"'{text}' must be more than 0")
+    return float(text)
 
 
 def parse() -> argparse.Namespace:
-    parser = argparse.ArgumentParser(prog="scripts/benchmark")
-    add = parser.add_argument
-    add("parts", nargs="*", metavar="PART")
-    add("--quick", action="store_true")
-    add("--long", action="store_true")
-    add("--results", type=Path, default=results.FOLDER)
-    add("--minutes", type=float, default=60)
-    add("--fault-every", type=float, default=180)
-    add("--rate", type=int, default=100)
-    add("--seed", type=int, default=random.randrange(1_000_000))
-    return parser.parse_args()
-
-
-def run_part(part: Part, options: Options, folder: Path) -> bool:
-    print(f"== {part.name}: {part.summary}", flush=True)
-    arguments = f"--minutes {options.minutes:g} --fault-every {options.fault_every:g}"
-    arguments += f" --rate {options.rate} --seed {options.seed}"
-    today = datetime.date.today().isoformat()
-    result = results.Result(
-        part.name, today, results.hardware(), round(os.getloadavg()[0], 2), arguments
+    parser = argparse.ArgumentParser(
+        prog="scripts/benchmark",
+        description=DESCRIPTION,
+        epilog="parts:\n" + "\n".join(f"  {it.name:20}{it.summary}" for it in PARTS.values()),
+        formatter_class=argparse.RawDescriptionHelpFormatter,
     )
-    shutil.rmtree(WORK / part.name, ignore_errors=True)
-    (WORK / part.name).mkdir(parents=True)
-    began = time.monotonic()
+    parser.add_argument("parts", nargs="*", metavar="PART")
+    parser.add_argument("--baseline", metavar="COMMAND", help="another release, for workflows")
+    add = parser.add_mutually_exclusive_group().add_argument
+    add("--quick", action="store_true", help="try the parts with little work; save no figures")
+    add("--long", action="store_true", help=f"warm up and measure {LONG_FACTOR} times as long")
+    add("--prepare", action="store_true", help="only build and install what the parts need")
+    add("--write-only", action="store_true", help="only write the saved figures into the documents")
+    add = parser.add_argument_group("availability").add_argument
+    add("--minutes", type=positive, default=60, help="duration; default: 60")
+    add("--fault-every", type=positive, default=180, metavar="SECONDS", help="default: 180")
+    add("--rate", type=positive, default=100, help="requests per second; default: 100")
+    add("--seed", type=int, default=random.randrange(1_000_000), help="default: a random one")
+    given = parser.parse_args()
+    for name in given.parts:
+        if name not in PARTS:
+            parser.error(f"there is no part '{name}'; choose from {', '.join(PARTS)}")
+    if given.baseline and given.parts and "workflows" not in given.parts:
+        parser.error("--baseline needs the part workflows")
+    return given
+
+
+def arguments_of(part: Part, options: Options) -> str:
+    words = ["--long"] if options.long else []
+    if part is availability.PART:
+        words += f"--minutes {options.minutes:g}", f"--fault-every {options.fault_every:g}"
+        words += f"--rate {options.rate:g}", f"--seed {options.seed}"
+    return " ".join(words)
+
+
+def measure(part: Part, options: Options) -> results.Result:
+    """Runs a part. Its figures are also saved beside its logs, even if it fails."""
+    today, load = datetime.date.today().isoformat(), round(os.getloadavg()[0], 2)
+    result = results.Result(part.name, today, results.hardware(), load, arguments_of(part, options))
+    folder = WORK / part.name
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.mkdir(parents=True)
     try:
-        part.measure(Run(options, WORK / part.name, result))
-    except (BenchmarkError, OSError):
-        traceback.print_exc()
-        return False
-    result.save(folder)
-    print(f"-- {part.name} took {time.monotonic() - began:.0f} s", flush=True)
-    return True
+        part.measure(Run(options, folder, result))
+    finally:
+        result.save(folder)
+    # A table that names a missing figure must fail here, before the result is published.
+    pages.block(part.name, {part.name: result})
+    return result
+
+
+def run_parts(parts: list[Part], options: Options, prepare_only: bool) -> bool:
+    """Returns true if all parts have run and have reached their goals."""
+    done: dict[str, results.Result] = {}
+    failed: list[str] = []
+    for part in parts:
+        print(f"== {part.name}: {part.summary}", flush=True)
+        began = time.monotonic()
+        try:
+            part.prepare(options)
+            if not prepare_only:
+                done[part.name] = measure(part, options)
+        except Exception:
+            traceback.print_exc()
+            failed.append(part.name)
+        if part.name in done and not options.quick:
+            done[part.name].save(results.FOLDER)
+            pages.write(results.read_all(results.FOLDER))
+        print(f"-- {part.name} took {time.monotonic() - began:.0f} s", flush=True)
+    print(pages.goals(done))
+    if failed:
+        print(f"These parts have failed: {', '.join(failed)}", file=sys.stderr)
+    reached = all(it.is_reached(done[it.part].figures) for it in GOALS if it.part in done)
+    return not failed and (reached or options.quick)
 
 
 def main() -> int:
     given = parse()
+    if given.write_only:
+        pages.write(results.read_all(results.FOLDER))
+        return 0
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
-    product = Product.from_environment()
     options = Options(
-        product,
-        None,
-        given.quick,
-        given.long,
-        given.minutes,
-        given.fault_every,
-        given.rate,
-        given.seed,
+        product=Product.from_environment(),
+        baseline=Product(given.baseline) if given.baseline else None,
+        quick=given.quick,
+        long=given.long,
+        minutes=given.minutes,
+        fault_every=given.fault_every,
+        rate=given.rate,
+        seed=given.seed,
     )
-    product.prepare()
-    done = [run_part(PARTS[name], options, given.results) for name in given.parts or PARTS]
-    return 0 if all(done) else 1
+    try:
+        for product in filter(None, (options.product, options.baseline)):
+            product.prepare()
+    except (BenchmarkError, OSError) as failure:
+        sys.exit(f"scripts/benchmark: {failure}")
+    parts = [PARTS[name] for name in given.parts] or list(USUAL)
+    return 0 if run_parts(parts, options, given.prepare) else 1

@@ -58,12 +58,12 @@ class Node:
             return False
         return not self.ports or bool(web.get(self.port, "/health/ready"))
 
-    def metric(self, name: str, *labels: str) -> float:
-        """Returns the sum of the series that have all labels; a counter may not exist yet."""
+    def metric(self, name: str, label: str = "") -> float:
+        """Returns the sum of the series with a label, or 0 for a counter that is not used yet."""
         return sum(
             float(line.split()[-1])
             for line in web.get(self.port, "/metrics").splitlines()
-            if line.startswith((name + " ", name + "{")) and all(it in line for it in labels)
+            if line.startswith((name + " ", name + "{")) and label in line
         )
 
     def live_heap_megabytes(self) -> float:
@@ -87,6 +87,7 @@ class Node:
 class Cluster:
     coordinators: list[Node]
     workers: list[Node]
+    catalog: Path
 
     @property
     def nodes(self) -> list[Node]:
@@ -116,8 +117,8 @@ class Cluster:
         leader = self.leader()
         return [node for node in self.coordinators if node is not leader]
 
-    def metric(self, name: str, *labels: str) -> float:
-        return sum(node.metric(name, *labels) for node in self.coordinators)
+    def metric(self, name: str, label: str = "") -> float:
+        return sum(node.metric(name, label) for node in self.coordinators)
 
 
 @contextmanager
@@ -150,6 +151,7 @@ def start(product: Product, layout: Layout, parent: Path) -> Iterator[Cluster]:
         cluster = Cluster(
             [node(role, f"n{number}", own, settings) for number, own in enumerate(ports, 1)],
             [node("worker", f"w{number + 1}", {}, {}) for number in range(layout.workers)],
+            folder / "catalog" / layout.catalog_file,
         )
         for each in cluster.nodes:
             each.await_ready()

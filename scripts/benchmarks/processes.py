@@ -89,6 +89,9 @@ class Process:
 
         return wait_until(what, holds)
 
+    def wait(self) -> None:
+        self._child.wait()
+
     def pause(self) -> None:
         self._signal(signal.SIGSTOP)
 
@@ -120,6 +123,12 @@ class Process:
     def count(self, entries: str) -> int:
         """Counts the threads (`task`) or the file descriptors (`fd`)."""
         return len(os.listdir(f"/proc/{self.pid}/{entries}"))
+
+    def pin(self, core: int) -> None:
+        """Lets all threads run on one core. New threads inherit this."""
+        for thread in os.listdir(f"/proc/{self.pid}/task"):
+            with suppress(ProcessLookupError):
+                os.sched_setaffinity(int(thread), {core})
 
     def jdk_tool(self, name: str) -> Path:
         """Returns a program of the JDK that runs this process."""

@@ -27,6 +27,12 @@ class Product:
             print(f"waiting for the cache of {self.words[0]}", flush=True)
             wait_until(f"the lock in {caches} is gone", lambda: not any(caches.glob("*.making")), 1)
 
+    @property
+    def jar(self) -> Path:
+        if "-jar" in self.words:
+            return Path(self.words[self.words.index("-jar") + 1])
+        return Path(self.words[0]).parent / "verticles/target/distric.jar"
+
     def output(self, *arguments: str | Path) -> str:
         return output([*self.words, *arguments])
 

@@ -32,13 +32,15 @@ class Figure:
         return Figure(round(statistics.median(turns), 4), min(turns), max(turns), len(turns), unit)
 
     def __format__(self, form: str) -> str:
-        """The forms are `median`, `low`, `high`, `turns`, `exact`, and by default the spread."""
-        if form == "turns":
-            return str(self.turns)
+        """The default adds the spread to the form `median`. `floor` has two decimals."""
+        if form == "floor":
+            return self._with_unit(f"{math.floor(round(self.median * 100, 2)) / 100:g}")
         if form == "exact":
             return self._with_unit(grouped(f"{self.median:,.4f}".rstrip("0").rstrip(".")))
+        if form == "median":
+            return self._with_unit(rounded(self.median))
         if form:
-            return self._with_unit(rounded(getattr(self, form)))
+            raise ValueError(f"a figure has no form '{form}'")
         low, high = rounded(self.low), rounded(self.high)
         return f"{self:median}" + ("" if low == high else f" ({low} to {high})")
 

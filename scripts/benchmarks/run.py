@@ -22,8 +22,11 @@ class Options:
     long: bool
     minutes: float
     fault_every: float
-    rate: int
+    rate: float
     seed: int
+
+    def size(self, usual: int) -> int:
+        return usual // QUICK_SIZE_DIVISOR if self.quick else usual
 
 
 @dataclass(frozen=True)
@@ -48,7 +51,7 @@ class Run:
         return range(1 if self.options.quick else usual)
 
     def size(self, usual: int) -> int:
-        return usual // QUICK_SIZE_DIVISOR if self.options.quick else usual
+        return self.options.size(usual)
 
     def start(self, layout: nodes.Layout) -> AbstractContextManager[nodes.Cluster]:
         return nodes.start(self.product, layout, self.folder)
@@ -56,6 +59,9 @@ class Run:
     def file(self, name: str, lines: Iterable[str]) -> Path:
         (self.folder / name).write_text("".join(line + "\n" for line in lines))
         return self.folder / name
+
+    def new_log(self, name: str) -> Path:
+        return self.file(f"{name}-{len(list(self.folder.glob('*.log')))}.log", [])
 
     def record(self, name: str, values: Iterable[float], unit: str = "") -> Figure:
         """Adds a figure with the values of all turns to the result."""
@@ -69,9 +75,11 @@ class Part:
     """A measurement with a file of results.
 
     The lines of `table` are Markdown. They name figures in braces, with a form of `Figure`.
+    `prepare` builds and installs what `measure` needs, and keeps it for later runs.
     """
 
     name: str
     summary: str
     measure: Callable[[Run], None]
     table: str
+    prepare: Callable[[Options], object] = lambda _: None

@@ -3,21 +3,27 @@
 import asyncio
 import itertools
 import json
+import os
 import random
 import re
 import threading
 import time
+from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
 
+from benchmarks import web
+
 ATTEMPT_SECONDS = 0.5
 ROUND_PAUSE_SECONDS = 0.05
+SLOWDOWN_MAX = 16
 RETRY_SECONDS_MAX = 60
 CHECK_AFTER_SECONDS = 5
 CHECK_ATTEMPT_SECONDS = 5
 CHECK_SECONDS_MAX = 120
 IDLE_CONNECTIONS_MAX = 8
 CARDS = 1000
+THREAD_PRIORITY = -19
 
 _Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 _LENGTH = re.compile(rb"content-length: *(\d+)", re.I)
@@ -34,6 +40,10 @@ class Tally:
     lost: list[str] = field(default_factory=list)
     """Ids of acknowledged messages without a completed instance, or without a decision."""
 
+    @property
+    def requests(self) -> int:
+        return len(self.waits) + self.unanswered
+
 
 class SteadyClient(threading.Thread):
     """Sends orders and payments in turn. Each request begins with another coordinator.
@@ -41,11 +51,12 @@ class SteadyClient(threading.Thread):
     Like the libraries, it repeats a request with the same id at the next coordinator.
     """
 
-    def __init__(self, ports: list[int], rate: int, seed: int) -> None:
+    def __init__(self, ports: list[int], rate: float, seed: int, id_prefix: str) -> None:
         super().__init__(daemon=True)
         self.tally = Tally()
         self._ports = ports
         self._rate = rate
+        self._id_prefix = id_prefix
         self._dice = random.Random(seed)
         self._idle: dict[int, list[_Streams]] = {port: [] for port in ports}
         self._ending = threading.Event()
@@ -56,6 +67,9 @@ class SteadyClient(threading.Thread):
         self.join()
 
     def run(self) -> None:
+        # If the client waited for a core behind a starting JVM, it would measure its own delay.
+        with suppress(PermissionError):
+            os.setpriority(os.PRIO_PROCESS, threading.get_native_id(), THREAD_PRIORITY)
         asyncio.run(self._send_all())
 
     async def _send_all(self) -> None:
@@ -63,7 +77,8 @@ class SteadyClient(threading.Thread):
         running: set[asyncio.Task[None]] = set()
         for number in itertools.count():
             due = began + number / self._rate
-            await asyncio.sleep(due - time.monotonic())
+            if due > time.monotonic():
+                await asyncio.sleep(due - time.monotonic())
             if self._ending.is_set():
                 break
             task = asyncio.create_task(self._send(number, due))
@@ -74,7 +89,7 @@ class SteadyClient(threading.Thread):
     async def _send(self, number: int, due: float) -> None:
         is_order = number % 2 == 0
         message = {
-            "message_id": f"m{number}",
+            "message_id": f"{self._id_prefix}{number}",
             "type": "order" if is_order else "payment",
             "card": f"c{self._dice.randrange(CARDS)}",
             "amount": self._dice.randrange(1, 1000),
@@ -88,17 +103,19 @@ class SteadyClient(threading.Thread):
         if is_order and len(instances) == 1 and await self._completes(number, instances[0]):
             self.tally.completed += 1
         elif is_order or not receipt.get("reply"):
-            self.tally.lost.append(f"m{number}")
+            self.tally.lost.append(f"{self._id_prefix}{number}")
 
     async def _receipt(self, turn: int, message: str, deadline: float) -> Any:
+        slowdown = 1
         while time.monotonic() < deadline:
             for attempt in range(turn, turn + len(self._ports)):
-                receipt = await self._ask(
-                    attempt, "POST /api/v1/messages", message, ATTEMPT_SECONDS
-                )
+                seconds = slowdown * ATTEMPT_SECONDS
+                receipt = await self._ask(attempt, "POST /api/v1/messages", message, seconds)
                 if receipt is not None:
                     return receipt
-            await asyncio.sleep(ROUND_PAUSE_SECONDS)
+            await asyncio.sleep(slowdown * ROUND_PAUSE_SECONDS)
+            # Otherwise the repeated requests would keep a slow cluster from recovering.
+            slowdown = min(SLOWDOWN_MAX, 2 * slowdown)
         return None
 
     async def _completes(self, turn: int, instance: str) -> bool:
@@ -123,10 +140,9 @@ class SteadyClient(threading.Thread):
         idle = self._idle[port]
         reader, writer = idle.pop() if idle else await asyncio.open_connection("127.0.0.1", port)
         try:
-            writer.write(
-                f"{request} HTTP/1.1\r\nHost: 127.0.0.1:{port}\r\n"
-                f"Content-Type: application/json\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode()
-            )
+            headers = f"Host: 127.0.0.1:{port}\r\nContent-Type: {web.JSON}"
+            length_and_body = f"Content-Length: {len(body)}\r\n\r\n{body}"
+            writer.write(f"{request} HTTP/1.1\r\n{headers}\r\n{length_and_body}".encode())
             head = await reader.readuntil(b"\r\n\r\n")
             length = _LENGTH.search(head)
             if length is None:

@@ -1,5 +1,37 @@
-"""The parts, in the order in which they run."""
+"""The parts, in the order in which they run. Those with goals come first."""
 
-from benchmarks.parts import availability
+from benchmarks.parts import (
+    availability,
+    cluster_decisions,
+    decisions,
+    engines,
+    five,
+    large_state,
+    libraries,
+    lost_worker,
+    matching,
+    messages,
+    overload,
+    replication,
+    rule_changes,
+    workers,
+    workflows,
+)
 
-PARTS = {part.name: part for part in (availability.PART,)}
+USUAL = (
+    decisions.PART,
+    cluster_decisions.PART,
+    workflows.PART,
+    lost_worker.PART,
+    replication.PART,
+    engines.PART,
+    messages.PART,
+    matching.PART,
+    libraries.PART,
+    large_state.PART,
+    rule_changes.PART,
+    overload.PART,
+    workers.PART,
+    five.PART,
+)
+PARTS = {part.name: part for part in (*USUAL, availability.PART)}

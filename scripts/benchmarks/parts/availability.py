@@ -34,7 +34,8 @@ SHORT_RETENTION = {
     "replica.segmentBytes": "4Mi",
 }
 LAYOUT = Layout(CATALOG, coordinators=3, workers=1, heap="512m", settings=SHORT_RETENTION)
-WARMUP_SECONDS = 20
+WARMUP_SHARES = (0.1, 0.5, 1, 1)
+WARMUP_STEP_SECONDS = 20
 SAMPLES_BETWEEN_FAULTS = 3
 PROMPT_SECONDS = 1
 RESOURCES = {"heap": "MB", "threads": "", "descriptors": "", "disk": "MB"}
@@ -62,7 +63,7 @@ class Trial:
         self.samples: list[Sample] = []
         self.crashes = 0
         ports = [node.port for node in cluster.coordinators]
-        self.client = SteadyClient(ports, run.options.rate, run.options.seed)
+        self.client = SteadyClient(ports, run.options.rate, run.options.seed, "m")
         self.began = time.monotonic()
 
     def carry_out(self) -> None:
@@ -100,7 +101,7 @@ class Trial:
             threads=node.process.count("task"),
             descriptors=node.process.count("fd"),
             disk=round(node.disk_megabytes(), 1),
-            requests=len(tally.waits) + tally.unanswered,
+            requests=tally.requests,
             late=late(tally),
             lost=len(tally.lost),
         )
@@ -119,7 +120,7 @@ class Trial:
     def figures(self) -> dict[str, Figure]:
         tally = self.client.tally
         waits = list(tally.waits)
-        requests = len(waits) + tally.unanswered
+        requests = tally.requests
         values = {
             "minutes": (round(self.samples[-1].second / 60), "minutes"),
             "rate": (self.run.options.rate, "/s"),
@@ -153,15 +154,14 @@ def late(tally: Tally) -> int:
 
 
 def warm_up(run: Run, cluster: Cluster) -> None:
-    messages = [json.dumps({"type": it, "card": "c", "amount": 1}) for it in ("order", "payment")]
-    run.product.output(
-        "load",
-        f"--url={','.join(node.url for node in cluster.coordinators)}",
-        f"--message={run.file('warm-up.ndjson', messages)}",
-        f"--rate={run.options.rate}",
-        f"--for={run.seconds(WARMUP_SECONDS):.0f}s",
-        "--warmup=0s",
-    )
+    """Raises the rate in steps, because all JVMs are new and share the cores."""
+    ports = [node.port for node in cluster.coordinators]
+    for step, share in enumerate(WARMUP_SHARES):
+        client = SteadyClient(ports, share * run.options.rate, step, f"warm-{step}-")
+        client.start()
+        time.sleep(run.seconds(WARMUP_STEP_SECONDS))
+        client.finish()
+        print(f"  warm-up: {late(client.tally)} of {client.tally.requests} late", flush=True)
 
 
 def measure(run: Run) -> None:
@@ -180,6 +180,22 @@ def measure(run: Run) -> None:
 TABLE = """
 | in {minutes:exact} at {rate:exact} | result |
 |---|---|
-| requests with a receipt within one second | {prompt:exact} of {requests:exact} |
+| requests with a receipt within one second | {prompt:floor} of {requests:exact} |
+| requests with a later receipt or none | {late:exact}, of which {unanswered:exact} got none |
+| time until the receipt | p50 {p50}, p99 {p99}, longest {longest} |
+| acknowledged messages without their decision or their completed instance | {lost:exact} |
+| pauses of the leader | {leader_paused:exact} |
+| kills of the leader | {leader_killed:exact} |
+| kills of a follower | {follower_killed:exact} |
+| orderly restarts of a coordinator | {restarted:exact} |
+| kills of the worker | {worker_killed:exact} |
+| processes that ended by themselves | {crashes:exact} |
+
+| coordinator without restarts | first quarter of the time | second | third | fourth |
+|---|---|---|---|---|
+| heap after a collection | {heap_1} | {heap_2} | {heap_3} | {heap_4} |
+| threads | {threads_1} | {threads_2} | {threads_3} | {threads_4} |
+| file descriptors | {descriptors_1} | {descriptors_2} | {descriptors_3} | {descriptors_4} |
+| disk | {disk_1} | {disk_2} | {disk_3} | {disk_4} |
 """
 PART = Part("availability", "an hour under load, with a fault every three minutes", measure, TABLE)

@@ -28,7 +28,7 @@ import org.kie.api.runtime.conf.ClockTypeOption;
 import org.kie.api.time.SessionPseudoClock;
 
 /**
- * Runs the velocity rule of {@code scripts/decision-benchmark} in a stateful session of Drools, on
+ * Runs the velocity rule of {@code scripts/benchmark decisions} in a stateful session of Drools, on
  * one thread. Usage: {@code DroolsVelocity MESSAGES SECONDS DECISIONS}.
  *
  * <p>Each pass parses and decides all messages in a new session. Prints the messages per second of

@@ -1,0 +1,94 @@
+"""The goals for speed and availability."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+
+from benchmarks.results import Figure
+
+Figures = Mapping[str, Figure]
+
+
+@dataclass(frozen=True)
+class Goal:
+    """`result` names figures of the part, like the table of a part."""
+
+    part: str
+    question: str
+    result: str
+    goal: str
+    is_reached: Callable[[Figures], bool]
+
+    def row(self, figures: Figures) -> str:
+        reached = "yes" if self.is_reached(figures) else "**no**"
+        return f"| {self.question} | {self.result.format_map(figures)} | {self.goal} | {reached} |"
+
+
+def _p99_below(millis: float) -> Callable[[Figures], bool]:
+    return lambda it: it["single_p99"].median < millis and it["single_failed"].median == 0
+
+
+GOALS = (
+    Goal(
+        "decisions",
+        "CPU time for a decision in batches, stored, over HTTP",
+        "{batch_cpu}",
+        "at most 8 µs",
+        lambda it: it["batch_cpu"].median <= 8,
+    ),
+    Goal(
+        "decisions",
+        "rate of these decisions, compared with Drools in memory",
+        "{drools_ratio} times; {different:exact} decisions differ",
+        "twice, and none differ",
+        lambda it: it["drools_ratio"].median >= 2 and it["different"].median == 0,
+    ),
+    Goal(
+        "decisions",
+        "p99 of single decisions at 2 000/s after a flood, one node",
+        "{single_p99}; {single_failed:exact} failed",
+        "below 10 ms",
+        _p99_below(10),
+    ),
+    Goal(
+        "cluster-decisions",
+        "the same on three coordinators",
+        "{single_p99}; {single_failed:exact} failed",
+        "below 15 ms",
+        _p99_below(15),
+    ),
+    Goal(
+        "workflows",
+        "rate of workflows on one warm node, compared with Restate",
+        "{restate_ratio} times",
+        "at least 50 times",
+        lambda it: it["restate_ratio"].median >= 50,
+    ),
+    Goal(
+        "decisions",
+        "loading a live table of 1 million rows",
+        "CSV {table_csv}, NDJSON {table_ndjson}",
+        "at most 7 s",
+        lambda it: max(it["table_csv"].median, it["table_ndjson"].median) <= 7,
+    ),
+    Goal(
+        "lost-worker",
+        "cost of a lost worker with 1 million waiting instances, compared with 10 000",
+        "{ratio} times",
+        "at most twice",
+        lambda it: it["ratio"].median <= 2,
+    ),
+    Goal(
+        "replication",
+        "start of a coordinator that was killed at 1 000 workflows/s",
+        "{ready}",
+        "each within 8 s",
+        lambda it: it["ready"].high <= 8,
+    ),
+    Goal(
+        "availability",
+        "requests with a receipt within one second, under faults",
+        "{prompt:floor}; {lost:exact} acknowledged messages lost",
+        "99.9 %, and none lost",
+        lambda it: it["prompt"].median >= 99.9 and it["lost"].median == 0,
+    ),
+)

@@ -1,0 +1,103 @@
+"""Writes the figures into the documents, between `<!-- figures: NAME -->` and `<!-- end -->`."""
+
+import re
+from collections.abc import Mapping
+from pathlib import Path
+
+from benchmarks import ROOT, BenchmarkError, chart
+from benchmarks.goals import GOALS
+from benchmarks.parts import PARTS
+from benchmarks.results import Result
+
+Results = Mapping[str, Result]
+
+PAGE = ROOT / "docs/benchmarks.md"
+README = ROOT / "README.md"
+CHART = ROOT / "docs/benchmarks.svg"
+HEADLINES = (
+    (
+        "matching",
+        "from the bytes of a message to its matches among 10 000 rules, on one thread",
+        "{payments_10000_p50} (median), {payments_10000_p99} (p99)",
+    ),
+    (
+        "messages",
+        "messages that are all stored on disk",
+        "{stored_single_rate:median}, or {stored_batch_rate:median} in batches of 100",
+    ),
+    (
+        "decisions",
+        "a decision with two windows and a live table, at 2 000/s",
+        "{single_p50:median} (median), {single_p99:median} (p99)",
+    ),
+    ("workflows", "from a message to the result of three tasks", "{result_p50} (median)"),
+    ("rule-changes", "a change of one rule among 100 000", "{edit_p50} (median)"),
+    (
+        "availability",
+        "receipts within one second, on three coordinators with a fault every few minutes",
+        "{prompt:floor} in {minutes:exact}",
+    ),
+)
+_BLOCK = re.compile(r"(<!-- figures: ([\w-]+) -->\n).*?(<!-- end -->)", re.S)
+
+
+def table(head: str, rows: list[str]) -> str:
+    return "\n".join([head, "|---" * (head.count("|") - 1) + "|", *rows]) if rows else ""
+
+
+def goals(results: Results) -> str:
+    rows = [goal.row(results[goal.part].figures) for goal in GOALS if goal.part in results]
+    return table("| question | result | goal | reached |", rows)
+
+
+def runs(results: Results) -> str:
+    def command(result: Result) -> str:
+        return f"`{result.part} {result.arguments}".strip() + "`"
+
+    rows = [
+        f"| {command(it)} | {it.date} | {it.hardware} | {it.load_average} |"
+        for it in (results[name] for name in PARTS if name in results)
+    ]
+    return table("| part | date | machine | load average before |", rows)
+
+
+def headlines(results: Results) -> str:
+    rows = [
+        f"| {question} | {result.format_map(results[part].figures)} |"
+        for part, question, result in HEADLINES
+        if part in results
+    ]
+    image = "![Rates of DistriC beside those of Drools, Restate and others](docs/benchmarks.svg)"
+    blocks = image if chart.svg(results) else "", table("| measurement | result |", rows)
+    return "\n\n".join(filter(None, blocks))
+
+
+def block(name: str, results: Results) -> str:
+    summaries = {"goals": goals, "runs": runs, "headlines": headlines}
+    if name in summaries:
+        return summaries[name](results)
+    if name not in PARTS:
+        raise BenchmarkError(f"a document asks for the figures of '{name}', which is not a part")
+    return PARTS[name].table.strip().format_map(results[name].figures) if name in results else ""
+
+
+def filled(text: str, results: Results) -> str:
+    def replace(found: re.Match[str]) -> str:
+        content = block(found[2], results)
+        return found[1] + (f"\n{content}\n\n" if content else "") + found[3]
+
+    return _BLOCK.sub(replace, text)
+
+
+def contents(results: Results) -> dict[Path, str]:
+    """Returns the text that each file should have. An empty text stands for no file."""
+    documents = {file: filled(file.read_text("utf-8"), results) for file in (PAGE, README)}
+    return documents | {CHART: chart.svg(results)}
+
+
+def write(results: Results) -> None:
+    for file, text in contents(results).items():
+        if text:
+            file.write_text(text, "utf-8")
+        else:
+            file.unlink(missing_ok=True)

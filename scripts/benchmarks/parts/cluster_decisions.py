@@ -1,0 +1,25 @@
+"""Decisions with time windows on three coordinators."""
+
+import time
+
+from benchmarks import loads, payments
+from benchmarks.run import Part, Run
+
+
+def measure(run: Run) -> None:
+    messages = payments.sample(run)
+    with run.start(payments.CLUSTER) as cluster:
+        with payments.flood(cluster, payments.batches(messages)) as counts:
+            time.sleep(run.seconds(20))
+            turns = [loads.turn(run.seconds(2), lambda: sum(counts), {}) for _ in run.turns(3)]
+        run.record("batch_rate", (turn.rate for turn in turns), "/s")
+        payments.measure_single(run, cluster, messages, warmup=30)
+
+
+TABLE = """
+| three coordinators, with clients at each | result |
+|---|---|
+| batches of 500 | {batch_rate} |
+| single decisions at 2 000/s, after the batches | p50 {single_p50}, p99 {single_p99} |
+"""
+PART = Part("cluster-decisions", "the same decisions on three coordinators", measure, TABLE)

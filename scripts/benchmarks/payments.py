@@ -1,0 +1,108 @@
+"""Payments that update two time windows, read a live table and get a reply."""
+
+import itertools
+import random
+import threading
+from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from dataclasses import replace
+
+from benchmarks import BenchmarkError, loads, web
+from benchmarks.nodes import Cluster, Layout
+from benchmarks.run import Run
+
+# DroolsVelocity in rule-dsl/peers has the same windows and limits.
+CATALOG = """
+schema Payment match type == "payment" {
+  type: string, card: string, device: string, amount: decimal
+}
+window per_card { on Payment  key card  over 1h  sum spent: amount }
+window per_device { on Payment  key device  over 10m }
+table blocked key card live
+
+rule velocity {
+  on Payment  priority 10
+  when per_card.count > 5 or per_card.spent > 3000 or per_device.count > 8
+  add risk 50
+}
+rule stolen { on Payment  priority 10  when blocked[card] is present  add risk 100 }
+rule deny { on Payment  priority 1  when risk >= 50  reply { decision: "deny", risk: risk }  stop }
+rule allow { on Payment  reply { decision: "allow", risk: risk } }
+"""
+NODE = Layout(CATALOG, settings={"facts.windowBytesMax": "30%", "facts.tableBytesMax": "20%"})
+CLUSTER = replace(NODE, coordinators=3)
+COUNT = 100_000
+CARDS = 20_000
+BATCH = 500
+CONNECTIONS = 8
+SINGLE_RATE = 2000
+
+
+def payment(card: int, device: int, amount: float) -> str:
+    return f'{{"type":"payment","card":"4{card:015d}","device":"d-{device}","amount":{amount:.2f}}}'
+
+
+def sample(run: Run) -> list[str]:
+    """Returns the same payments in each run. Quarters add up exactly, also as doubles in Drools."""
+    draw = random.Random(7).randrange
+    return [payment(draw(CARDS), draw(CARDS), draw(1, 4800) / 4) for _ in range(run.size(COUNT))]
+
+
+def batches(messages: Sequence[str], size: int = BATCH) -> list[bytes]:
+    starts = range(0, len(messages), size)
+    return ["".join(line + "\n" for line in messages[at : at + size]).encode() for at in starts]
+
+
+def batches_with_ids(messages: Sequence[str]) -> list[bytes]:
+    """Returns batches in which `flood` replaces the at sign with a new number."""
+    return batches([f'{{"message_id":"@-{n % BATCH}",{it[1:]}' for n, it in enumerate(messages)])
+
+
+def decide(connection: web.Connection, batch: bytes) -> bytes:
+    """Returns the receipts, each of which has a decision."""
+    receipts = connection.send("POST", "/api/v1/messages", batch, web.NDJSON)
+    if receipts.count(b'"decision"') != batch.count(b"\n"):
+        raise BenchmarkError(f"a message got no decision: {receipts[-1000:]!r}")
+    return receipts
+
+
+_batch_numbers = itertools.count()
+
+
+@contextmanager
+def flood(cluster: Cluster, bodies: Sequence[bytes]) -> Iterator[list[int]]:
+    """Sends batches during a with block. The list has the decisions of each connection so far."""
+    counts = [0] * CONNECTIONS
+    ending = threading.Event()
+
+    def send(sender: int) -> None:
+        node = cluster.coordinators[sender % len(cluster.coordinators)]
+        with web.Connection(node.port) as connection:
+            while not ending.is_set():
+                number = next(_batch_numbers)
+                body = bodies[number % len(bodies)].replace(b"@", b"%d" % number)
+                decide(connection, body)
+                counts[sender] += body.count(b"\n")
+
+    with ThreadPoolExecutor(CONNECTIONS) as pool:
+        senders = [pool.submit(send, sender) for sender in range(CONNECTIONS)]
+        try:
+            yield counts
+        finally:
+            ending.set()
+            for sender in senders:
+                sender.result()
+
+
+def measure_single(run: Run, cluster: Cluster, messages: Sequence[str], warmup: int) -> None:
+    """Records the times of single decisions. The first turn has the longest warm-up."""
+    file = run.file("payments.ndjson", messages)
+    reports = []
+    for turn in run.turns(3):
+        times = loads.duration(run.seconds(5 if turn else warmup), run.seconds(6))
+        words = loads.arguments(cluster.coordinators, file, f"--rate={SINGLE_RATE}", *times)
+        reports.append(loads.send(run, words))
+    for name in "p50", "p99":
+        run.record(f"single_{name}", (report.millis[name] for report in reports), "ms")
+    run.record("single_failed", [sum(report.failed for report in reports)])

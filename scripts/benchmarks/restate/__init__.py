@@ -1,0 +1,102 @@
+"""Restate from npm, with its default settings and a worker in Node.js."""
+
+import itertools
+import shutil
+import threading
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+
+from benchmarks import BenchmarkError, web
+from benchmarks.cache import cached
+from benchmarks.processes import Process, output
+
+HERE = Path(__file__).parent
+_workflow_ids = itertools.count()
+
+
+def install() -> Path:
+    files = [HERE / name for name in ("package.json", "package-lock.json", "worker.mjs")]
+
+    def build(folder: Path) -> None:
+        for file in files:
+            shutil.copy(file, folder)
+        # An install script of the server's package would report the installation.
+        output(["npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--prefix", folder])
+
+    return cached("restate", files, build)
+
+
+@dataclass(frozen=True)
+class Restate:
+    port: int
+    processes: dict[str, Process]
+
+    @staticmethod
+    def run_workflow(connection: web.Connection) -> None:
+        result = connection.post(f"/three/w{next(_workflow_ids)}/run", "order")
+        if result != "order":
+            raise BenchmarkError(f"a workflow of Restate has the result {result!r}")
+
+    @contextmanager
+    def flood(self, connections: int) -> Iterator[list[int]]:
+        """Runs workflows during a with block. The list counts those of each connection."""
+        counts = [0] * connections
+        ending = threading.Event()
+
+        def send(sender: int) -> None:
+            with web.Connection(self.port) as connection:
+                while not ending.is_set():
+                    self.run_workflow(connection)
+                    counts[sender] += 1
+
+        with ThreadPoolExecutor(connections) as pool:
+            senders = [pool.submit(send, sender) for sender in range(connections)]
+            try:
+                yield counts
+            finally:
+                ending.set()
+                for sender in senders:
+                    sender.result()
+
+
+@contextmanager
+def start(folder: Path) -> Iterator[Restate]:
+    installed = install()
+    program = next(installed.glob("node_modules/@restatedev/restate-server-*/bin/restate-server"))
+    ingress, admin, fabric, worker_port = (web.free_port() for _ in range(4))
+    variables = {
+        "DO_NOT_TRACK": "1",
+        "RESTATE_DISABLE_TELEMETRY": "true",
+        "RESTATE_LISTEN_MODE": "tcp",
+        "RESTATE_BIND_IP": "127.0.0.1",
+        "RESTATE_BIND_PORT": str(fabric),
+        "RESTATE_ADVERTISED_HOST": "127.0.0.1",
+        "RESTATE_INGRESS__BIND_ADDRESS": f"127.0.0.1:{ingress}",
+        "RESTATE_ADMIN__BIND_ADDRESS": f"127.0.0.1:{admin}",
+    }
+    with ExitStack() as stack:
+        data = folder / "restate"
+        stack.callback(shutil.rmtree, data, ignore_errors=True)
+        server = stack.enter_context(
+            Process([program, "--no-logo", "--base-dir", data], folder / "restate.log", variables)
+        )
+        worker = stack.enter_context(
+            Process(
+                ["node", installed / "worker.mjs", str(worker_port)],
+                folder / "restate-worker.log",
+                {"RESTATE_LOGGING": "ERROR"},
+            )
+        )
+
+        def is_ready() -> bool:
+            worker.require_running()
+            web.post(admin, "/deployments", {"uri": f"http://127.0.0.1:{worker_port}"})
+            with web.Connection(ingress) as connection:
+                Restate.run_workflow(connection)
+            return True
+
+        server.wait_until("Restate has run a workflow", is_ready)
+        yield Restate(ingress, {"server": server, "worker": worker})

@@ -1,0 +1,90 @@
+"""Tests of the figures in the documents. runtime/clients/python/tools/check runs them."""
+
+import re
+import string
+from dataclasses import replace
+from pathlib import Path
+from xml.etree import ElementTree
+
+import pytest
+
+from benchmarks import BenchmarkError, chart, pages, results
+from benchmarks.goals import GOALS
+from benchmarks.parts import PARTS
+from benchmarks.results import Figure, Result
+
+LOST_WORKER = Result(
+    "lost-worker",
+    "2026-01-15",
+    "2 cores",
+    0.1,
+    "",
+    {
+        "few": Figure.of([41.2, 38, 55], "µs"),
+        "many": Figure.of([123_456], "µs"),
+        "ratio": Figure.of([2.5], ""),
+    },
+)
+
+
+def test_documents_and_chart_agree_with_the_saved_results() -> None:
+    for file, text in pages.contents(results.read_all(results.FOLDER)).items():
+        found = file.read_text("utf-8") if file.exists() else ""
+        assert found == text, f"{file} is stale: run scripts/benchmark --write-only"
+
+
+def test_page_has_a_place_for_each_part() -> None:
+    places = re.findall(r"<!-- figures: (\S+) -->", pages.PAGE.read_text("utf-8"))
+    assert sorted(places) == sorted([*PARTS, "goals", "runs"])
+
+
+def test_table_replaces_only_the_text_between_its_markers() -> None:
+    text = "before\n<!-- figures: lost-worker -->\nold\n<!-- end -->\nafter\n"
+    written = pages.filled(text, {"lost-worker": LOST_WORKER})
+    assert written.startswith("before\n<!-- figures: lost-worker -->\n\n| instances")
+    assert written.endswith(
+        "| 10 000 | 41 µs (38 to 55) |\n| 1 million | 123 000 µs |\n\n<!-- end -->\nafter\n"
+    )
+
+
+def test_part_without_a_result_is_left_out() -> None:
+    text = "<!-- figures: messages -->\nold\n<!-- end -->"
+    assert pages.filled(text, {}) == "<!-- figures: messages -->\n<!-- end -->"
+
+
+def test_unknown_marker_is_refused() -> None:
+    with pytest.raises(BenchmarkError, match="'mesages'"):
+        pages.filled("<!-- figures: mesages -->\n<!-- end -->", {})
+
+
+def test_missed_goal_is_shown() -> None:
+    assert pages.goals({"lost-worker": LOST_WORKER}).endswith(
+        "2.5 times | at most twice | **no** |"
+    )
+
+
+def test_share_is_never_rounded_up() -> None:
+    assert f"{Figure.of([99.8999], '%'):floor}" == "99.89 %"
+
+
+def test_result_is_read_as_it_was_saved(tmp_path: Path) -> None:
+    LOST_WORKER.save(tmp_path)
+    assert results.read_all(tmp_path) == {"lost-worker": LOST_WORKER}
+
+
+def test_headlines_and_chart_use_figures_of_the_tables() -> None:
+    def names(template: str) -> set[str]:
+        return {name for _, name, _, _ in string.Formatter().parse(template) if name}
+
+    for part, _, result in pages.HEADLINES:
+        assert names(result) <= names(PARTS[part].table)
+    for panel in chart.PANELS:
+        assert set(panel.bars.values()) <= names(PARTS[panel.part].table)
+    assert {goal.part for goal in GOALS} <= set(PARTS)
+
+
+def test_bars_are_as_long_as_their_rates() -> None:
+    figures = {"rate": Figure.of([9800], "/s"), "restate_rate": Figure.of([980], "/s")}
+    image = ElementTree.fromstring(chart.svg({"workflows": replace(LOST_WORKER, figures=figures)}))
+    assert [bar.get("width") for bar in image.findall("{*}rect")] == ["490", "49"]
+    assert "9 800/s" in image.itertext()
