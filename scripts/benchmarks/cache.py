@@ -1,5 +1,6 @@
 """Files that are slow to build, and are kept between runs."""
 
+import fcntl
 import hashlib
 import os
 import shutil
@@ -16,10 +17,13 @@ def cached(name: str, inputs: Iterable[Path | str], build: Callable[[Path], obje
         digest.update(each.read_bytes() if isinstance(each, Path) else each.encode())
     folder = FOLDER / name
     stamp = folder / "inputs.sha256"
-    if not stamp.exists() or stamp.read_text() != digest.hexdigest():
-        print(f"  preparing {folder}", flush=True)
-        shutil.rmtree(folder, ignore_errors=True)
-        folder.mkdir(parents=True)
-        build(folder)
-        stamp.write_text(digest.hexdigest())
+    FOLDER.mkdir(parents=True, exist_ok=True)
+    with (FOLDER / f"{name}.lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not stamp.exists() or stamp.read_text() != digest.hexdigest():
+            print(f"  preparing {folder}", flush=True)
+            shutil.rmtree(folder, ignore_errors=True)
+            folder.mkdir(parents=True)
+            build(folder)
+            stamp.write_text(digest.hexdigest())
     return folder

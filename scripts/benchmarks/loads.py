@@ -10,7 +10,7 @@ from pathlib import Path
 
 from benchmarks import BenchmarkError
 from benchmarks.nodes import Cluster, Node
-from benchmarks.processes import Process
+from benchmarks.processes import Process, wait_until
 from benchmarks.run import Run
 
 WORKFLOW_CONNECTIONS = 256
@@ -91,7 +91,7 @@ class Turn:
 
 
 def turn(seconds: float, count: Callable[[], float], processes: Mapping[str, Process]) -> Turn:
-    """Watches a counter and some processes for a time."""
+    """Watches a counter and some processes for a time, and at least until the counter rises."""
 
     def totals() -> Turn:
         counted = count()
@@ -100,9 +100,8 @@ def turn(seconds: float, count: Callable[[], float], processes: Mapping[str, Pro
 
     first = totals()
     time.sleep(seconds)
+    wait_until("some work is done", lambda: count() > first.count)
     last = totals()
-    if last.count <= first.count:
-        raise BenchmarkError(f"no work was done within {seconds} s")
     cpu = {name: used - first.cpu[name] for name, used in last.cpu.items()}
     return Turn(last.seconds - first.seconds, last.count - first.count, cpu)
 
