@@ -48,8 +48,8 @@ def parse() -> argparse.Namespace:
     add("--prepare", action="store_true", help="only build and install what the parts need")
     add("--write-only", action="store_true", help="only write the saved figures into the documents")
     add = parser.add_argument_group("availability").add_argument
-    add("--minutes", type=positive, default=60, help="duration; default: 60")
-    add("--fault-every", type=positive, default=180, metavar="SECONDS", help="default: 180")
+    add("--minutes", type=positive, help="duration; default: 60, or 3 with --quick")
+    add("--fault-every", type=positive, metavar="SECONDS", help="default: 180, or 30 with --quick")
     add("--rate", type=positive, default=100, help="requests per second; default: 100")
     add("--seed", type=int, default=random.randrange(1_000_000), help="default: a random one")
     given = parser.parse_args()
@@ -121,8 +121,8 @@ def main() -> int:
         baseline=Product(given.baseline) if given.baseline else None,
         quick=given.quick,
         long=given.long,
-        minutes=given.minutes,
-        fault_every=given.fault_every,
+        minutes=given.minutes or (3 if given.quick else 60),
+        fault_every=given.fault_every or (30 if given.quick else 180),
         rate=given.rate,
         seed=given.seed,
     )

@@ -62,6 +62,8 @@ def report_of(load: Process) -> Report:
     if not lines:
         raise BenchmarkError(f"the load generator has no result:\n{text[-2000:]}")
     found = json.loads(lines[-1])
+    if found["requests"] == 0:
+        raise BenchmarkError(f"no request was answered in the measured time; see {load.log}")
     failed = sum(found[key] for key in ("refused", "broken", "unanswered", "unsent"))
     failed += sum(count for status, count in found["status"].items() if status[0] != "2")
     millis = {name: micros / 1000 for name, micros in found["micros"].items()}

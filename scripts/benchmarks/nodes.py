@@ -140,14 +140,16 @@ def start(product: Product, layout: Layout, parent: Path) -> Iterator[Cluster]:
     with ExitStack() as stack:
 
         def node(role: str, name: str, own: Mapping[str, int], more: Mapping[str, object]) -> Node:
-            settings = {"node.id": name, "node.data": folder / name, **shared, **own, **more}
-            arguments = [role, *(f"--set={key}={value}" for key, value in settings.items())]
+            given = {"node.id": name, "node.data": folder / name, **shared, **own, **more}
+            arguments = [role, *(f"--set={key}={value}" for key, value in given.items())]
             stack.callback(shutil.rmtree, folder / name, ignore_errors=True)
             process = product.start(arguments, folder / f"{name}.log", layout.heap)
             return Node(name, stack.enter_context(process), folder / name, own)
 
         role = "coordinator" if layout.coordinators else "dev"
-        settings = {"catalog.dir": folder / "catalog", **layout.settings}
+        settings: dict[str, object] = {"catalog.dir": folder / "catalog", **layout.settings}
+        if role == "dev":
+            settings["ingest.unmatchedBytesMax"] = 0
         cluster = Cluster(
             [node(role, f"n{number}", own, settings) for number, own in enumerate(ports, 1)],
             [node("worker", f"w{number + 1}", {}, {}) for number in range(layout.workers)],

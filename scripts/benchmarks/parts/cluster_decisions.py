@@ -10,7 +10,7 @@ def measure(run: Run) -> None:
     messages = payments.sample(run)
     with run.start(payments.CLUSTER) as cluster:
         with payments.flood(cluster, payments.batches(messages)) as counts:
-            time.sleep(run.seconds(20))
+            time.sleep(run.seconds(50))
             turns = [loads.turn(run.seconds(2), lambda: sum(counts), {}) for _ in run.turns(3)]
         run.record("batch_rate", (turn.rate for turn in turns), "/s")
         payments.measure_single(run, cluster, messages, warmup=30)
@@ -21,5 +21,6 @@ TABLE = """
 |---|---|
 | batches of 500 | {batch_rate} |
 | single decisions at 2 000/s, after the batches | p50 {single_p50}, p99 {single_p99} |
+| those of them that failed | {single_failed:exact} |
 """
 PART = Part("cluster-decisions", "the same decisions on three coordinators", measure, TABLE)

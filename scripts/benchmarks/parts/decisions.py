@@ -125,6 +125,7 @@ TABLE = """
 | Drools in its fastest pass | {drools_rate}; CPU time of its thread for each: {drools_cpu} |
 | decisions that differ from those of Drools | {different:exact} of {compared:exact} |
 | single decisions at 2 000/s, after the batches | p50 {single_p50}, p99 {single_p99} |
+| those of them that failed | {single_failed:exact} |
 | `distric table load` of 1 million rows | from CSV {table_csv}, from NDJSON {table_ndjson} |
 | longest wait of a decision during this load, at 2 000/s | {table_wait} |
 | heap in use with {keys} keys in windows | {keys_heap}; {keys_evicted:exact} keys were evicted |

@@ -26,20 +26,17 @@ def prepare(options: Options) -> tuple[str, Path]:
 def measure(run: Run) -> None:
     classes, corpus = prepare(run.options)
     for engine in ENGINES:
-        arguments = "io.distric.peers.PeerBenchmark", corpus, engine, str(run.seconds(2))
+        arguments = "io.distric.peers.PeerBenchmark", corpus, engine, str(run.seconds(5))
         row = output(java.command(classes, "-Xmx2g", *arguments)).splitlines()[-1]
-        _, _, micros, loading, _, results = (cell.strip() for cell in row.strip("| ").split("|"))
+        _, _, micros, _, _, results = (cell.strip() for cell in row.strip("| ").split("|"))
         equal, compared = results.split(" of ")
         if equal != compared:
             raise BenchmarkError(f"only {results} results of {engine} equal those of DistriC")
         run.record(f"{engine}_cpu", [float(micros)], "µs")
-        run.record(f"{engine}_load", [float(loading.split()[0])], "s")
 
 
 TABLE = """
-| engine | CPU time for a message | loading the rules |
-|---|---|---|
-""" + "".join(
-    f"| {title} | {{{name}_cpu}} | {{{name}_load}} |\n" for name, title in ENGINES.items()
-)
+| engine | CPU time for a message |
+|---|---|
+""" + "".join(f"| {title} | {{{name}_cpu}} |\n" for name, title in ENGINES.items())
 PART = Part("engines", "matching beside six other rule engines", measure, TABLE, prepare)

@@ -52,7 +52,7 @@ def measure(run: Run) -> None:
             run.record("elections", [cluster.workflow_log()["term"] - term])
         with loads.flood(run, cluster, messages, STEADY, loads.answered):
             millis = change_millis(run, cluster)
-    for percent in 50, 99:
+    for percent in 50, 100:
         run.record(f"change_p{percent}", [percentile(millis, percent)], "ms")
 
 
@@ -61,6 +61,7 @@ TABLE = """
 |---|---|
 | messages in batches of 100, of which 1 % match one of 1 000 rules | {rate} |
 | elections under this load | {elections:exact} |
-| time until all use a changed rule, at 10 000 messages/s | p50 {change_p50}, p99 {change_p99} |
+| time until all use a changed rule, at 10 000 messages/s | p50 {change_p50} |
+| the longest of these times | {change_p100} |
 """
 PART = Part("five-coordinators", "messages and changes of rules in a large cluster", measure, TABLE)

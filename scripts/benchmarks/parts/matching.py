@@ -34,16 +34,15 @@ def measure(run: Run) -> None:
         for percentile in "p50", "p99":
             run.record(f"{name}_{percentile}", [found["ns_per_message"][percentile] / 1000], "µs")
         run.record(f"{name}_load", [found["load_ms"] / 1000], "s")
-        run.record(f"{name}_heap", [found["heap_bytes_per_rule"]], "bytes")
 
 
 def row(shape: str, rules: int, description: str) -> str:
-    figures = (f"{{{shape}_{rules}_{name}}}" for name in ("p50", "p99", "load", "heap"))
+    figures = (f"{{{shape}_{rules}_{name}}}" for name in ("p50", "p99", "load"))
     return f"| {description} | {grouped(f'{rules:,}')} | {' | '.join(figures)} |\n"
 
 
 TABLE = """
-| corpus | rules | p50 | p99 | loading | heap for each rule |
-|---|---|---|---|---|---|
+| corpus | rules | p50 | p99 | loading |
+|---|---|---|---|---|
 """ + "".join(row(*corpus) for corpus in CORPORA)
 PART = Part("matching", "matching among many rules, without a node", measure, TABLE, prepare)

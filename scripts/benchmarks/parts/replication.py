@@ -16,11 +16,11 @@ ATTEMPT_SECONDS = 0.5
 
 
 def record(run: Run, name: str, cluster: Cluster, turns: list[loads.Turn]) -> None:
-    leader, followers = cluster.leader(), cluster.followers()
+    """Counts the busiest coordinator as the leader, because the leader can change in a turn."""
+    costs = [sorted(turn.micros(node.name) for node in cluster.coordinators) for turn in turns]
     run.record(f"{name}_rate", (turn.rate for turn in turns), "/s")
-    run.record(f"{name}_leader", (turn.micros(leader.name) for turn in turns), "µs")
-    costs = (max(turn.micros(node.name) for node in followers) for turn in turns)
-    run.record(f"{name}_follower", costs, "µs")
+    run.record(f"{name}_leader", (each[-1] for each in costs), "µs")
+    run.record(f"{name}_follower", (each[-2] for each in costs), "µs")
 
 
 def accepts(nodes: list[Node]) -> bool:

@@ -63,17 +63,26 @@ def replace_rules(cluster: Cluster, text: str) -> None:
     cluster.first.process.wait_until("the new rules are used", lambda: version(cluster) > before)
 
 
-def longest_wait(run: Run, cluster: Cluster, change: Callable[[], object], lead: float) -> float:
-    """Returns the longest wait of a message in milliseconds, under a load with a change in it."""
+def load_with(
+    run: Run, cluster: Cluster, change: Callable[[], object], lead: float
+) -> loads.Report:
+    """Sends messages, and makes a change when the measured time begins."""
     messages = run.file("message.ndjson", [MESSAGE])
     options = f"--rate={run.size(MESSAGE_RATE)}", "--batch=100"
-    times = loads.duration(lead, run.seconds(4))
+    times = loads.duration(lead, run.seconds(7))
     before = loads.answered(cluster)
     with loads.generator(run, loads.arguments([cluster.first], messages, *options, *times)) as load:
         load.wait_until("the load has begun", lambda: loads.answered(cluster) > before)
         time.sleep(lead)
         change()
-        report = loads.report_of(load)
+        if not load.is_running() and not run.options.quick:
+            raise BenchmarkError("the load has ended before the change; use --long")
+        return loads.report_of(load)
+
+
+def longest_wait(run: Run, cluster: Cluster, change: Callable[[], object]) -> float:
+    """Returns the longest wait of a message in milliseconds."""
+    report = load_with(run, cluster, change, run.seconds(LEAD_SECONDS))
     if report.failed:
         raise BenchmarkError(f"{report.failed} requests were not accepted")
     return report.millis["p100"]
@@ -87,10 +96,9 @@ def measure_waits(run: Run, cluster: Cluster) -> None:
         "single": lambda: edit_rules(cluster, run.seconds(4)),
         "all": lambda: replace_rules(cluster, ready.pop()),
     }
-    longest_wait(run, cluster, changes["single"], run.seconds(6))
+    load_with(run, cluster, changes["single"], run.seconds(12))
     for name, change in changes.items():
-        lead = run.seconds(LEAD_SECONDS)
-        run.record(name, [longest_wait(run, cluster, change, lead) for _ in run.turns(2)], "ms")
+        run.record(name, [longest_wait(run, cluster, change) for _ in run.turns(2)], "ms")
 
 
 def measure(run: Run) -> None:

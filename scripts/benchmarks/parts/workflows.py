@@ -10,7 +10,7 @@ from benchmarks.results import Figure, percentile
 from benchmarks.run import Part, Run
 
 LAYOUT = nodes.Layout(catalogs.THREE_TASKS, coordinators=1, workers=1)
-LOW_RATE = 20
+LOW_RATE = 10
 
 
 def run_workflow(connection: web.Connection) -> None:
@@ -25,7 +25,7 @@ def record_times(run: Run, name: str, port: int, one: Callable[[web.Connection],
             loads.paced(lambda: one(connection), LOW_RATE, loads.for_seconds(run.seconds(seconds)))
             for seconds in (2, 6)
         ][-1]
-    for percent in 50, 99:
+    for percent in 50, 100:
         run.record(f"{name}_p{percent}", [percentile(waits, percent)], "ms")
 
 
@@ -92,8 +92,8 @@ TABLE = """
 | workflows on 256 connections | {rate} | {restate_rate} |
 | CPU time of the server for each | {server_cpu} | {restate_server_cpu} |
 | CPU time of the worker for each | {worker_cpu} | {restate_worker_cpu} |
-| time until the result at 20/s, p50 | {result_p50} | {restate_result_p50} |
-| the same, p99 | {result_p99} | {restate_result_p99} |
+| time until the result at 10/s, p50 | {result_p50} | {restate_result_p50} |
+| the longest of these times | {result_p100} | {restate_result_p100} |
 """
 PART = Part(
     "workflows",
