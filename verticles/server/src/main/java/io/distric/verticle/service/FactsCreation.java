@@ -4,6 +4,7 @@ import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
 import io.distric.command.Command;
 import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Rule;
 import io.distric.dsl.match.WindowPlan;
 import io.distric.facts.FactsLog;
 import io.distric.facts.FactsMachine;
@@ -39,8 +40,10 @@ public final class FactsCreation {
   /** Has the id of the cluster, because a restored cluster has other members. */
   private final String key;
 
-  private long examinedVersion = -1;
-  private boolean needed;
+  /** Keeps the last answer, because finding it reads all rules. */
+  private volatile Need need = new Need(-1, false);
+
+  private record Need(long catalogVersion, boolean needed) {}
 
   /**
    * Creates nothing yet.
@@ -90,7 +93,7 @@ public final class FactsCreation {
   }
 
   private boolean isAnnounced() {
-    return table.values().containsKey(key) || needsLog(catalogs.get());
+    return table.values().containsKey(key) || isNeeded();
   }
 
   /** The stored address of a node that was alone may be out of date. */
@@ -103,11 +106,12 @@ public final class FactsCreation {
   /** Whether the active catalog has windows, live tables or replies. */
   private boolean isNeeded() {
     ActiveCatalog catalog = catalogs.get();
-    if (catalog.version() != examinedVersion) {
-      needed = needsLog(catalog);
-      examinedVersion = catalog.version();
+    Need known = need;
+    if (known.catalogVersion != catalog.version()) {
+      known = new Need(catalog.version(), needsLog(catalog));
+      need = known;
     }
-    return needed;
+    return known.needed;
   }
 
   private static boolean needsLog(ActiveCatalog catalog) {
@@ -116,8 +120,13 @@ public final class FactsCreation {
   }
 
   private static boolean hasReplies(ActiveCatalog catalog) {
-    return catalog.model().rules().stream()
-        .flatMap(rule -> rule.effects().stream())
-        .anyMatch(Effect.Reply.class::isInstance);
+    for (Rule rule : catalog.model().rules()) {
+      for (Effect effect : rule.effects()) {
+        if (effect instanceof Effect.Reply) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 }
