@@ -2,6 +2,7 @@
 
 import argparse
 import datetime
+import math
 import os
 import random
 import shutil
@@ -9,6 +10,7 @@ import signal
 import sys
 import time
 import traceback
+from contextlib import suppress
 
 from benchmarks import ROOT, BenchmarkError, pages, results
 from benchmarks.goals import GOALS
@@ -19,18 +21,27 @@ from benchmarks.run import LONG_FACTOR, Options, Part, Run
 WORK = ROOT / "target/benchmark"
 DESCRIPTION = """\
 Measures DistriC on this machine, and writes the figures into docs/benchmarks.md and README.md.
-Without a name, all parts except availability run, which takes about 20 minutes.
+Without a name, all parts except availability run, which takes about 40 minutes.
 Exits with 1 if a part fails or a goal is missed; the other parts still run.
 
-Run it on a quiet machine with Linux, Maven and Node.js. Logs are in target/benchmark.
+Run it on a quiet machine with Linux, Maven and Node.js. Logs are in target/benchmark,
+and compiled programs and downloads in ~/.cache/distric/benchmark.
 The environment variable DISTRIC can name another command than ./distric.
 """
 
 
 def positive(text: str) -> float:
-    if not float(text) > 0:
-        raise argparse.ArgumentTypeError(f"'{text}' must be more than 0")
-    return float(text)
+    with suppress(ValueError):
+        if 0 < float(text) < math.inf:
+            return float(text)
+    raise argparse.ArgumentTypeError(f"'{text}' must be a number above 0")
+
+
+def command(text: str) -> Product:
+    product = Product(text)
+    if not product.words or not shutil.which(product.words[0]):
+        raise argparse.ArgumentTypeError(f"'{text}' cannot be run; give the path of ./distric")
+    return product
 
 
 def parse() -> argparse.Namespace:
@@ -40,8 +51,13 @@ def parse() -> argparse.Namespace:
         epilog="parts:\n" + "\n".join(f"  {it.name:20}{it.summary}" for it in PARTS.values()),
         formatter_class=argparse.RawDescriptionHelpFormatter,
     )
-    parser.add_argument("parts", nargs="*", metavar="PART")
-    parser.add_argument("--baseline", metavar="COMMAND", help="another release, for workflows")
+    parser.add_argument("parts", nargs="*", metavar="PART", help="one of the parts below")
+    parser.add_argument(
+        "--baseline",
+        type=command,
+        metavar="COMMAND",
+        help="the ./distric of another release, which the part workflows also measures",
+    )
     add = parser.add_mutually_exclusive_group().add_argument
     add("--quick", action="store_true", help="try the parts with little work; save no figures")
     add("--long", action="store_true", help=f"warm up and measure {LONG_FACTOR} times as long")
@@ -104,6 +120,8 @@ def run_parts(parts: list[Part], options: Options, prepare_only: bool) -> bool:
             pages.write(results.read_all(results.FOLDER))
         print(f"-- {part.name} took {time.monotonic() - began:.0f} s", flush=True)
     print(pages.goals(done))
+    if options.quick:
+        print("With --quick, the sizes are smaller than these rows say. No figure was saved.")
     if failed:
         print(f"These parts have failed: {', '.join(failed)}", file=sys.stderr)
     reached = all(it.is_reached(done[it.part].figures) for it in GOALS if it.part in done)
@@ -115,10 +133,11 @@ def main() -> int:
     if given.write_only:
         pages.write(results.read_all(results.FOLDER))
         return 0
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+    for stop in signal.SIGINT, signal.SIGTERM:
+        signal.signal(stop, lambda number, _: sys.exit(128 + number))
     options = Options(
         product=Product.from_environment(),
-        baseline=Product(given.baseline) if given.baseline else None,
+        baseline=given.baseline,
         quick=given.quick,
         long=given.long,
         minutes=given.minutes or (3 if given.quick else 60),

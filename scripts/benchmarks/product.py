@@ -24,7 +24,7 @@ class Product:
         self.output("version")
         caches = Path(self.words[0]).parent / "verticles/target/aot"
         if any(caches.glob("*.making")):
-            print(f"waiting for the cache of {self.words[0]}", flush=True)
+            print(f"waiting about a minute for the JVM's cache in {caches}", flush=True)
             wait_until(f"the lock in {caches} is gone", lambda: not any(caches.glob("*.making")), 1)
 
     @property

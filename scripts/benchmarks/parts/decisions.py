@@ -33,7 +33,7 @@ def first_letters(node: Node, messages: list[str]) -> str:
 def measure_batches(run: Run, cluster: Cluster, messages: list[str]) -> None:
     kinds = {"batch": payments.batches(messages), "ids": payments.batches_with_ids(messages)}
     with payments.flood(cluster, kinds["batch"] + kinds["ids"]):
-        time.sleep(run.seconds(20))
+        time.sleep(run.seconds(80))
     node = {"node": cluster.first.process}
     for name, bodies in kinds.items():
         with payments.flood(cluster, bodies) as counts:
@@ -111,7 +111,7 @@ def measure(run: Run) -> None:
         # The windows are empty, as in Drools. No payment leaves a window during the comparison.
         ours = first_letters(cluster.first, messages)
         measure_batches(run, cluster, messages)
-        payments.measure_single(run, cluster, messages, warmup=12)
+        payments.measure_single(run, cluster, messages, warmup=25)
         measure_table(run, cluster.first, messages)
         measure_keys(run, cluster.first)
     measure_drools(run, messages, ours)

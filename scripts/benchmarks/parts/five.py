@@ -60,7 +60,7 @@ TABLE = """
 | five coordinators | result |
 |---|---|
 | messages in batches of 100, of which 1 % match one of 1 000 rules | {rate} |
-| elections under this load | {elections:exact} |
+| further elections under this load | {elections:exact} |
 | time until all use a changed rule, at 10 000 messages/s | p50 {change_p50} |
 | the longest of these times | {change_p100} |
 """

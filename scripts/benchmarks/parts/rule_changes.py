@@ -11,8 +11,8 @@ from benchmarks.run import Part, Run
 
 RULES = 10_000
 MANY_RULES = 100_000
-MESSAGE_RATE = 200_000
-EDIT_RATE = 50
+MESSAGE_RATE = 50_000
+EDIT_RATE = 20
 EDITED_RULES = 600
 LEAD_SECONDS = 3
 MESSAGE = (
@@ -96,7 +96,7 @@ def measure_waits(run: Run, cluster: Cluster) -> None:
         "single": lambda: edit_rules(cluster, run.seconds(4)),
         "all": lambda: replace_rules(cluster, ready.pop()),
     }
-    load_with(run, cluster, changes["single"], run.seconds(12))
+    load_with(run, cluster, changes["single"], run.seconds(25))
     for name, change in changes.items():
         run.record(name, [longest_wait(run, cluster, change) for _ in run.turns(2)], "ms")
 
@@ -109,22 +109,22 @@ def measure(run: Run) -> None:
     with run.start(layout) as cluster:
         run.record("many_ready", [time.monotonic() - began], "s")
         run.record("many_heap", [cluster.first.live_heap_megabytes()], "MB")
-        millis = edit_rules(cluster, run.seconds(8))
+        millis = edit_rules(cluster, run.seconds(20))
     for percent in 50, 99:
         run.record(f"edit_p{percent}", [percentile(millis[len(millis) // 2 :], percent)], "ms")
 
 
 TABLE = """
-| 10 000 rules, 200 000 messages/s | longest wait of a message |
+| 10 000 rules, 50 000 messages/s | longest wait of a message |
 |---|---|
 | no changes | {none} |
-| 50 changed rules a second | {single} |
+| 20 changed rules a second | {single} |
 | all rules replaced | {all} |
 
 | 100 000 rules, heap of 512 MB | result |
 |---|---|
 | start until ready | {many_ready} |
 | heap in use | {many_heap} |
-| `PUT /api/v1/rules/ID`, 50 times a second | p50 {edit_p50}, p99 {edit_p99} |
+| `PUT /api/v1/rules/ID`, 20 times a second | p50 {edit_p50}, p99 {edit_p99} |
 """
 PART = Part("rule-changes", "changes of rules under load, and 100 000 rules", measure, TABLE)

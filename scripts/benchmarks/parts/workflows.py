@@ -48,7 +48,7 @@ def measure_distric(run: Run) -> None:
             cluster = clusters.enter_context(nodes.start(product, LAYOUT, run.folder))
             load = loads.flood(run, cluster, messages, loads.UNTIL_RESULTS)
             flood = generators.enter_context(load)
-            time.sleep(run.seconds(50))
+            time.sleep(run.seconds(130))
             flood.pause()
             return cluster, flood
 
