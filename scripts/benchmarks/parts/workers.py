@@ -105,7 +105,7 @@ TABLE = """
 | three coordinators | result |
 |---|---|
 | from the kill of a worker until its tasks run elsewhere | {moved} |
-| share of a core for the busiest coordinator, with 1 000 workers that hold 12 000 tasks or more | {idle} |
+| the busiest coordinator, with 1 000 workers and 12 000 tasks or more | {idle} of a core |
 | further wait for these workers after a restarted coordinator is ready | {connected} |
 """
 PART = Part("workers", "1 000 workers, and the tasks of a killed one", measure, TABLE, prepare)
