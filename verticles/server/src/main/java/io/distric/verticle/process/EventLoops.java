@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * The event loops of a node. The methods block until Vert.x has finished, so they must not be
@@ -41,9 +42,9 @@ public final class EventLoops {
   private final EventLoopWatch watch;
   private final List<EventLoopGroup> reserved = new CopyOnWriteArrayList<>();
 
-  private EventLoops(Vertx vertx, int loops) {
+  private EventLoops(Vertx vertx, EventLoopWatch watch) {
     this.vertx = vertx;
-    this.watch = new EventLoopWatch(vertx, loops);
+    this.watch = watch;
   }
 
   /** Starts Vert.x for a process that clients cannot connect to. */
@@ -74,7 +75,7 @@ public final class EventLoops {
     Vertx vertx =
         Vertx.builder().with(options).withTransport(ServerTransport.limited(handshakesMax)).build();
     LocalCodec.register(vertx.eventBus());
-    return new EventLoops(vertx, loops);
+    return new EventLoops(vertx, new EventLoopWatch(vertx, loops));
   }
 
   /**
@@ -83,6 +84,14 @@ public final class EventLoops {
    */
   public static AddressResolverOptions resolver() {
     return new AddressResolverOptions().setHostsRefreshPeriod(HOSTS_NANOS_MAX);
+  }
+
+  /**
+   * Returns the same event loops with an event bus of their own. The verticles that the result
+   * deploys reach only each other. Closing it leaves the event loops running.
+   */
+  public EventLoops scoped() {
+    return new EventLoops(new VertxWithBus((VertxInternal) vertx), watch);
   }
 
   public EventLoopWatch watch() {
@@ -94,9 +103,57 @@ public final class EventLoops {
   }
 
   /** Deploys a verticle. Closing the result undeploys it. */
-  public AutoCloseable deploy(Deployable verticle) throws IOException, InterruptedException {
-    String id = await(vertx.deployVerticle(verticle));
-    return () -> await(vertx.undeploy(id));
+  public AutoCloseable deploy(VerticleBase verticle) throws IOException, InterruptedException {
+    Future<String> deployed = vertx.deployVerticle(new OnBus(vertx, verticle));
+    try {
+      String id = await(deployed);
+      return () -> await(vertx.undeploy(id));
+    } catch (InterruptedException interrupted) {
+      var _ = deployed.compose(vertx::undeploy);
+      throw interrupted;
+    }
+  }
+
+  /** Gives a verticle the event bus of these loops. Vert.x would give it that of the process. */
+  private record OnBus(Vertx vertx, VerticleBase verticle) implements Deployable {
+
+    @Override
+    public Future<?> deploy(Context context) throws Exception {
+      verticle.init(vertx, context);
+      return verticle.start();
+    }
+
+    @Override
+    public Future<?> undeploy(Context context) throws Exception {
+      return verticle.stop();
+    }
+  }
+
+  /**
+   * Deploys a verticle on the event loop of another one, so that they can call each other. Closing
+   * the result undeploys it.
+   */
+  public AutoCloseable deployBeside(Context other, VerticleBase verticle)
+      throws IOException, InterruptedException {
+    // Vert.x adds what the verticle opens, such as its timers.
+    CloseFuture open = new CloseFuture();
+    ContextInternal context =
+        ((VertxInternal) vertx)
+            .contextBuilder()
+            .withEventLoop(((ContextInternal) other).nettyEventLoop())
+            .withCloseFuture(open)
+            .build();
+    Deployable onBus = new OnBus(vertx, verticle);
+    Future<?> started = call(context, onBus::deploy);
+    Supplier<Future<?>> stop =
+        () -> started.compose(_ -> call(context, onBus::undeploy)).eventually(open::close);
+    try {
+      await(started);
+    } catch (IOException | InterruptedException failed) {
+      var _ = stop.get();
+      throw failed;
+    }
+    return () -> await(stop.get());
   }
 
   /**
@@ -152,6 +209,10 @@ public final class EventLoops {
   }
 
   public void close() throws IOException, InterruptedException {
+    if (vertx instanceof VertxWithBus scoped) {
+      scoped.closeBus();
+      return;
+    }
     await(vertx.close());
     reserved.forEach(this::end);
   }
