@@ -31,6 +31,7 @@ public final class EndpointRoutes implements Routes {
   @Override
   public void bind(Handlers handlers) {
     handlers.onFastPath("sendToEndpoint");
+    handlers.onFastPath("sendToNamespaceEndpoint");
     handlers.on("listEndpoints", this::list);
   }
 

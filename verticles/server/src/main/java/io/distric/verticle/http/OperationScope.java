@@ -17,6 +17,7 @@ public enum OperationScope {
   /** Shows and changes nothing that a scope limits. A ticket has the scope of its key. */
   OPEN(
       """
+      sendToNamespaceEndpoint
       getOpenApi getAsyncApi getIdentity createTicket getLiveness getReadiness getMetrics
       sendToEndpoint grpc.reflection.v1.ServerReflection/ServerReflectionInfo
       """),
