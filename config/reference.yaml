@@ -667,3 +667,12 @@ tracing:
   interval: 5s
   # Maximum number of spans that wait for the collector; further ones are dropped.
   spansMax: 8192
+
+# Files of the namespaces other than `default`, see `docs/namespaces.md`.
+namespaces:
+  # Folder with a subfolder for each namespace whose rules and workflows are applied automatically,
+  # like those of `default` in `catalog.dir`; empty: none.
+  catalogDir: ""
+  # Folder with a file `NAME.yaml` for each namespace that has settings of its own, such as sources
+  # or plugins; empty: none. A node reads the file when it opens the namespace.
+  configDir: ""

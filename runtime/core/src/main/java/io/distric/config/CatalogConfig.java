@@ -49,7 +49,7 @@ public record CatalogConfig(
         .positive("versionsKept", versionsKept)
         .positive("sourceBytesMax", sourceBytesMax)
         .require(
-            uploadBytesMax.share() || uploadBytesMax.bytes() / UPLOAD_FACTOR >= sourceBytesMax,
+            uploadBytesMax.share() || uploadBytesMax.nodeBytes() / UPLOAD_FACTOR >= sourceBytesMax,
             "uploadBytesMax",
             "must be at least three times catalog.sourceBytesMax")
         .within("blobBytes", blobBytes, 1 << 10, 1 << 20)

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The keys of all configuration records, in the order of their declaration. */
@@ -26,6 +27,13 @@ final class ConfigKeys {
         .orElse(null);
   }
 
+  /** Returns the components of {@link NodeConfig} that have keys. */
+  static List<RecordComponent> sections() {
+    return Stream.of(NodeConfig.class.getRecordComponents())
+        .filter(component -> component.getType() != Scope.class)
+        .toList();
+  }
+
   static List<ConfigKey> of(RecordComponent section) {
     List<ConfigKey> keys = new ArrayList<>();
     for (RecordComponent component : section.getType().getRecordComponents()) {
@@ -44,7 +52,7 @@ final class ConfigKeys {
 
   private static Map<String, ConfigKey> read() {
     Map<String, ConfigKey> keys = new LinkedHashMap<>();
-    for (RecordComponent section : NodeConfig.class.getRecordComponents()) {
+    for (RecordComponent section : sections()) {
       of(section).forEach(key -> keys.put(key.dotted(), key));
     }
     return keys;

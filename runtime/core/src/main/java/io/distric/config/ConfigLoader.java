@@ -2,11 +2,12 @@ package io.distric.config;
 
 import io.distric.config.Constraints.ViolatedException;
 import io.distric.config.LoadedConfig.Setting;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,11 @@ public final class ConfigLoader {
 
   /** The values that could be read, by {@code section.key}. */
   private final Map<String, Object> values = new HashMap<>();
+
+  /** Values that a namespace gets from its node, by {@code section.key}. */
+  private final Map<String, Object> given = new HashMap<>();
+
+  private Scope scope = Scope.NODE;
 
   private ConfigLoader() {}
 
@@ -83,12 +89,44 @@ public final class ConfigLoader {
     }
   }
 
-  private LoadedConfig finish() throws ConfigException {
-    RecordComponent[] sections = NodeConfig.class.getRecordComponents();
-    @Nullable Object[] records = new Object[sections.length];
-    for (int i = 0; i < sections.length; i++) {
-      records[i] = section(sections[i]);
+  /**
+   * Creates the configuration of a namespace.
+   *
+   * @param given values by {@code section.key}; other keys have their defaults
+   * @param file YAML file that overrides them, or null
+   */
+  static NodeConfig derive(Map<String, Object> given, @Nullable Path file, Scope scope)
+      throws ConfigException {
+    ConfigLoader loader = new ConfigLoader();
+    loader.scope = scope;
+    loader.given.putAll(given);
+    given.forEach((key, value) -> loader.settings.set(key, value.toString(), Origin.DEFAULT));
+    if (file != null) {
+      new ConfigFile(file, loader.settings).read();
+      ConfigKeys.all().forEach(loader::override);
     }
+    return loader.finish().config();
+  }
+
+  private void override(ConfigKey key) {
+    Setting setting = settings.get(key.dotted());
+    if (setting.origin().kind() != Origin.Kind.FILE) {
+      return;
+    }
+    if (Inheritance.of(key).isSettable()) {
+      given.remove(key.dotted());
+    } else {
+      settings.fault(setting, "cannot be set for one namespace; remove it from this file");
+    }
+  }
+
+  private LoadedConfig finish() throws ConfigException {
+    List<RecordComponent> sections = ConfigKeys.sections();
+    @Nullable Object[] records = new Object[sections.size() + 1];
+    for (int i = 0; i < sections.size(); i++) {
+      records[i] = section(sections.get(i));
+    }
+    records[sections.size()] = scope;
     CrossSectionLimits.check(settings, values);
     if (!settings.faults().isEmpty()) {
       throw new ConfigException(settings.faults());
@@ -112,7 +150,8 @@ public final class ConfigLoader {
   private Object value(ConfigKey key) {
     Setting setting = settings.get(key.dotted());
     try {
-      Object value = ValueParser.read(key.type(), setting.value());
+      Object known = given.get(key.dotted());
+      Object value = known != null ? known : ValueParser.read(key.type(), setting.value());
       values.put(key.dotted(), value);
       return value;
     } catch (IllegalArgumentException e) {
@@ -130,9 +169,12 @@ public final class ConfigLoader {
   }
 
   private static Object create(Class<?> type, @Nullable Object[] values) {
-    Constructor<?> constructor = type.getDeclaredConstructors()[0];
+    Class<?>[] parameters =
+        Stream.of(type.getRecordComponents())
+            .map(RecordComponent::getType)
+            .toArray(Class<?>[]::new);
     try {
-      return constructor.newInstance(values);
+      return type.getDeclaredConstructor(parameters).newInstance(values);
     } catch (ReflectiveOperationException e) {
       if (e.getCause() instanceof IllegalArgumentException refused) {
         throw refused;

@@ -27,13 +27,13 @@ public record FactsConfig(
 
   public FactsConfig {
     new Constraints()
-        .positive("windowBytesMax", windowBytesMax.bytes())
+        .positive("windowBytesMax", windowBytesMax.nodeBytes())
         .require(
-            idBytesMax.share() || idBytesMax.bytes() >= 1 << 20,
+            idBytesMax.share() || idBytesMax.nodeBytes() >= 1 << 20,
             "idBytesMax",
             "must be at least 1Mi")
-        .notNegative("keptBytesMax", keptBytesMax.bytes())
-        .positive("tableBytesMax", tableBytesMax.bytes())
+        .notNegative("keptBytesMax", keptBytesMax.nodeBytes())
+        .positive("tableBytesMax", tableBytesMax.nodeBytes())
         .positive("latenessMax", latenessMax)
         .verify();
   }

@@ -66,7 +66,7 @@ public record IngestConfig(
         .positive("instances", instances)
         .oneOf("journal", journal, "matched", "all")
         .positive("inflightMax", inflightMax)
-        .positive("inflightBytesMax", inflightBytesMax.bytes())
+        .positive("inflightBytesMax", inflightBytesMax.nodeBytes())
         .positive("batchItemsMax", batchItemsMax)
         .positive("messageBytesMax", messageBytesMax)
         .within("depthMax", depthMax, 1, 1000)

@@ -6,12 +6,18 @@ import java.util.regex.Pattern;
 /**
  * An amount of memory, such as {@code 64Mi} or {@code 10%} of the maximum heap ({@code -Xmx}).
  *
- * @param bytes the amount in bytes
+ * @param nodeBytes the amount in bytes for all namespaces of the node together
  * @param share whether the configuration contains a percentage
+ * @param scope the namespace that has a part of the amount
  */
-public record MemorySize(long bytes, boolean share) {
+public record MemorySize(long nodeBytes, boolean share, Scope scope) {
 
   private static final Pattern SHARE = Pattern.compile("([1-9][0-9]?)%");
+
+  /** Creates an amount that no other namespace shares. */
+  public MemorySize(long bytes, boolean share) {
+    this(bytes, share, Scope.NODE);
+  }
 
   /**
    * Parses a size or a percentage of the heap.
@@ -35,11 +41,21 @@ public record MemorySize(long bytes, boolean share) {
     return Runtime.getRuntime().maxMemory() / 100 * percent;
   }
 
+  /** Returns the part of this amount that a namespace has. */
+  MemorySize in(Scope namespace) {
+    return new MemorySize(nodeBytes, share, namespace);
+  }
+
+  /** Returns the current amount in bytes. It changes with the budgets of the namespaces. */
+  public long bytes() {
+    return scope.memory(nodeBytes);
+  }
+
   /**
-   * Returns the limit for each of several users. They share a percentage of the heap, but each gets
-   * the whole limit if it is a size.
+   * Returns the current limit for each of several users. They share a percentage of the heap, but
+   * each gets the whole limit if it is a size.
    */
   public long each(int users) {
-    return share ? bytes / users : bytes;
+    return scope.memory(share ? nodeBytes / users : nodeBytes);
   }
 }

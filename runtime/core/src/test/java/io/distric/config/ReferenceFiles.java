@@ -27,7 +27,7 @@ final class ReferenceFiles {
 
   ReferenceFiles(Path root) throws IOException {
     Path sources = root.resolve("runtime/core/src/main/java/io/distric/config");
-    for (RecordComponent section : NodeConfig.class.getRecordComponents()) {
+    for (RecordComponent section : ConfigKeys.sections()) {
       Class<?> type = section.getType();
       Class<?> outer = type.getEnclosingClass() == null ? type : type.getEnclosingClass();
       String source = Files.readString(sources.resolve(outer.getSimpleName() + ".java"));

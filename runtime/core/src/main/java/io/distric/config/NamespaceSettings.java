@@ -1,0 +1,116 @@
+package io.distric.config;
+
+import java.io.IOException;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the configuration of a namespace from that of its node. */
+public final class NamespaceSettings {
+
+  private NamespaceSettings() {}
+
+  /**
+   * Returns the configuration of a namespace other than {@code default}. Reads its file in {@code
+   * namespaces.configDir}.
+   *
+   * @param node configuration of the node, also the result of {@link #withMemory}
+   * @param id id of the namespace, which is its {@code node.clusterId}
+   * @param folder data folder of the namespace
+   * @param grpcAddresses its {@code cluster.coordinators}
+   * @param memoryPart see {@link Scope#memoryPart}
+   * @throws IOException if the file of the namespace is invalid; the message is for the operator
+   */
+  public static NodeConfig derive(
+      NodeConfig node,
+      String name,
+      String id,
+      Path folder,
+      List<String> grpcAddresses,
+      DoubleSupplier memoryPart)
+      throws IOException {
+    Scope scope = new Scope(name, id, memoryPart);
+    Map<String, Object> values = values(node, scope);
+    for (ConfigKey key : ConfigKeys.all()) {
+      if (Inheritance.of(key) == Inheritance.OWN || Inheritance.of(key) == Inheritance.DERIVED) {
+        values.remove(key.dotted());
+      }
+    }
+    values.put("node.data", folder.toString());
+    values.put("node.clusterId", id);
+    values.put("cluster.coordinators", String.join(",", grpcAddresses));
+    values.put("secrets.dir", child(node.secrets().dir(), name));
+    values.put("catalog.dir", watchedFolder(node.namespaces(), name));
+    try {
+      return ConfigLoader.derive(values, file(node.namespaces(), name), scope);
+    } catch (ConfigException e) {
+      throw new IOException(
+          "cannot open the namespace '%s', because its %s".formatted(name, e.getMessage()), e);
+    }
+  }
+
+  /**
+   * Returns the configuration of {@code default}.
+   *
+   * @param part returns the part of the memory limits that the other namespaces on the node leave
+   */
+  public static NodeConfig withMemory(NodeConfig node, DoubleSupplier part) {
+    Scope scope = new Scope(Scope.NODE.name(), "", part);
+    try {
+      return ConfigLoader.derive(values(node, scope), null, scope);
+    } catch (ConfigException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  /** Returns all values by {@code section.key}, with the memory limits of a namespace. */
+  private static Map<String, Object> values(NodeConfig config, Scope scope) {
+    Map<String, Object> values = new HashMap<>();
+    for (RecordComponent section : ConfigKeys.sections()) {
+      Object record = read(section, config);
+      for (RecordComponent key : section.getType().getRecordComponents()) {
+        Object value = read(key, record);
+        values.put(
+            section.getName() + "." + key.getName(),
+            value instanceof MemorySize size ? size.in(scope) : value);
+      }
+    }
+    return values;
+  }
+
+  private static Object read(RecordComponent component, Object record) {
+    try {
+      return component.getAccessor().invoke(record);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("internal error: cannot read " + component, e);
+    }
+  }
+
+  private static String child(String folder, String name) {
+    return folder.isEmpty() ? "" : Path.of(folder, name).toString();
+  }
+
+  private static String watchedFolder(NamespacesConfig config, String name) {
+    String folder = child(config.catalogDir(), name);
+    return !folder.isEmpty() && Files.isDirectory(Path.of(folder)) ? folder : "";
+  }
+
+  private static @Nullable Path file(NamespacesConfig config, String name) throws IOException {
+    if (config.configDir().isEmpty()) {
+      return null;
+    }
+    Path folder = Path.of(config.configDir());
+    if (!Files.isDirectory(folder)) {
+      throw new IOException(
+          "cannot open the namespace '%s', because namespaces.configDir '%s' is not a folder"
+              .formatted(name, folder));
+    }
+    Path file = folder.resolve(name + ".yaml");
+    return Files.notExists(file) ? null : file;
+  }
+}
