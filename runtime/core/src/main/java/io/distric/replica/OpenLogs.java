@@ -1,42 +1,31 @@
 package io.distric.replica;
 
-import io.distric.config.HostPort;
 import io.distric.config.ReplicaConfig;
+import java.io.Closeable;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.GroupManagementRequest;
-import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
@@ -44,103 +33,79 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running Ratis server with a group for each replicated log. If one group has a fault, the server
- * is closed, and {@link Supervisor} starts another one.
+ * A set of replicated logs in a running {@link LogServer}, with a group for each log. If one group
+ * has a fault, the set is closed, and {@link Supervisor} opens another one. The host closes the
+ * server with its logs; a guest only removes its groups.
  */
 final class OpenLogs {
 
   private static final Logger LOG = LoggerFactory.getLogger(OpenLogs.class);
   private static final int CAUSES_MAX = 10;
+  private static final long SUBMITTER_IDLE_SECONDS = 60;
   private static final Duration CLOSE_POLL = Duration.ofMillis(5);
 
   private final ReplicaConfig config;
   private final LocalMember local;
   private final Duration proposalTimeout;
   private final ExecutorService snapshots;
-  private final Relay relay;
-  private final PeerGuard guard;
+  private final Peers peers;
   private final MetadataCheck metadata = new MetadataCheck();
   private final GroupFolders folders;
   private final ClientId client = ClientId.randomId();
   private final Map<String, RatisGroup> groups = new ConcurrentSkipListMap<>();
   private final Map<RaftGroupId, ReplicatedMachine> machines = new ConcurrentHashMap<>();
   private final List<ExecutorService> submitters = new ArrayList<>();
+  private final LogServer shared;
   private final RaftServer server;
-  private final SilentMembers silentMembers;
+  private final boolean guest;
+
+  /** For each group that the server was asked to open, whether it has opened. */
+  private final Map<RaftGroupId, CompletableFuture<Boolean>> added = new ConcurrentHashMap<>();
+
+  private volatile Map<String, Long> flushed = Map.of();
   private @Nullable Thread closing;
 
-  static {
-    // By default, Ratis ends the process after a fatal error or an uncaught exception.
-    Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
-    ExitUtils.disableSystemExit();
-    Thread.setDefaultUncaughtExceptionHandler(handler);
-  }
+  /**
+   * The server in which a set of logs runs.
+   *
+   * @param guest whether it belongs to another set
+   */
+  record Seat(LogServer server, boolean guest) {}
 
   /**
-   * Creates a server without groups.
+   * Creates a set without groups.
    *
-   * @param port port of the server; 0: any free port
    * @param folders folders of the logs, after {@link GroupFolders#prepare}
    * @param snapshots writes snapshots, one at a time
    */
   OpenLogs(
       ReplicaConfig config,
-      int port,
+      Seat seat,
       LocalMember local,
       GroupFolders folders,
       Duration proposalTimeout,
       ExecutorService snapshots,
-      Peers peers)
-      throws IOException {
+      Peers peers) {
     this.config = config;
+    this.shared = seat.server();
+    this.server = shared.ratis();
+    this.guest = seat.guest();
     this.local = local;
     this.folders = folders;
     this.proposalTimeout = proposalTimeout;
     this.snapshots = snapshots;
-    this.relay = peers;
-    this.guard = new PeerGuard(peers);
-    requireFree(port);
-    RaftProperties properties =
-        RatisSettings.of(config, port, local.dir(), folders.longestEntry(), local.alone());
-    Parameters parameters = new Parameters();
-    GrpcConfigKeys.Server.setServicesCustomizer(
-        parameters, new PeersOnly(local.alone(), local.tls(), guard));
-    if (local.tls() != null) {
-      GrpcConfigKeys.TLS.setConf(parameters, RatisSettings.tls(local.tls()));
-    }
-    server =
-        RaftServer.newBuilder()
-            .setServerId(RaftPeerId.valueOf(local.nodeId()))
-            .setProperties(properties)
-            .setParameters(parameters)
-            .setOption(RaftStorage.StartupOption.RECOVER)
-            .setStateMachineRegistry(this::machine)
-            .build();
-    silentMembers = new SilentMembers(server);
-    // Only after the server was created, see GroupFolders.
-    RatisSettings.storageDir(properties, local.dir());
+    this.peers = peers;
   }
 
-  /** Another process may have the port. */
-  private void requireFree(int port) throws IOException {
-    if (port == 0) {
-      return;
-    }
-    try (ServerSocket probe = new ServerSocket()) {
-      probe.setReuseAddress(true);
-      probe.bind(new InetSocketAddress(config.host(), port));
-    } catch (BindException taken) {
-      throw new IOException(
-          ("%s:%d cannot be bound for the replicated logs (%s); replica.host must be an address of"
-                  + " this machine, and replica.port a free port")
-              .formatted(config.host(), port, taken.getMessage()),
-          taken);
-    }
+  LogServer server() {
+    return shared;
   }
 
   void start(List<GroupSpec> specs) throws IOException {
     try {
-      server.start();
+      if (!guest) {
+        server.start();
+      }
     } catch (ExitUtils.ExitException failed) {
       throw new IOException(
           "the replicated logs in '%s' did not start: %s; check that replica.port is free"
@@ -155,86 +120,75 @@ final class OpenLogs {
 
   /** Accepts the requests of other members for all logs that have started. */
   void serve() {
-    Map<RaftGroupId, RatisGroup> open = new HashMap<>();
-    groups.forEach((name, group) -> open.put(RaftGroupId.valueOf(folders.id(name)), group));
-    guard.serve(open);
+    groups.forEach((name, group) -> shared.guard().serve(id(name), group, peers));
+  }
+
+  private RaftGroupId id(String name) {
+    return RaftGroupId.valueOf(folders.id(name));
   }
 
   /** Opens a log in the running server. {@link #serve} must follow. */
   void start(GroupSpec spec) throws IOException {
-    RaftGroupId id = RaftGroupId.valueOf(folders.id(spec.name()));
-    ExecutorService submitter =
-        Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().name("replica-submit-" + spec.name()).daemon().factory());
+    RaftGroupId id = id(spec.name());
+    ExecutorService submitter = submitter(spec.name());
     submitters.add(submitter);
     RatisGroup group =
         new RatisGroup(
-            spec, id, server, client, config, proposalTimeout, submitter, snapshots, relay);
+            spec, id, server, client, config, proposalTimeout, submitter, snapshots, peers);
     machines.put(id, group.machine());
-    add(RaftGroup.valueOf(id, peers(spec.name())), spec.name());
+    add(RaftGroup.valueOf(id, members(spec.name())), group);
     groups.put(spec.name(), group);
   }
 
-  private void add(RaftGroup group, String name) throws IOException {
-    // The last argument is false, so that an existing log is not formatted.
-    GroupManagementRequest request =
-        GroupManagementRequest.newAdd(client, server.getId(), 0, group, false);
+  /** One thread, which ends while the log gets no entries. */
+  private static ExecutorService submitter(String log) {
+    ThreadPoolExecutor submitter =
+        new ThreadPoolExecutor(
+            1,
+            1,
+            SUBMITTER_IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().name("replica-submit-" + log).daemon().factory());
+    submitter.allowCoreThreadTimeOut(true);
+    return submitter;
+  }
+
+  private void add(RaftGroup members, RatisGroup group) throws IOException {
+    var storage = new LogServer.Storage(config, local.dir(), folders.longestEntry(), guest);
     try {
-      RaftClientReply reply = server.groupManagementAsync(request).get();
-      if (!reply.isSuccess()) {
-        throw notOpened(name, reply.getException());
-      }
+      CompletableFuture<Void> adding = shared.add(members, group, storage);
+      added.put(members.getGroupId(), adding.handle((_, failed) -> failed == null));
+      adding.get();
     } catch (ExecutionException failed) {
-      throw notOpened(name, failed);
+      throw notOpened(group.name(), failed);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw new IOException("opening replicated log '" + name + "' was interrupted", interrupted);
+      throw new IOException(
+          "opening replicated log '" + group.name() + "' was interrupted", interrupted);
     }
   }
 
   /** The members of a new log. An existing log contains its members. */
-  private List<RaftPeer> peers(String log) throws IOException {
+  private List<RaftPeer> members(String log) throws IOException {
     Optional<List<Member>> first = FirstMembers.read(local.dir(), log);
     if (first.isPresent()) {
       return first.get().stream().map(Member::peer).toList();
     }
     return local.start() == LocalMember.Start.JOIN
         ? List.of()
-        : List.of(new Member(local.nodeId(), address()).peer());
-  }
-
-  private StateMachine machine(RaftGroupId id) {
-    StateMachine machine = machines.get(id);
-    if (machine == null) {
-      throw new IllegalStateException("internal error: no state machine for Raft group " + id);
-    }
-    return machine;
+        : List.of(new Member(local.nodeId(), shared.address()).peer());
   }
 
   /** Returns a view of the state of a group, or null if the group did not open. */
   @Nullable StateCopy copy(String name) {
-    ReplicatedMachine machine = machines.get(RaftGroupId.valueOf(folders.id(name)));
+    ReplicatedMachine machine = machines.get(id(name));
     return machine == null ? null : machine.copy();
   }
 
   /** The group with a name, or null if it is not open. */
   @Nullable RatisGroup group(String name) {
     return groups.get(name);
-  }
-
-  /** {@code host:port} for other members. */
-  String address() {
-    String host = config.advertise().isEmpty() ? config.host() : config.advertise();
-    return HostPort.join(host, port());
-  }
-
-  int port() {
-    return server.getServerRpc().getInetSocketAddress().getPort();
-  }
-
-  /** Replaces dead connections, see {@link Replicas#reconnect}. */
-  void reconnect(Collection<String> running, Duration silenceMax) {
-    silentMembers.reconnect(groups.values(), running, silenceMax);
   }
 
   void tick() {
@@ -266,16 +220,20 @@ final class OpenLogs {
     return null;
   }
 
-  /** For each log, the last index that is certainly on disk. */
+  /** For each log, the last index that is certainly on disk. Known when the logs are closed. */
   Map<String, Long> flushed() {
-    Map<String, Long> flushed = new LinkedHashMap<>();
+    return flushed;
+  }
+
+  private Map<String, Long> flushIndexes() {
+    Map<String, Long> indexes = new LinkedHashMap<>();
     for (RatisGroup group : groups.values()) {
       RaftServer.Division division = group.division();
       if (division != null) {
-        flushed.put(group.name(), division.getRaftLog().getFlushIndex());
+        indexes.put(group.name(), division.getRaftLog().getFlushIndex());
       }
     }
-    return flushed;
+    return indexes;
   }
 
   /** Size in bytes of the longest entry whose write has failed; 0 if none has. */
@@ -310,20 +268,25 @@ final class OpenLogs {
     }
   }
 
-  /**
-   * Closes the server. Returns false if this takes too long; the caller must then call it again.
-   */
+  /** Closes the logs. Returns false if this takes too long; the caller must then call it again. */
   boolean close(Duration timeout) throws InterruptedException {
     if (closing == null) {
-      guard.serve(Map.of());
+      groups.forEach((name, group) -> shared.guard().refuse(id(name), group));
+      if (!guest) {
+        shared.guard().refuseAll();
+      }
       submitters.forEach(ExecutorService::shutdown);
-      closing = Thread.ofPlatform().name("replica-close").daemon().start(this::closeServer);
+      closing = Thread.ofPlatform().name("replica-close").daemon().start(this::closeGroups);
     }
     long deadline = System.nanoTime() + timeout.toNanos();
     long deadlockAt = System.nanoTime() + CacheDeadlock.NANOS_MIN;
     boolean closed = closing.join(CLOSE_POLL);
     while (!closed && System.nanoTime() - deadline < 0) {
-      groups.values().forEach(RatisGroup::endIdleWriter);
+      if (guest) {
+        groups.values().forEach(RatisGroup::endIdleWriter);
+      } else {
+        shared.endIdleWriters();
+      }
       if (System.nanoTime() - deadlockAt >= 0) {
         CacheDeadlock.end();
         deadlockAt += CacheDeadlock.NANOS_MIN;
@@ -334,22 +297,36 @@ final class OpenLogs {
     return closed;
   }
 
-  /**
-   * Closes the server and waits for its groups, because Ratis closes a stopped group on another
-   * thread.
-   */
-  private void closeServer() {
+  /** Closes the groups and waits for them, because Ratis closes a stopped one on another thread. */
+  private void closeGroups() {
     try {
-      server.close();
-      while (isClosing()) {
+      List<RaftGroupId> opened =
+          added.entrySet().stream()
+              .filter(group -> group.getValue().join())
+              .map(Map.Entry::getKey)
+              .toList();
+      List<RaftServer.Division> divisions = new ArrayList<>();
+      for (RaftGroupId id : opened) {
+        divisions.add(server.getDivision(id));
+      }
+      for (Closeable running : guest ? divisions : List.of(server)) {
+        running.close();
+      }
+      while (isClosing(divisions)) {
         // CacheDeadlock may have interrupted this thread, which could not park then.
         var _ = Thread.interrupted();
         LockSupport.parkNanos(CLOSE_POLL.toNanos());
+      }
+      var _ = Thread.interrupted();
+      flushed = flushIndexes();
+      for (RaftGroupId id : guest ? opened : List.<RaftGroupId>of()) {
+        shared.remove(id);
       }
       for (ReplicatedMachine machine : machines.values()) {
         machine.release();
       }
     } catch (IOException | RuntimeException failed) {
+      flushed = flushed.isEmpty() ? flushIndexes() : flushed;
       LOG.warn(
           "The server of the replicated logs had an error while it closed: {}. Acknowledged data is"
               + " not lost",
@@ -357,14 +334,10 @@ final class OpenLogs {
     }
   }
 
-  private boolean isClosing() {
-    return server.getLifeCycleState() != LifeCycle.State.CLOSED
-        || groups.values().stream()
-            .map(RatisGroup::division)
-            .anyMatch(
-                division ->
-                    division != null
-                        && division.getInfo().getLifeCycleState() != LifeCycle.State.CLOSED);
+  private boolean isClosing(List<RaftServer.Division> divisions) {
+    return (!guest && server.getLifeCycleState() != LifeCycle.State.CLOSED)
+        || divisions.stream()
+            .anyMatch(division -> division.getInfo().getLifeCycleState() != LifeCycle.State.CLOSED);
   }
 
   private IOException notOpened(String group, @Nullable Throwable why) {

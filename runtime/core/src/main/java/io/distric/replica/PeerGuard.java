@@ -1,6 +1,7 @@
 package io.distric.replica;
 
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -24,23 +25,32 @@ final class PeerGuard implements ServerInterceptor {
 
   private static final String NOT_OPEN = "the replicated log is not open on this node";
 
-  private final Peers peers;
-  private volatile Map<RaftGroupId, RatisGroup> groups = Map.of();
+  private final Map<RaftGroupId, Served> groups = new ConcurrentHashMap<>();
+  private volatile boolean closed;
 
-  PeerGuard(Peers peers) {
-    this.peers = peers;
+  /** An open log, and the other members as its set of logs knows them. */
+  private record Served(RatisGroup group, Peers peers) {}
+
+  /** Accepts requests for a log. */
+  void serve(RaftGroupId id, RatisGroup group, Peers peers) {
+    groups.put(id, new Served(group, peers));
   }
 
-  /** Accepts requests for these logs, and for no others. */
-  void serve(Map<RaftGroupId, RatisGroup> open) {
-    groups = Map.copyOf(open);
+  /** Ends what {@link #serve} began. */
+  void refuse(RaftGroupId id, RatisGroup group) {
+    groups.computeIfPresent(id, (_, served) -> served.group().equals(group) ? null : served);
+  }
+
+  /** Refuses all further requests, because the server closes. */
+  void refuseAll() {
+    closed = true;
   }
 
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     DurableReplies<Q, A> replies = new DurableReplies<>(call);
-    if (groups.isEmpty()) {
+    if (closed || groups.isEmpty()) {
       // A leader opens two streams. After an error on one, it would leave the other one open.
       replies.refuse(NOT_OPEN);
       return new ServerCall.Listener<>() {};
@@ -50,7 +60,15 @@ final class PeerGuard implements ServerInterceptor {
 
       @Override
       public void onMessage(Q request) {
-        refused = refused || !admit(request, replies);
+        RaftRpcRequestProto header = header(request);
+        Served served = header == null || closed ? null : groups.get(groupId(header));
+        if (served == null && !closed && request instanceof AppendEntriesRequestProto) {
+          // With an error, each attempt of the leader would leave a stream open on the connection
+          // that all logs share. Without a reply, it repeats the request on the same streams.
+          call.request(1);
+          return;
+        }
+        refused = refused || (header != null && !admit(request, served, replies));
         if (!refused) {
           super.onMessage(request);
         }
@@ -66,19 +84,16 @@ final class PeerGuard implements ServerInterceptor {
   }
 
   /** Returns whether Ratis gets a request. If not, the call is ended. */
-  private boolean admit(Object request, DurableReplies<?, ?> replies) {
-    RaftRpcRequestProto header = header(request);
-    if (header == null) {
-      return true;
-    }
-    RatisGroup group = groups.get(ProtoUtils.toRaftGroupId(header.getRaftGroupId()));
-    if (group == null) {
+  private static boolean admit(
+      Object request, @Nullable Served served, DurableReplies<?, ?> replies) {
+    if (served == null) {
       replies.refuse(NOT_OPEN);
       return false;
     }
+    RatisGroup group = served.group();
     if (request instanceof RequestVoteRequestProto vote) {
       TermIndexProto last = vote.getCandidateLastEntry();
-      if (!peers.allowVote(group.name(), last.getTerm(), last.getIndex())) {
+      if (!served.peers().allowVote(group.name(), last.getTerm(), last.getIndex())) {
         replies.refuse("the candidate or this node lacks committed entries");
         return false;
       }
@@ -88,6 +103,10 @@ final class PeerGuard implements ServerInterceptor {
     }
     replies.use(group);
     return true;
+  }
+
+  private static RaftGroupId groupId(RaftRpcRequestProto header) {
+    return ProtoUtils.toRaftGroupId(header.getRaftGroupId());
   }
 
   private static @Nullable RaftRpcRequestProto header(Object request) {

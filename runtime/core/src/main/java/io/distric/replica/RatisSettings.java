@@ -28,6 +28,11 @@ final class RatisSettings {
   private static final SizeInBytes RPC_BYTES_MAX = SizeInBytes.valueOf("64MB");
   private static final int THREADS = 8;
   private static final int SEGMENTS_PER_HEAP = 16;
+
+  /** A node can have 20 further sets of logs, so each of their groups gets less. */
+  private static final int GUEST_THREADS = 2;
+
+  private static final int GUEST_SEGMENTS_PER_HEAP = 512;
   private static final TimeDuration PAUSE_MAX = TimeDuration.valueOf(10_000, TimeUnit.DAYS);
 
   /** A new member on a busy machine may take this long to answer for the first time. */
@@ -64,7 +69,8 @@ final class RatisSettings {
       ReplicaConfig config, int port, Path dir, int longestEntry, boolean alone) {
     RaftProperties properties = new RaftProperties();
     storage(properties, dir);
-    log(properties, config, longestEntry);
+    log(properties);
+    sizes(properties, config, longestEntry, SEGMENTS_PER_HEAP);
     // Ratis would add an entry after each commit. CommitNotice needs fewer of them.
     Log.setLogMetadataEnabled(properties, false);
     elections(properties, config, alone);
@@ -74,13 +80,22 @@ final class RatisSettings {
     return properties;
   }
 
-  /** Sets the folder of the groups. {@link GroupFolders} explains why this happens late. */
-  static void storageDir(RaftProperties properties, Path dir) {
-    RaftServerConfigKeys.setStorageDir(properties, List.of(dir.toFile()));
+  /**
+   * Sets what Ratis reads while it opens the next group. {@link GroupFolders} explains why the
+   * folder is set so late.
+   *
+   * @param longestEntry size of the longest entry that any group of the server may have, in bytes
+   */
+  static void nextGroup(RaftProperties properties, LogServer.Storage storage, int longestEntry) {
+    RaftServerConfigKeys.setStorageDir(properties, List.of(storage.dir().toFile()));
+    int segmentsPerHeap = storage.guest() ? GUEST_SEGMENTS_PER_HEAP : SEGMENTS_PER_HEAP;
+    sizes(properties, storage.config(), longestEntry, segmentsPerHeap);
+    RaftServerConfigKeys.ThreadPool.setServerSize(
+        properties, storage.guest() ? GUEST_THREADS : THREADS);
   }
 
   private static void storage(RaftProperties properties, Path dir) {
-    // Ratis finds no groups there. storageDir() sets the real folder later.
+    // Ratis finds no groups there. nextGroup() sets the real folder later.
     RaftServerConfigKeys.setStorageDir(properties, List.of(new File(dir.toFile(), ".none")));
     RaftServerConfigKeys.setRemovedGroupsDir(properties, dir.resolve("removed").toFile());
     // The node looks after its disk itself. A log that stopped on a full disk has to open again
@@ -88,11 +103,7 @@ final class RatisSettings {
     RaftServerConfigKeys.setStorageFreeSpaceMin(properties, SizeInBytes.valueOf(0));
   }
 
-  private static void log(RaftProperties properties, ReplicaConfig config, int longestEntry) {
-    // The limit also applies to reading, so it must cover entries that were written with a higher
-    // one.
-    SizeInBytes entry =
-        SizeInBytes.valueOf(Math.max(config.entryBytesMax(), longestEntry) + FRAME_BYTES);
+  private static void log(RaftProperties properties) {
     Log.setUseMemory(properties, false);
     // With either of these options, Ratis acknowledges entries before they are on disk.
     Log.setAsyncFlushEnabled(properties, false);
@@ -100,13 +111,7 @@ final class RatisSettings {
     // With this option, a follower that fails to store one entry stores none until it restarts.
     Log.setAppendEntriesComposeEnabled(properties, false);
     Log.setCorruptionPolicy(properties, Log.CorruptionPolicy.EXCEPTION);
-    SizeInBytes segment = SizeInBytes.valueOf(segmentBytes(config, entry.getSize()));
-    Log.setSegmentSizeMax(properties, segment);
-    Log.setPreallocatedSize(properties, SizeInBytes.valueOf(Math.min(segment.getSize(), 4L << 20)));
     Log.setSegmentCacheNumMax(properties, 1);
-    Log.setSegmentCacheSizeMax(properties, segment);
-    Log.Appender.setBufferByteLimit(properties, entry);
-    Log.setWriteBufferSize(properties, SizeInBytes.valueOf(entry.getSize() + FRAME_BYTES));
     Log.setPurgeUptoSnapshotIndex(properties, true);
     Log.setPurgeGap(properties, 1);
     RaftServerConfigKeys.Write.setElementLimit(properties, PENDING_ENTRIES_MAX);
@@ -115,10 +120,21 @@ final class RatisSettings {
     RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.ONE_SECOND);
   }
 
-  /** Limits the segment size to the heap, because two segments stay in memory. */
-  private static long segmentBytes(ReplicaConfig config, long entryBytes) {
-    long share = Runtime.getRuntime().maxMemory() / SEGMENTS_PER_HEAP;
-    return Math.min(config.segmentBytes(), Math.max(share, 2 * entryBytes));
+  private static void sizes(
+      RaftProperties properties, ReplicaConfig config, int longestEntry, int segmentsPerHeap) {
+    // The limit also applies to reading, so it must cover entries that were written with a higher
+    // one.
+    SizeInBytes entry =
+        SizeInBytes.valueOf(Math.max(config.entryBytesMax(), longestEntry) + FRAME_BYTES);
+    // The heap limits the segment size, because two segments stay in memory.
+    long share = Runtime.getRuntime().maxMemory() / segmentsPerHeap;
+    SizeInBytes segment =
+        SizeInBytes.valueOf(Math.min(config.segmentBytes(), Math.max(share, 2 * entry.getSize())));
+    Log.setSegmentSizeMax(properties, segment);
+    Log.setPreallocatedSize(properties, SizeInBytes.valueOf(Math.min(segment.getSize(), 4L << 20)));
+    Log.setSegmentCacheSizeMax(properties, segment);
+    Log.Appender.setBufferByteLimit(properties, entry);
+    Log.setWriteBufferSize(properties, SizeInBytes.valueOf(entry.getSize() + FRAME_BYTES));
   }
 
   private static void elections(RaftProperties properties, ReplicaConfig config, boolean alone) {

@@ -23,6 +23,8 @@ import org.slf4j.LoggerFactory;
  * The replicated logs of this node. After a fault (failed write, full disk, missing folder) they
  * are closed and opened again; meanwhile, they take no entries. Thread-safe.
  *
+ * <p>Further sets of logs can run in the same server, see {@link #openBeside}.
+ *
  * <p>The logger {@code org.apache.ratis} should have level WARN, because its INFO messages only
  * help the developers of Ratis.
  */
@@ -119,12 +121,44 @@ public final class Replicas implements AutoCloseable {
       throw new IOException(
           "replica.port is 0, but the other members of a cluster must know the port; set one");
     }
-    Replicas replicas = new Replicas(config, local, groups, proposalTimeout, folderFault, peers);
+    return new Replicas(config, local, groups, proposalTimeout, folderFault, peers).started();
+  }
+
+  /**
+   * Opens a further set of logs in the server of another one, as {@link #open} does. It has the
+   * address, the TLS and the election time-outs of the host. A fault in its logs, or closing them,
+   * affects no other set. While the logs of the host are closed, these are closed, too, and they
+   * open again after them. Close them before the host.
+   *
+   * @param host logs from {@link #open}
+   * @param local has the node id of the host, and a folder and a cluster id of its own
+   * @throws IOException if a log cannot be opened, also because those of the host do not run
+   */
+  public static Replicas openBeside(
+      Replicas host,
+      ReplicaConfig config,
+      LocalMember local,
+      List<GroupSpec> groups,
+      Duration proposalTimeout,
+      Supplier<String> folderFault,
+      Peers peers)
+      throws IOException {
+    if (!local.nodeId().equals(host.local.nodeId())) {
+      throw new IllegalArgumentException(
+          "logs of node '%s' cannot run in the server of node '%s'"
+              .formatted(local.nodeId(), host.local.nodeId()));
+    }
+    Replicas guest = new Replicas(config, local, groups, proposalTimeout, folderFault, peers);
+    guest.supervisor.runBeside(host.supervisor);
+    return guest.started();
+  }
+
+  private Replicas started() throws IOException {
     try {
-      replicas.start();
-      return replicas;
+      start();
+      return this;
     } catch (IOException | RuntimeException failed) {
-      replicas.close();
+      close();
       throw failed;
     }
   }
@@ -240,7 +274,7 @@ public final class Replicas implements AutoCloseable {
 
   /**
    * Opens the connections to members again that run, but have not answered for some time. Their old
-   * address may be dead. Call this regularly, from one thread.
+   * address may be dead. Call this regularly.
    *
    * @param running node ids of members that certainly run
    * @param silenceMax time without an answer
@@ -248,7 +282,7 @@ public final class Replicas implements AutoCloseable {
   public void reconnect(Collection<String> running, Duration silenceMax) {
     OpenLogs logs = supervisor.logs();
     if (logs != null) {
-      logs.reconnect(running, silenceMax);
+      logs.server().reconnect(running, silenceMax);
     }
   }
 
@@ -280,6 +314,8 @@ public final class Replicas implements AutoCloseable {
   public void close() {
     long deadline = System.nanoTime() + config.closeTimeout().toNanos();
     watch.shutdownNow();
+    // Groups that stay in a server that continues could not be opened again.
+    boolean interrupted = supervisor.isGuest() && Thread.interrupted();
     try {
       if (!watch.awaitTermination(left(deadline), TimeUnit.NANOSECONDS)) {
         throw new IOException("they were being opened again after a fault");
@@ -294,14 +330,17 @@ public final class Replicas implements AutoCloseable {
       if (!snapshots.awaitTermination(left(deadline), TimeUnit.NANOSECONDS)) {
         snapshots.shutdownNow();
       }
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
+    } catch (InterruptedException _) {
+      interrupted = true;
     } catch (IOException late) {
       LOG.warn(
           "The replicated logs did not close properly: {}. Acknowledged data is not lost",
           late.getMessage());
     } finally {
       snapshots.shutdown();
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 

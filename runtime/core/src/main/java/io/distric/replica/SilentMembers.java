@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Replaces dead connections to other members. Ratis only connects again after an error. If the
  * machine of a member has vanished, there is no error for up to 15 minutes, even if the member runs
- * again at another address. Confined to one thread.
+ * again at another address. Not thread-safe.
  */
 final class SilentMembers {
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +45,9 @@ final class Supervisor {
   private final Peers peers;
   private final GroupFolders folders;
   private volatile @Nullable OpenLogs logs;
+
+  /** Supervises the set of logs in whose server these run; null if they have their own. */
+  private @Nullable Supervisor host;
 
   /** The last server until it is closed, also if its logs did not open. */
   private @Nullable OpenLogs toClose;
@@ -94,6 +98,15 @@ final class Supervisor {
     this.folders = new GroupFolders(local);
   }
 
+  /** Lets the logs run in the server of another set. Call it before {@link #open}. */
+  void runBeside(Supervisor other) {
+    host = other;
+  }
+
+  boolean isGuest() {
+    return host != null;
+  }
+
   /** The open logs, or null if they are closed. Any thread. */
   @Nullable OpenLogs logs() {
     return logs;
@@ -127,14 +140,34 @@ final class Supervisor {
 
   void open() throws IOException {
     List<String> names = specs.stream().map(GroupSpec::name).toList();
+    LogServer hosting = host == null ? null : serverOf(host, names);
     folders.prepare(names);
-    OpenLogs opening = createServer();
+    var seat = new OpenLogs.Seat(hosting == null ? createServer() : hosting, hosting != null);
+    OpenLogs opening =
+        new OpenLogs(config, seat, local, folders, proposalTimeout, snapshots, peers);
     toClose = opening;
     opening.start(specs);
     folders.remember(names);
-    port = opening.port();
-    address = opening.address();
+    port = seat.server().port();
+    address = seat.server().address();
     logs = opening;
+  }
+
+  /** Returns the server of the host. It must not have these logs, whose files are repaired next. */
+  private LogServer serverOf(Supervisor other, List<String> names) throws IOException {
+    OpenLogs open = other.logs();
+    if (open == null) {
+      throw new IOException(
+          "the server of the replicated logs of this node does not run: " + other.stopped());
+    }
+    for (String name : names) {
+      if (open.server().has(RaftGroupId.valueOf(folders.id(name)))) {
+        throw new IOException(
+            "replicated log '%s' in '%s' is still open; try again when it has closed"
+                .formatted(name, local.dir()));
+      }
+    }
+    return open.server();
   }
 
   /**
@@ -164,14 +197,14 @@ final class Supervisor {
   }
 
   /** Opens the logs with the same port as before, unless another process uses it. */
-  private OpenLogs createServer() throws IOException {
+  private LogServer createServer() throws IOException {
     try {
-      return new OpenLogs(config, port, local, folders, proposalTimeout, snapshots, peers);
+      return new LogServer(config, port, local);
     } catch (IOException taken) {
       if (port == config.port()) {
         throw taken;
       }
-      return new OpenLogs(config, config.port(), local, folders, proposalTimeout, snapshots, peers);
+      return new LogServer(config, config.port(), local);
     }
   }
 
@@ -212,12 +245,26 @@ final class Supervisor {
     // it is permanent.
     gaveUp = !fault.entry().isEmpty() && fault.entry().equals(badEntry);
     badEntry = fault.entry().isEmpty() ? badEntry : fault.entry();
+    if (removed && host != null) {
+      stopped = "the other coordinators of the namespace have removed this node from it";
+      LOG.info("{} are closed: {}", subject(), stopped);
+      return;
+    }
     LOG.error(
-        "The replicated logs stopped: {}. {}",
+        "{} stopped: {}. {}",
+        subject(),
         fault.why(),
         gaveUp || removed
-            ? "The logs stay closed, and the node accepts no messages"
-            : "The node opens the logs again; until then it accepts no messages");
+            ? "The logs stay closed, and the node accepts no messages" + scope()
+            : "The node opens the logs again; until then it accepts no messages" + scope());
+  }
+
+  private String subject() {
+    return host == null ? "The replicated logs" : "The replicated logs in '" + local.dir() + "'";
+  }
+
+  private String scope() {
+    return host == null ? "" : " for their namespace";
   }
 
   private void recover() throws InterruptedException {
@@ -236,7 +283,7 @@ final class Supervisor {
       open();
       recoveredAt = System.nanoTime();
       stopped = "";
-      LOG.warn("The replicated logs are open again");
+      LOG.warn("{} are open again", subject());
     } catch (IOException | RuntimeException | Error failed) {
       retryLater(failed);
     }
@@ -247,12 +294,19 @@ final class Supervisor {
     String why = gone.isEmpty() ? "opening the logs again failed: " + failed.getMessage() : gone;
     if (!why.equals(stopped)) {
       LOG.warn(
-          "The replicated logs cannot be opened yet, so that the node accepts no messages: {}. The"
-              + " node tries again",
+          "{} cannot be opened yet, so that the node accepts no messages{}: {}. The node tries"
+              + " again",
+          subject(),
+          scope(),
           failed.toString());
     }
     stopped = why;
     retryAt = System.nanoTime() + wait.toNanos();
+    if (host != null && host.logs() == null) {
+      // The host decides how long to try. These logs follow it without a growing delay.
+      gaveUp |= host.gaveUp();
+      return;
+    }
     Duration patience = gone.isEmpty() ? PATIENCE : config.folderAwayMax();
     gaveUp |= waited.compareTo(patience) > 0;
     // The sum of the waits is used instead of a clock, because the process may have been paused.
