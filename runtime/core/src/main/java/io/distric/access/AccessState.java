@@ -1,5 +1,6 @@
 package io.distric.access;
 
+import io.distric.api.Problem;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The access keys of clients, the audit log and the proposed catalog changes, as replicated to all
@@ -18,13 +20,15 @@ import java.util.stream.Stream;
  * @param approvals approval of catalog changes by a second person
  * @param logins logouts, and the names of people
  * @param archive changes that are older than the records in {@code audit}
+ * @param namespaceList the namespaces; empty in the state of a namespace other than {@code default}
  */
 public record AccessState(
     Map<String, Token> tokens,
     List<AuditRecord> audit,
     Approvals approvals,
     Logins logins,
-    AuditArchive archive) {
+    AuditArchive archive,
+    NamespaceList namespaceList) {
 
   /** Maximum size of {@code audit}. A constant, because all replicas must behave the same. */
   public static final int AUDIT_MAX = 20_000;
@@ -38,13 +42,40 @@ public record AccessState(
     audit = List.copyOf(audit);
   }
 
+  /** A state without namespaces. */
+  public AccessState(
+      Map<String, Token> tokens,
+      List<AuditRecord> audit,
+      Approvals approvals,
+      Logins logins,
+      AuditArchive archive) {
+    this(tokens, audit, approvals, logins, archive, NamespaceList.NONE);
+  }
+
+  /** Returns the namespaces other than {@code default}, sorted by their names. */
+  public Map<String, NamespaceInfo> namespaces() {
+    return namespaceList.byName();
+  }
+
+  /**
+   * Returns the name of a namespace, unless it has been deleted.
+   *
+   * @param id empty for {@code default}
+   */
+  public Optional<String> namespaceName(String id) {
+    return id.isEmpty()
+        ? Optional.of(NamespaceInfo.DEFAULT)
+        : namespaceList.withId(id).map(NamespaceInfo::name);
+  }
+
   /** Returns whether there is nothing to store. */
   public boolean isEmpty() {
     return tokens.isEmpty()
         && audit.isEmpty()
         && approvals.equals(Approvals.NONE)
         && logins.equals(Logins.NONE)
-        && !archive.open();
+        && !archive.open()
+        && !namespaceList.isUsed();
   }
 
   /** Finds an access key by its id. */
@@ -66,8 +97,11 @@ public record AccessState(
   public AccessState with(AuditRecord record) {
     List<AuditRecord> records = new ArrayList<>(audit);
     records.add(record);
-    AuditArchive older = records.size() > AUDIT_MAX ? archive.with(records.removeFirst()) : archive;
-    return new AccessState(tokens, records, approvals, logins, older);
+    AuditArchive older =
+        records.size() > AUDIT_MAX
+            ? archive.with(records.removeFirst(), namespaceList.isUsed())
+            : archive;
+    return new AccessState(tokens, records, approvals, logins, older, namespaceList);
   }
 
   /** Returns all stored records of the audit log, the oldest first. */
@@ -77,27 +111,45 @@ public record AccessState(
 
   /** Replaces the archive. */
   public AccessState with(AuditArchive changed) {
-    return new AccessState(tokens, audit, approvals, logins, changed);
+    return new AccessState(tokens, audit, approvals, logins, changed, namespaceList);
   }
 
   /** Adds a record of a change that created no catalog version. */
   public AccessState recorded(long when, String who, String what, String from) {
+    return recorded("", when, who, what, from);
+  }
+
+  private AccessState recorded(String root, long when, String who, String what, String from) {
     String previous = lastHash();
-    String hash = AuditRecord.hash(previous, 0, "", when, who, what, from);
-    return with(new AuditRecord(nextNumber(), 0, "", when, who, what, from, previous, hash));
+    String hash = AuditRecord.hash(previous, 0, root, when, who, what, from);
+    return with(new AuditRecord(nextNumber(), 0, root, when, who, what, from, previous, hash));
   }
 
   /** Replaces the proposals. */
   public AccessState with(Approvals changed) {
-    return new AccessState(tokens, audit, changed, logins, archive);
+    return new AccessState(tokens, audit, changed, logins, archive, namespaceList);
   }
 
   /** Replaces the data about logins. */
   public AccessState with(Logins changed) {
-    return new AccessState(tokens, audit, approvals, changed, archive);
+    return new AccessState(tokens, audit, approvals, changed, archive, namespaceList);
   }
 
-  /** Applies a change to the access keys. */
+  /** Replaces the namespaces. */
+  public AccessState with(NamespaceList changed) {
+    return new AccessState(tokens, audit, approvals, logins, archive, changed);
+  }
+
+  /** Returns why a change is not possible, or null. */
+  public @Nullable Problem refusal(TokenChange change) {
+    if (change instanceof TokenChange.Create(Token token)
+        && namespaceName(token.namespaceId()).isEmpty()) {
+      return NamespaceList.deleted();
+    }
+    return change instanceof TokenChange.OfNamespace each ? namespaceList.refusal(each) : null;
+  }
+
+  /** Applies a change that has no {@link #refusal}. */
   public AccessState with(TokenChange change) {
     Map<String, Token> next = new LinkedHashMap<>(tokens);
     switch (change) {
@@ -113,6 +165,16 @@ public record AccessState(
       case TokenChange.NamePerson person -> {
         return with(logins.withName(person.client(), person.name()));
       }
+      case TokenChange.CopyRecords copy -> {
+        return copied(copy);
+      }
+      case TokenChange.DeleteNamespace delete -> {
+        next.values().removeIf(token -> token.namespaceId().equals(delete.id()));
+        return new AccessState(next, audit, approvals, logins, archive, namespaceList.with(delete));
+      }
+      case TokenChange.OfNamespace other -> {
+        return with(namespaceList.with(other));
+      }
       case TokenChange.Create create -> next.put(create.token().hash(), create.token());
       case TokenChange.Revoke revoke ->
           next.values().removeIf(token -> token.id().equals(revoke.id()));
@@ -120,6 +182,30 @@ public record AccessState(
           next.replaceAll(
               (hash, token) -> token.id().equals(use.id()) ? token.used(use.when()) : token);
     }
-    return new AccessState(next, audit, approvals, logins, archive);
+    return new AccessState(next, audit, approvals, logins, archive, namespaceList);
+  }
+
+  private AccessState copied(TokenChange.CopyRecords copy) {
+    CopyPosition position = namespaceList.copied().get(copy.id());
+    if (position == null || !position.hash().equals(copy.after())) {
+      return this;
+    }
+    String name = position.namespace();
+    AccessState all = this;
+    if (!copy.remark().isEmpty()) {
+      String what = AuditRecord.inNamespace(name, 0, copy.remark());
+      all = recorded(copy.records().getFirst().when(), "", what, "");
+    }
+    for (AuditRecord record : copy.records()) {
+      // The change of a key has its own record here.
+      if (record.kind() != AuditRecord.Kind.KEYS) {
+        String what = AuditRecord.inNamespace(name, record.version(), record.what());
+        all = all.recorded(record.hash(), record.when(), record.who(), what, record.from());
+      }
+    }
+    AuditRecord last = copy.records().getLast();
+    return all.with(
+        namespaceList.with(
+            copy.id(), new CopyPosition(name, last.number(), last.hash(), last.when())));
   }
 }

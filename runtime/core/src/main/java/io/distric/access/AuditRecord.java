@@ -8,7 +8,8 @@ import java.util.Locale;
  *
  * @param number position in the audit log, from 1
  * @param version catalog version that the change created; 0 if it did not change the catalog
- * @param root hash of the catalog's content, or empty
+ * @param root hash of the catalog's content; for a record that was copied from a namespace, the
+ *     hash of the original; or empty
  * @param when time of the change in milliseconds since the epoch
  * @param who name of the client, or of a watched folder
  * @param what description of the change in one line
@@ -25,6 +26,9 @@ public record AuditRecord(
     String from,
     String previous,
     String hash) {
+
+  private static final String IN_NAMESPACE = "in namespace ";
+  private static final String WITH_VERSION = ", catalog version ";
 
   /** The subject of a record. */
   public enum Kind {
@@ -46,7 +50,15 @@ public record AuditRecord(
    * which no client chooses. Replicas decide by it, so its result for a record must never change.
    */
   public Kind kind() {
-    if (version > 0
+    if (!isOfNamespace()) {
+      return kind(version > 0, what);
+    }
+    int end = what.indexOf(": ");
+    return kind(what.lastIndexOf(WITH_VERSION, end) >= 0, what.substring(end + 2));
+  }
+
+  private static Kind kind(boolean hasVersion, String what) {
+    if (hasVersion
         || what.startsWith("propose ")
         || what.startsWith("proposal ")
         || what.startsWith("require approval ")) {
@@ -55,6 +67,29 @@ public record AuditRecord(
     return what.startsWith("create key ") || what.startsWith("revoke key ")
         ? Kind.KEYS
         : Kind.ACTION;
+  }
+
+  /**
+   * Describes a change in a namespace for the audit log of the cluster.
+   *
+   * @param version version of the namespace's catalog that the change created, or 0
+   */
+  public static String inNamespace(String name, long version, String what) {
+    return IN_NAMESPACE + name + (version > 0 ? WITH_VERSION + version : "") + ": " + what;
+  }
+
+  /** Returns whether the record is in the log of the cluster, and about another namespace. */
+  public boolean isOfNamespace() {
+    return version == 0 && what.startsWith(IN_NAMESPACE);
+  }
+
+  /** Returns the namespace that the record names. Requires {@link #isOfNamespace}. */
+  public String namespace() {
+    int end = IN_NAMESPACE.length();
+    while (what.charAt(end) != ':' && what.charAt(end) != ',') {
+      end++;
+    }
+    return what.substring(IN_NAMESPACE.length(), end);
   }
 
   /** Returns whether the hash fits the other fields. The hash does not cover {@code number}. */

@@ -5,12 +5,15 @@ import io.distric.api.ProblemCode;
 import io.distric.command.Requester;
 import io.distric.command.SenderRoles;
 import io.distric.dsl.ast.Sender;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param displayName name for people to read; differs from {@code name} only for {@link People}
  * @param groupsNote says which groups the provider has sent for a person; empty for other clients
  * @param scope limits what its roles allow
+ * @param membership the namespace in which these roles count, and its roles in others
  */
 public record Client(
     String name,
@@ -32,7 +36,8 @@ public record Client(
     Set<String> namedRoles,
     String displayName,
     String groupsNote,
-    KeyScope scope) {
+    KeyScope scope,
+    Membership membership) {
 
   /** Client name of the messages that workflows send. */
   public static final String WORKFLOWS = Sender.WORKFLOWS;
@@ -67,7 +72,15 @@ public record Client(
       Set<String> namedRoles,
       String displayName,
       String groupsNote) {
-    this(name, roles, events, namedRoles, displayName, groupsNote, KeyScope.NONE);
+    this(
+        name,
+        roles,
+        events,
+        namedRoles,
+        displayName,
+        groupsNote,
+        KeyScope.NONE,
+        Membership.DEFAULT);
   }
 
   /** A client that is not a person. */
@@ -90,18 +103,153 @@ public record Client(
     return new Client(name, Set.of(), Map.of(), Set.copyOf(namedRoles));
   }
 
-  /** Returns a person with roles as users write them. */
+  /** Returns the client that has a key of a namespace. */
+  public static Client withKey(Token token, String namespace) {
+    return new Client(
+        token.client(),
+        token.roles(),
+        Map.of(),
+        token.namedRoles(),
+        token.client(),
+        "",
+        token.scope(),
+        Membership.only(namespace));
+  }
+
+  /** Returns a person or a certificate in {@code default}, with {@link GrantedRole}s. */
   public static Client person(
       String id, String name, Collection<String> roleWords, String groupsNote) {
-    Set<Role> roles = EnumSet.noneOf(Role.class);
+    Map<String, List<String>> all = new TreeMap<>();
+    for (String word : roleWords) {
+      GrantedRole granted = GrantedRole.of(word);
+      all.computeIfAbsent(granted.namespace(), _ -> new ArrayList<>()).add(granted.role());
+    }
+    List<String> here = Objects.requireNonNullElse(all.remove(NamespaceInfo.DEFAULT), List.of());
+    return new Client(id, Set.of(), Map.of(), Set.of(), name, groupsNote)
+        .with(here, new Membership(NamespaceInfo.DEFAULT, all, null));
+  }
+
+  private Client with(Collection<String> roleWords, Membership changed) {
+    Set<Role> builtIn = EnumSet.noneOf(Role.class);
     Set<String> named = new TreeSet<>();
-    roleWords.forEach(word -> Role.find(word).ifPresentOrElse(roles::add, () -> named.add(word)));
-    return new Client(id, roles, Map.of(), named, name, groupsNote);
+    roleWords.forEach(word -> Role.find(word).ifPresentOrElse(builtIn::add, () -> named.add(word)));
+    if (namedRoles.contains(SenderRoles.UNIDENTIFIED)) {
+      named.add(SenderRoles.UNIDENTIFIED);
+    }
+    return new Client(name, builtIn, events, named, displayName, groupsNote, scope, changed);
+  }
+
+  /** Returns the name of the namespace in which its roles count. */
+  public String namespace() {
+    return membership.namespace();
+  }
+
+  /** Returns whether the client is an admin of {@code default}, who may use all namespaces. */
+  public boolean administersCluster() {
+    return rolesIn(NamespaceInfo.DEFAULT).contains(Role.ADMIN.word());
+  }
+
+  /** Returns whether the client has a built-in role in a namespace, or administers the cluster. */
+  public boolean mayUse(String other) {
+    return hasBuiltInRole(other) || administersCluster();
+  }
+
+  /** Returns the namespace of its requests that name none: its only one, else {@code default}. */
+  public String home() {
+    if (membership.others().isEmpty()) {
+      return namespace();
+    }
+    List<String> all = namespaces();
+    return all.size() == 1 ? all.getFirst() : NamespaceInfo.DEFAULT;
+  }
+
+  /** Returns the namespaces in which it has a built-in role, sorted. */
+  public List<String> namespaces() {
+    return allRoles().keySet().stream().filter(this::hasBuiltInRole).toList();
+  }
+
+  /** Returns its roles in all namespaces, as {@link GrantedRole}s. */
+  public List<String> grantedRoles() {
+    List<String> words = new ArrayList<>();
+    allRoles()
+        .forEach(
+            (other, all) -> all.forEach(role -> words.add(new GrantedRole(other, role).word())));
+    return words;
+  }
+
+  /** Returns whether the client has one of some roles in any namespace. */
+  public boolean hasAnywhere(Set<Role> any) {
+    return allRoles().values().stream()
+        .flatMap(List::stream)
+        .anyMatch(word -> Role.find(word).filter(any::contains).isPresent());
+  }
+
+  /**
+   * Returns the client with only its roles in a namespace. If it has roles only elsewhere, each
+   * {@link #refusal} says so.
+   */
+  public Client in(String other) {
+    boolean same = other.equals(namespace());
+    if ((same && !roles.isEmpty()) || isUnchecked() || membership.refusal() != null) {
+      return this;
+    }
+    if (!mayUse(other) && !(same && namespaces().isEmpty())) {
+      return refused(other, outside(other));
+    }
+    Map<String, List<String>> others = allRoles();
+    List<String> words =
+        new ArrayList<>(Objects.requireNonNullElse(others.remove(other), List.of()));
+    if (administersCluster()) {
+      rolesIn(NamespaceInfo.DEFAULT).stream()
+          .filter(word -> Role.find(word).isPresent())
+          .forEach(words::add);
+    }
+    return with(words, new Membership(other, others, null));
+  }
+
+  /** Returns the client in a namespace without any role, and with the reason for this. */
+  public Client refused(String other, Problem reason) {
+    Map<String, List<String>> all = allRoles();
+    return with(List.of(), new Membership(other, all, reason));
+  }
+
+  /** Returns whether the client may not make its request in its namespace, whatever it asks for. */
+  public boolean isOutside() {
+    return membership.refusal() != null;
+  }
+
+  private Problem outside(String other) {
+    List<String> own = namespaces();
+    String advice =
+        own.size() > 1
+            ? "choose one of them with the header Namespace or --namespace"
+            : "use a key or a role of that namespace";
+    return ProblemCode.WRONG_NAMESPACE.problem(
+        "the request is for the namespace '%s', but '%s' has roles only in %s; %s"
+            .formatted(VisibleText.of(other), who(), own, advice));
+  }
+
+  private Map<String, List<String>> allRoles() {
+    Map<String, List<String>> all = new TreeMap<>(membership.others());
+    all.putIfAbsent(namespace(), roleWords());
+    return all;
+  }
+
+  private List<String> rolesIn(String other) {
+    List<String> words = membership.others().get(other);
+    if (words != null) {
+      return words;
+    }
+    return other.equals(namespace()) ? roleWords() : List.of();
+  }
+
+  private boolean hasBuiltInRole(String other) {
+    return rolesIn(other).stream().anyMatch(word -> Role.find(word).isPresent());
   }
 
   /** Returns the same client with the scope of its key. */
   public Client within(KeyScope ofKey) {
-    return new Client(name, roles, events, namedRoles, displayName, groupsNote, ofKey);
+    return new Client(name, roles, events, namedRoles, displayName, groupsNote, ofKey, membership);
   }
 
   /** Returns whether this node could not check the key or the token of the client. */
@@ -150,6 +298,9 @@ public record Client(
           "this node cannot check the access token, because it has not got the signing key from"
               + " the provider, or the upgrade of the cluster is not finished; try again",
           1);
+    }
+    if (isOutside()) {
+      return membership.refusal();
     }
     if (has(needed)) {
       return null;

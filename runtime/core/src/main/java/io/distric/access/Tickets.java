@@ -35,6 +35,9 @@ public final class Tickets {
   private static final String PREFIX = "dt_";
   private static final int PARTS = 3;
 
+  /** Field with the id of the namespace; missing for {@code default}. */
+  private static final String NAMESPACE = "namespace";
+
   /** Part of a filter that selects the events of one client. */
   public static final String CLIENT = "client";
 
@@ -95,19 +98,27 @@ public final class Tickets {
     this.clock = clock;
   }
 
+  /** Creates a ticket for the namespace {@code default}. */
+  public Optional<String> create(
+      String key, Stream stream, Map<String, String> events, long expiresAt) {
+    return create(key, NamespaceInfo.DEFAULT, stream, events, expiresAt);
+  }
+
   /**
    * Creates a ticket for the holder of a key.
    *
    * @param key a valid key; empty if clients need none
+   * @param namespace name of the only namespace in which the ticket is valid
    * @param stream the stream that the ticket opens
    * @param events selects the events that the ticket shows; empty: all
    * @param expiresAt end of its lifetime in milliseconds since the epoch
    */
   public Optional<String> create(
-      String key, Stream stream, Map<String, String> events, long expiresAt) {
+      String key, String namespace, Stream stream, Map<String, String> events, long expiresAt) {
     String hash = Sha256.hex(key);
     Token token = hash.equals(sharedToken.hash()) ? sharedToken : access.get().tokens().get(hash);
-    if (token == null) {
+    NamespaceInfo info = access.get().namespaces().get(namespace);
+    if (token == null || (info == null && !namespace.equals(NamespaceInfo.DEFAULT))) {
       return Optional.empty();
     }
     LinkedHashMap<String, Value> selected = new LinkedHashMap<>();
@@ -118,21 +129,28 @@ public final class Tickets {
     // Coordinators of older releases refuse a filter with this part, but ignore an unknown field.
     fields.put(CLIENT, Objects.requireNonNullElse(selected.remove(CLIENT), Value.Null.NULL));
     fields.put("events", new Value.Fields(selected));
+    if (info != null) {
+      fields.put(NAMESPACE, new Value.Text(info.id()));
+    }
     String content = token.id() + "." + encode(Json.write(new Value.Fields(fields)));
     return Optional.of(PREFIX + content + "." + encode(sign(content, token)));
   }
 
   /** Returns whether a client can send messages, with this key or with another one of its keys. */
   public boolean sends(Client client) {
+    AccessState state = access.get();
+    Optional<String> namespace = Optional.of(client.namespace());
     return client.has(Role.SENDERS)
-        || access.get().tokens().values().stream()
+        || state.tokens().values().stream()
+            .filter(token -> state.namespaceName(token.namespaceId()).equals(namespace))
             .filter(token -> token.client().equals(client.name()))
             .anyMatch(token -> !Collections.disjoint(token.roles(), Role.SENDERS));
   }
 
   /**
-   * Returns the client that has a ticket, with only the roles that the stream needs. Returns null
-   * if the ticket is invalid, and {@link Client#UNCHECKED} if this node may not know its key.
+   * Returns the client that has a ticket, with only the roles that the stream needs, in the
+   * namespace of the ticket. Returns null if the ticket is invalid, and {@link Client#UNCHECKED} if
+   * this node may not know its key.
    *
    * @param opened whether the stream is already open: it can outlive its ticket, but not the key
    */
@@ -160,13 +178,27 @@ public final class Tickets {
         new Value.Text(stream.path).equals(fields.get("path"))
             && fields.get("expires_at") instanceof Value.Num(BigDecimal end)
             && (opened || end.longValueExact() > now);
-    return valid && fields.get("events") instanceof Value.Fields events
-        ? client(token, stream, events, fields.get(CLIENT))
+    if (!valid || !(fields.get("events") instanceof Value.Fields events)) {
+      return null;
+    }
+    String namespaceId = fields.get(NAMESPACE) instanceof Value.Text(String given) ? given : "";
+    Optional<String> namespace = access.get().namespaceName(namespaceId);
+    if (namespace.isEmpty()) {
+      return current.getAsBoolean() ? null : Client.UNCHECKED;
+    }
+    return isValidIn(token, namespaceId)
+        ? client(token, namespace.get(), stream, events, fields.get(CLIENT))
         : null;
   }
 
+  /** On a node without a shared key, the holder of a key could sign any content. */
+  private static boolean isValidIn(Token token, String namespaceId) {
+    return token.namespaceId().equals(namespaceId)
+        || (token.namespaceId().isEmpty() && token.roles().contains(Role.ADMIN));
+  }
+
   private static Client client(
-      Token token, Stream stream, Value.Fields selected, @Nullable Value sender) {
+      Token token, String namespace, Stream stream, Value.Fields selected, @Nullable Value sender) {
     Set<Role> roles = EnumSet.noneOf(Role.class);
     token.roles().stream().filter(stream.roles()::contains).forEach(roles::add);
     Map<String, String> events = new LinkedHashMap<>();
@@ -174,7 +206,15 @@ public final class Tickets {
     if (sender instanceof Value.Text(String name)) {
       events.put(CLIENT, name);
     }
-    return new Client(token.client(), roles, events).within(token.scope());
+    return new Client(
+        token.client(),
+        roles,
+        events,
+        Set.of(),
+        token.client(),
+        "",
+        token.scope(),
+        Membership.only(namespace));
   }
 
   /** Signs with both keys, so that neither a stolen backup nor a weak shared key is enough. */

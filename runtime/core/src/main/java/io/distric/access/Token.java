@@ -16,6 +16,7 @@ import java.util.Set;
  * @param usedAt approximate time of its last use in milliseconds since the epoch; 0: never
  * @param namedRoles see {@link Client#namedRoles}
  * @param scope limits what its roles allow
+ * @param namespaceId id of the namespace in which it is valid; empty for {@code default}
  */
 public record Token(
     String id,
@@ -27,11 +28,27 @@ public record Token(
     long expiresAt,
     long usedAt,
     Set<String> namedRoles,
-    KeyScope scope) {
+    KeyScope scope,
+    String namespaceId) {
 
   public Token {
     roles = Set.copyOf(roles);
     namedRoles = Set.copyOf(namedRoles);
+  }
+
+  /** A key of the namespace {@code default}. */
+  public Token(
+      String id,
+      String client,
+      Set<Role> roles,
+      String hash,
+      long createdAt,
+      String createdBy,
+      long expiresAt,
+      long usedAt,
+      Set<String> namedRoles,
+      KeyScope scope) {
+    this(id, client, roles, hash, createdAt, createdBy, expiresAt, usedAt, namedRoles, scope, "");
   }
 
   /** A key without named roles and without a scope. */
@@ -59,6 +76,16 @@ public record Token(
 
   Token used(long when) {
     return new Token(
-        id, client, roles, hash, createdAt, createdBy, expiresAt, when, namedRoles, scope);
+        id,
+        client,
+        roles,
+        hash,
+        createdAt,
+        createdBy,
+        expiresAt,
+        when,
+        namedRoles,
+        scope,
+        namespaceId);
   }
 }

@@ -1,13 +1,15 @@
 package io.distric.access;
 
-/** A change to the access keys, the logins or the audit log. */
+import java.util.List;
+
+/** A change to the access keys, the logins, the namespaces or the audit log. */
 public sealed interface TokenChange {
 
   /** Returns whether the audit log gets a record. Viewers must not be able to fill the log. */
   default boolean isAudited() {
     return switch (this) {
-      case None _, Create _, Revoke _ -> true;
-      case Use _, EndLogin _, NamePerson _, OpenArchive _ -> false;
+      case None _, Create _, Revoke _, OfNamespace _ -> true;
+      case Use _, EndLogin _, NamePerson _, OpenArchive _, CopyRecords _ -> false;
     };
   }
 
@@ -39,4 +41,55 @@ public sealed interface TokenChange {
 
   /** A person is new, or has another name. */
   record NamePerson(String client, String name) implements TokenChange {}
+
+  /**
+   * The audit log of the cluster gets records of a namespace.
+   *
+   * @param id id of the namespace
+   * @param after hash of the {@link CopyPosition} that the sender has seen; if the position has
+   *     moved since, the change has no effect
+   * @param records records as the namespace has them, at least one, the oldest first
+   * @param remark says which records before them are missing; empty if none are
+   */
+  record CopyRecords(String id, String after, List<AuditRecord> records, String remark)
+      implements TokenChange {
+    public CopyRecords {
+      records = List.copyOf(records);
+    }
+  }
+
+  /** A change to the {@link NamespaceList}. */
+  sealed interface OfNamespace extends TokenChange {
+
+    /** Returns the id of the namespace. */
+    String id();
+  }
+
+  /** The cluster gets a namespace. */
+  record CreateNamespace(NamespaceInfo info) implements OfNamespace {
+    @Override
+    public String id() {
+      return info.id();
+    }
+  }
+
+  /** A namespace begins to move to some coordinators. Its other holders are leaving. */
+  record PlaceNamespace(String id, List<String> coordinators) implements OfNamespace {
+    public PlaceNamespace {
+      coordinators = List.copyOf(coordinators);
+    }
+  }
+
+  /** A namespace is ready on some coordinators. Refused if it should be on others by now. */
+  record SettleNamespace(String id, List<String> coordinators) implements OfNamespace {
+    public SettleNamespace {
+      coordinators = List.copyOf(coordinators);
+    }
+  }
+
+  /** A namespace gets another budget. */
+  record LimitNamespace(String id, int memoryPercent, int ratePerSecond) implements OfNamespace {}
+
+  /** A namespace and its keys are removed. */
+  record DeleteNamespace(String id) implements OfNamespace {}
 }

@@ -327,6 +327,9 @@ public enum EngineFeature {
   /** A load that lacks memory replaces the unfinished loads of its table. */
   LOADS_REPLACE_LOADS(7),
 
+  /** The log of the catalog stores namespaces, their keys, and copies of their audit records. */
+  NAMESPACES(7),
+
   /** An access key can be limited to workflows, task types, tables and a rate. */
   KEY_SCOPES(7),
 

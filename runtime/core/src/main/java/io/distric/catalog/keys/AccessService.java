@@ -91,7 +91,7 @@ public final class AccessService {
   }
 
   /**
-   * Changes the access keys. Returns when this node uses the change.
+   * Changes the access keys or the namespaces. Returns when this node uses the change.
    *
    * @param what description of the change in one line
    * @return the error if the change was not stored or its outcome is unknown; empty after a success
@@ -111,7 +111,17 @@ public final class AccessService {
         && !upgrade.allowsKeyScopes()) {
       return Optional.of(upgradeUnfinished("keys with a scope"));
     }
-    return write(author, what, change);
+    // All other changes of namespaces, and their keys, need a namespace that exists.
+    if (change instanceof TokenChange.CreateNamespace && !allowsNamespaces()) {
+      return Optional.of(upgradeUnfinished("namespaces"));
+    }
+    Problem refusal = allowsNamespaces() ? null : state().refusal(change);
+    return refusal == null ? write(author, what, change) : Optional.of(refusal);
+  }
+
+  /** Returns whether all coordinators know namespaces. */
+  public boolean allowsNamespaces() {
+    return state().namespaceList().isUsed() || upgrade.allowsNamespaces();
   }
 
   /**
@@ -245,8 +255,10 @@ public final class AccessService {
       return null;
     }
     used(token);
-    return new Client(token.client(), token.roles(), Map.of(), token.namedRoles())
-        .within(token.scope());
+    return state()
+        .namespaceName(token.namespaceId())
+        .map(name -> Client.withKey(token, name))
+        .orElse(null);
   }
 
   /** Notes that a key was used. Stores this at most once an hour. Does not block. */

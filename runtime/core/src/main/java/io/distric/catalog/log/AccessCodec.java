@@ -11,6 +11,7 @@ import io.distric.access.TokenChange;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -31,10 +32,18 @@ final class AccessCodec {
   private static final int USE = 3;
   private static final int END_LOGIN = 4;
   private static final int NAME_PERSON = 5;
+  private static final int OF_NAMESPACE = 6;
+  private static final int COPY_RECORDS = 7;
   private static final int OPEN_ARCHIVE = 119;
 
   /** Marks a named role, so that it never becomes a built-in role that a later release adds. */
   private static final String NAMED = "+";
+
+  /**
+   * Marks the id of a key's namespace among its roles. A release without namespaces refuses the
+   * data, instead of using the key for {@code default}.
+   */
+  private static final String NAMESPACE = "namespace:";
 
   private AccessCodec() {}
 
@@ -68,6 +77,17 @@ final class AccessCodec {
     switch (change) {
       case TokenChange.None _ -> out.writeByte(NONE);
       case TokenChange.OpenArchive _ -> out.writeByte(OPEN_ARCHIVE);
+      case TokenChange.OfNamespace ofNamespace -> {
+        out.writeByte(OF_NAMESPACE);
+        NamespaceCodec.write(out, ofNamespace);
+      }
+      case TokenChange.CopyRecords copy -> {
+        out.writeByte(COPY_RECORDS);
+        FieldCodec.write(out, copy.id());
+        FieldCodec.write(out, copy.after());
+        FieldCodec.writeAll(out, copy.records(), AccessCodec::write);
+        FieldCodec.write(out, copy.remark());
+      }
       case TokenChange.Create create -> {
         out.writeByte(CREATE);
         write(out, create.token());
@@ -99,6 +119,13 @@ final class AccessCodec {
     return switch (kind) {
       case NONE -> new TokenChange.None();
       case OPEN_ARCHIVE -> new TokenChange.OpenArchive();
+      case OF_NAMESPACE -> NamespaceCodec.readChange(in);
+      case COPY_RECORDS ->
+          new TokenChange.CopyRecords(
+              FieldCodec.read(in),
+              FieldCodec.read(in),
+              FieldCodec.readAll(in, AccessCodec::readRecord),
+              FieldCodec.read(in));
       case CREATE -> new TokenChange.Create(readToken(in));
       case REVOKE -> new TokenChange.Revoke(FieldCodec.read(in));
       case USE -> new TokenChange.Use(FieldCodec.read(in), in.readLong());
@@ -114,8 +141,11 @@ final class AccessCodec {
     Stream<String> named = token.namedRoles().stream().sorted().map(role -> NAMED + role);
     List<String> roles =
         Stream.concat(token.roles().stream().sorted().map(Role::word), named).toList();
-    List<String> words =
-        Stream.concat(roles.stream(), ScopeWords.of(token.scope()).stream()).toList();
+    List<String> words = new ArrayList<>(roles);
+    words.addAll(ScopeWords.of(token.scope()));
+    if (!token.namespaceId().isEmpty()) {
+      words.add(NAMESPACE + token.namespaceId());
+    }
     FieldCodec.writeAll(out, words, FieldCodec::write);
     FieldCodec.write(out, token.hash());
     out.writeLong(token.createdAt());
@@ -130,9 +160,12 @@ final class AccessCodec {
     Set<Role> roles = EnumSet.noneOf(Role.class);
     Set<String> named = new HashSet<>();
     List<String> words = FieldCodec.readAll(in, FieldCodec::read);
+    String namespaceId = "";
     for (String word : words) {
       if (word.startsWith(NAMED)) {
         named.add(word.substring(NAMED.length()));
+      } else if (word.startsWith(NAMESPACE)) {
+        namespaceId = word.substring(NAMESPACE.length());
       } else if (!ScopeWords.includes(word)) {
         roles.add(
             Role.find(word)
@@ -150,7 +183,8 @@ final class AccessCodec {
         in.readLong(),
         in.readLong(),
         named,
-        ScopeWords.read(words));
+        ScopeWords.read(words),
+        namespaceId);
   }
 
   private static void write(DataOutputStream out, AuditRecord record) throws IOException {

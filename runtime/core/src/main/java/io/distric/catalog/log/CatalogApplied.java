@@ -9,7 +9,7 @@ public sealed interface CatalogApplied {
   /** The entry was applied. It creates no version. */
   record Stored() implements CatalogApplied {}
 
-  /** The step of a review was refused. */
+  /** The step of a review, or a change of keys or namespaces, was refused. */
   record Declined(Problem problem) implements CatalogApplied {}
 
   /**

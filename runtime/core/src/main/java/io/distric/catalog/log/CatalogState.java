@@ -89,6 +89,10 @@ final class CatalogState {
       // Otherwise, proposals would expire only with the next step of a review.
       access = reviews(entry.when()).state();
     }
+    Problem refusal = access.refusal(entry.change());
+    if (refusal != null) {
+      return new Declined(refusal);
+    }
     if (entry.change().isAudited()) {
       beginAudit();
       access = access.recorded(entry.when(), entry.who(), entry.what(), entry.from());

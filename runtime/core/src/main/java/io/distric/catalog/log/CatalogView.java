@@ -47,6 +47,8 @@ public record CatalogView(
 
   private static final int LOGINS = 6;
 
+  private static final int NAMESPACES = 7;
+
   private static final int AUDIT_ARCHIVE = 119;
 
   private static final int END = 0;
@@ -96,7 +98,8 @@ public record CatalogView(
     DataOutputStream out = new DataOutputStream(stream);
     boolean approvals = !access.approvals().equals(Approvals.NONE);
     boolean logins = !access.logins().equals(Logins.NONE);
-    boolean sections = approvals || logins || access.archive().open();
+    boolean namespaces = access.namespaceList().isUsed();
+    boolean sections = approvals || namespaces || logins || access.archive().open();
     int withAccess = sections ? FORMAT_WITH_SECTIONS : FORMAT_WITH_ACCESS;
     out.writeByte(access.isEmpty() ? FORMAT : withAccess);
     FieldCodec.writeAll(out, versions, CatalogView::write);
@@ -115,6 +118,10 @@ public record CatalogView(
     if (access.archive().open()) {
       out.writeInt(AUDIT_ARCHIVE);
       AccessCodec.write(out, access.archive());
+    }
+    if (namespaces) {
+      out.writeInt(NAMESPACES);
+      NamespaceCodec.write(out, access.namespaceList());
     }
     if (sections) {
       out.writeInt(END);
@@ -150,6 +157,7 @@ public record CatalogView(
           switch (section) {
             case APPROVALS -> all.with(ReviewCodec.readApprovals(in));
             case LOGINS -> all.with(LoginCodec.readLogins(in));
+            case NAMESPACES -> all.with(NamespaceCodec.readList(in));
             case AUDIT_ARCHIVE -> all.with(AccessCodec.readArchive(in));
             default ->
                 throw new IOException(

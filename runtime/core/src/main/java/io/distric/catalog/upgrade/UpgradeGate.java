@@ -52,6 +52,11 @@ public final class UpgradeGate {
     return available.test(EngineFeature.KEY_SCOPES);
   }
 
+  /** Returns whether all coordinators know namespaces. */
+  public boolean allowsNamespaces() {
+    return available.test(EngineFeature.NAMESPACES);
+  }
+
   /** Returns whether all coordinators know logouts and people. */
   public boolean allowsLogins() {
     return available.test(EngineFeature.LOGINS);

@@ -1,8 +1,10 @@
 package io.distric.verticle.http;
 
 import io.distric.access.Client;
+import io.distric.access.NamespaceInfo;
 import io.distric.access.Role;
 import io.distric.access.Tickets;
+import io.distric.access.VisibleText;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.config.IngestConfig;
@@ -23,8 +25,10 @@ import org.jspecify.annotations.Nullable;
  * Identifies clients by their key, {@code Authorization: Bearer dk_…} or {@code X-API-Key}, or by
  * their certificate. Browsers cannot add a key when they open a stream, so they send a {@link
  * Tickets ticket} in the URL. The console sends the token of its login in place of a key or a
- * ticket. If the node has no key, all clients are {@code anonymous}. One object for each node.
- * Thread-safe.
+ * ticket. If the node has no key, all clients are {@code anonymous}.
+ *
+ * <p>Each namespace of a node has a gate. It returns clients with only their roles in this
+ * namespace; the {@link Client#refusal} of all others is an error. Thread-safe.
  */
 public final class KeyGate {
 
@@ -33,7 +37,7 @@ public final class KeyGate {
 
   private static final CharSequence API_KEY = HttpHeaders.createOptimized("x-api-key");
   private static final String BEARER = "bearer ";
-  private static final String TICKET = "ticket";
+  static final String TICKET = "ticket";
 
   private final byte @Nullable [] key;
   private final Client holder;
@@ -43,9 +47,13 @@ public final class KeyGate {
   private final @Nullable NodeTls tls;
   private final RateLimits rates;
   private final NodeMemory memory;
+  private final String namespace;
+
+  /** Empty for {@code default}. */
+  private final String namespaceId;
 
   /**
-   * Creates the gate of a node.
+   * Creates the gate of a node, which is that of {@code default}.
    *
    * @param key the key with all roles; null: clients need no key
    * @param tokens finds clients by other keys
@@ -61,6 +69,20 @@ public final class KeyGate {
       Clients logins,
       @Nullable NodeTls tls,
       IngestConfig config) {
+    this(key, tokens, tickets, logins, tls, config, NamespaceInfo.DEFAULT, "");
+  }
+
+  private KeyGate(
+      @Nullable String key,
+      Keys tokens,
+      Tickets tickets,
+      Clients logins,
+      @Nullable NodeTls tls,
+      IngestConfig config,
+      String namespace,
+      String namespaceId) {
+    this.namespace = namespace;
+    this.namespaceId = namespaceId;
     this.key = key == null ? null : key.getBytes(StandardCharsets.UTF_8);
     this.holder = holder(key);
     this.tokens = tokens;
@@ -69,6 +91,100 @@ public final class KeyGate {
     this.tls = tls;
     this.rates = new RateLimits(config.ratePerSecond(), config.rateBurst());
     this.memory = new NodeMemory(config);
+  }
+
+  /**
+   * Returns the gate of another namespace, with its own rates and memory.
+   *
+   * @param id id of the namespace; the gate refuses all clients when it has been deleted, also if
+   *     its name is used again
+   */
+  public KeyGate forNamespace(String name, String id, IngestConfig config) {
+    String text = key == null ? null : new String(key, StandardCharsets.UTF_8);
+    return new KeyGate(text, tokens, tickets, logins, tls, config, name, id);
+  }
+
+  /** Returns the name of the gate's namespace. */
+  public String namespace() {
+    return namespace;
+  }
+
+  /**
+   * Returns the name of the namespace that a request is for. It may not exist. Without a valid key
+   * it is {@code default}, whose gate refuses the request.
+   *
+   * @throws Refused if the client may not use the namespace that it names, or if this node cannot
+   *     check its key
+   */
+  public String select(HttpServerRequest request) throws Refused {
+    return select(sender(request, false), NamespaceHeader.of(request));
+  }
+
+  /** Does the same for a gRPC call. */
+  public String select(GrpcServerRequest<?, ?> request) throws Refused {
+    return select(sender(request), NamespaceHeader.of(request.headers()));
+  }
+
+  /**
+   * Does the same for the headers of a request.
+   *
+   * @param session returns the TLS session of the connection, or null
+   * @param named value of the header {@code Namespace}
+   */
+  public String select(
+      @Nullable String authorization,
+      @Nullable String apiKey,
+      Supplier<@Nullable SSLSession> session,
+      @Nullable String named)
+      throws Refused {
+    return select(sender(authorization, apiKey, session), named);
+  }
+
+  private static String select(@Nullable Client client, @Nullable String named) throws Refused {
+    if (client == null) {
+      return NamespaceInfo.DEFAULT;
+    }
+    if (named == null && !client.isUnchecked() && !client.isOutside()) {
+      return client.home();
+    }
+    Client there = named == null ? client : client.in(named);
+    if (there.isUnchecked() || there.isOutside()) {
+      Refused.ifPresent(there.refusal(Role.CLIENTS));
+    }
+    return there.namespace();
+  }
+
+  /**
+   * Returns a client with its roles in the namespace of this gate.
+   *
+   * @param named the namespace that its request names, or null
+   */
+  public @Nullable Client admit(@Nullable Client client, @Nullable String named) {
+    if (client == null || client.isUnchecked()) {
+      return client;
+    }
+    if (named != null && !named.equals(namespace)) {
+      return client.refused(
+          namespace,
+          ProblemCode.WRONG_NAMESPACE.problem(
+              ("the request names the namespace '%s', but has reached the namespace '%s'; check the"
+                   + " name, or leave it out")
+                  .formatted(VisibleText.of(named), namespace)));
+    }
+    return isDeleted()
+        ? client.refused(
+            namespace,
+            ProblemCode.NAMESPACE_NOT_FOUND.problem(
+                "the namespace '" + namespace + "' has been deleted; see distric namespace list"))
+        : client.in(namespace);
+  }
+
+  private boolean isDeleted() {
+    if (namespaceId.isEmpty()) {
+      return false;
+    }
+    NamespaceInfo listed = tokens.namespaces().get(namespace);
+    return listed == null || !listed.id().equals(namespaceId);
   }
 
   /** Returns the client that has the key of the node. If the key is null, this is each client. */
@@ -113,6 +229,18 @@ public final class KeyGate {
 
   /** Also accepts an expired ticket if the request has {@code opened} its stream. */
   private @Nullable Client identify(HttpServerRequest request, boolean opened) {
+    Client client = sender(request, opened);
+    // The ticket of an admin does not lead into other namespaces, as the key does.
+    return admit(
+        hasTicket(request) ? ofTicket(client, namespace) : client, NamespaceHeader.of(request));
+  }
+
+  private static boolean hasTicket(HttpServerRequest request) {
+    return ticketOf(request).filter(ticket -> !ticket.startsWith(LOGIN_PREFIX)).isPresent();
+  }
+
+  /** Returns the sender of a request with its roles in all namespaces. */
+  private @Nullable Client sender(HttpServerRequest request, boolean opened) {
     Client loggedIn = loginToken(request) == null ? null : logins.identify(request);
     if (loggedIn != null) {
       return loggedIn;
@@ -120,19 +248,37 @@ public final class KeyGate {
     Optional<String> ticket = ticketOf(request);
     if (ticket.isPresent()) {
       Tickets.Stream stream = Tickets.Stream.find(HttpResponses.path(request)).orElseThrow();
-      return tickets.client(ticket.get(), stream, opened);
+      return ofTicket(tickets.client(ticket.get(), stream, opened), NamespaceHeader.of(request));
     }
     return key == null
         ? holder
-        : identify(
+        : sender(
             request.getHeader(HttpHeaders.AUTHORIZATION),
             request.getHeader(API_KEY),
             request.connection()::sslSession);
   }
 
+  private static @Nullable Client ofTicket(@Nullable Client client, @Nullable String named) {
+    if (client == null
+        || client.isUnchecked()
+        || named == null
+        || named.equals(client.namespace())) {
+      return client;
+    }
+    return client.refused(
+        named,
+        ProblemCode.WRONG_NAMESPACE.problem(
+            "the ticket is for the namespace '%s', not for '%s'; create a ticket there"
+                .formatted(client.namespace(), VisibleText.of(named))));
+  }
+
   /** Returns the client of a gRPC call, or null if its key is invalid. */
   public @Nullable Client identify(GrpcServerRequest<?, ?> request) {
-    return identify(
+    return admit(sender(request), NamespaceHeader.of(request.headers()));
+  }
+
+  private @Nullable Client sender(GrpcServerRequest<?, ?> request) {
+    return sender(
         request.headers().get("authorization"),
         request.headers().get("x-api-key"),
         request.connection()::sslSession);
@@ -205,7 +351,7 @@ public final class KeyGate {
 
   /** Returns the client that sent these headers, or null if it may not send messages. */
   public @Nullable Client client(@Nullable String authorization, @Nullable String apiKey) {
-    Client client = identify(authorization, apiKey);
+    Client client = admit(sender(authorization, apiKey), null);
     return client == null || client.refusal(Role.SENDERS) != null ? null : client;
   }
 
@@ -219,13 +365,20 @@ public final class KeyGate {
       @Nullable String authorization,
       @Nullable String apiKey,
       Supplier<@Nullable SSLSession> session) {
-    Client client = identify(authorization, apiKey);
+    return admit(sender(authorization, apiKey, session), null);
+  }
+
+  private @Nullable Client sender(
+      @Nullable String authorization,
+      @Nullable String apiKey,
+      Supplier<@Nullable SSLSession> session) {
+    Client client = sender(authorization, apiKey);
     return client == null && tls != null && given(authorization, apiKey) == null
         ? tls.client(session.get())
         : client;
   }
 
-  private @Nullable Client identify(@Nullable String authorization, @Nullable String apiKey) {
+  private @Nullable Client sender(@Nullable String authorization, @Nullable String apiKey) {
     if (key == null) {
       return holder;
     }

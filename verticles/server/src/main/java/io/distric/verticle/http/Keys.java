@@ -1,6 +1,8 @@
 package io.distric.verticle.http;
 
 import io.distric.access.Client;
+import io.distric.access.NamespaceInfo;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -17,5 +19,10 @@ public interface Keys {
   /** Returns why an access token is invalid. Returns no value for other keys. */
   default Optional<String> tokenFault(String key) {
     return Optional.empty();
+  }
+
+  /** Returns the namespaces other than {@code default} by their names. */
+  default Map<String, NamespaceInfo> namespaces() {
+    return Map.of();
   }
 }

@@ -1,6 +1,7 @@
 package io.distric.verticle.login;
 
 import io.distric.access.Client;
+import io.distric.access.NamespaceInfo;
 import io.distric.access.Role;
 import io.distric.catalog.keys.AccessService;
 import io.distric.config.NodeConfig;
@@ -15,6 +16,7 @@ import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.net.URI;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -115,6 +117,11 @@ public final class Authentication implements Keys, AutoCloseable {
     return tokens == null
         ? Optional.of("this node accepts only keys, because oidc.audience is not set")
         : tokens.fault(key);
+  }
+
+  @Override
+  public Map<String, NamespaceInfo> namespaces() {
+    return access.state().namespaces();
   }
 
   /** Finds clients by their logins. */

@@ -1,0 +1,79 @@
+package io.distric.access;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A namespace other than {@code default}, as the cluster's list describes it.
+ *
+ * @param id differs from the ids of earlier namespaces with the same name
+ * @param coordinators ids of the nodes that should hold it
+ * @param leaving ids of earlier holders that are not removed yet
+ * @param memoryPercent its share of the memory of each holder
+ * @param ratePerSecond maximum number of messages per second; 0: no limit
+ * @param createdAt time of its creation in milliseconds since the epoch
+ */
+public record NamespaceInfo(
+    String name,
+    String id,
+    List<String> coordinators,
+    List<String> leaving,
+    State state,
+    int memoryPercent,
+    int ratePerSecond,
+    long createdAt) {
+
+  /** Name of the namespace that each cluster has. */
+  public static final String DEFAULT = "default";
+
+  /** Describes valid names, for error messages. */
+  public static final String NAME_FORM =
+      "the name of a namespace has 1 to 40 lower-case letters, digits or '-', and begins with a"
+          + " letter";
+
+  private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,39}");
+
+  /** The progress of a creation or a placement. Stored data has the names of the constants. */
+  public enum State {
+    CREATING,
+    READY,
+    MOVING;
+
+    /** Returns the state as clients see it. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public NamespaceInfo {
+    coordinators = List.copyOf(coordinators);
+    leaving = List.copyOf(leaving);
+  }
+
+  /** Returns whether a text has the form of a name. */
+  public static boolean isName(String text) {
+    return NAME.matcher(text).matches();
+  }
+
+  /** Returns the ids of all nodes that can have its data. */
+  public List<String> holders() {
+    return Stream.concat(coordinators.stream(), leaving.stream()).toList();
+  }
+
+  NamespaceInfo placed(List<String> wanted) {
+    List<String> others = holders().stream().filter(node -> !wanted.contains(node)).toList();
+    return new NamespaceInfo(
+        name, id, wanted, others, State.MOVING, memoryPercent, ratePerSecond, createdAt);
+  }
+
+  NamespaceInfo settled() {
+    return new NamespaceInfo(
+        name, id, coordinators, List.of(), State.READY, memoryPercent, ratePerSecond, createdAt);
+  }
+
+  NamespaceInfo limited(int percent, int rate) {
+    return new NamespaceInfo(name, id, coordinators, leaving, state, percent, rate, createdAt);
+  }
+}
