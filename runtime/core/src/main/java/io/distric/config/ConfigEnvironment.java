@@ -32,6 +32,7 @@ final class ConfigEnvironment {
           "DISTRIC_CONFIG",
           "DISTRIC_URL",
           "DISTRIC_KEY",
+          "DISTRIC_NAMESPACE",
           "DISTRIC_AUTHORITIES",
           "DISTRIC_PROTO",
           "DISTRIC_WORKER",

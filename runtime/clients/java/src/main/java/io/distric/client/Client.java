@@ -68,6 +68,14 @@ public final class Client {
   }
 
   /**
+   * Returns a client with the same settings and connections that {@linkplain
+   * ClientBuilder#namespace chooses} another namespace. Keep it for further calls.
+   */
+  public Client inNamespace(String name) {
+    return new Client(transport.after(null).in(ChosenNamespace.of(name)));
+  }
+
+  /**
    * Sends a message, and returns when it is stored.
    *
    * @param message a {@link Message}, or its payload
@@ -140,6 +148,11 @@ public final class Client {
   /** Returns the calls for the coordinators, their health and backups. */
   public Cluster cluster() {
     return new Cluster(transport);
+  }
+
+  /** Returns the calls that list, create, place and delete namespaces. */
+  public Namespaces namespaces() {
+    return new Namespaces(transport);
   }
 
   /** Returns the calls for workers and the limits of task types. */

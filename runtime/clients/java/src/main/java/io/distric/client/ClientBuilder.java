@@ -28,6 +28,7 @@ public final class ClientBuilder {
 
   private List<URI> urls = List.of();
   private Supplier<@Nullable String> key = () -> null;
+  private @Nullable String namespace;
   private @Nullable SSLContext tls;
   private Duration timeout = Duration.ofSeconds(60);
   private Duration retryFor = Duration.ofSeconds(30);
@@ -35,9 +36,9 @@ public final class ClientBuilder {
   ClientBuilder() {}
 
   /**
-   * Takes the settings from {@code DISTRIC_URL}, {@code DISTRIC_KEY} and {@code
-   * DISTRIC_AUTHORITIES}, as the command line does. Variables that are missing or empty change
-   * nothing.
+   * Takes the settings from {@code DISTRIC_URL}, {@code DISTRIC_KEY}, {@code DISTRIC_NAMESPACE} and
+   * {@code DISTRIC_AUTHORITIES}, as the command line does. Variables that are missing or empty
+   * change nothing.
    *
    * @param variables usually {@code System.getenv()}
    */
@@ -46,6 +47,7 @@ public final class ClientBuilder {
         name -> Optional.ofNullable(variables.get(name)).filter(value -> !value.isBlank());
     variable.apply("DISTRIC_URL").ifPresent(this::url);
     variable.apply("DISTRIC_KEY").ifPresent(this::key);
+    variable.apply("DISTRIC_NAMESPACE").ifPresent(this::namespace);
     variable.apply("DISTRIC_AUTHORITIES").map(Path::of).ifPresent(this::authorities);
     return this;
   }
@@ -79,6 +81,20 @@ public final class ClientBuilder {
 
   private static @Nullable String usable(@Nullable String key) {
     return key == null || key.isBlank() ? null : Parameters.printable("the key", key.strip());
+  }
+
+  /**
+   * Chooses the namespace. Administrators of the cluster need this, and people with roles in
+   * several namespaces. Nodes refuse a key of another namespace.
+   *
+   * <p>Before its first call to a coordinator, the client checks that it knows namespaces. A call
+   * to an older release throws an {@link InvalidRequestException}, and changes nothing.
+   *
+   * @param name null or empty: the key decides, which is the default
+   */
+  public ClientBuilder namespace(@Nullable String name) {
+    namespace = ChosenNamespace.of(name).name();
+    return this;
   }
 
   /**
@@ -155,6 +171,13 @@ public final class ClientBuilder {
       http.sslContext(tls);
     }
     return new Client(
-        new Transport(http.build(), new Coordinators(urls), key, timeout, retryFor, null));
+        new Transport(
+            http.build(),
+            new Coordinators(urls),
+            key,
+            timeout,
+            retryFor,
+            null,
+            ChosenNamespace.of(namespace)));
   }
 }

@@ -159,6 +159,11 @@ final class Request {
     return repeatable || read;
   }
 
+  /** Returns false for the health checks and the metrics, which need no key. */
+  boolean isForApi() {
+    return path.startsWith(API);
+  }
+
   boolean isRead() {
     return read;
   }

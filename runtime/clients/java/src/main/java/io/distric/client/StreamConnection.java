@@ -47,6 +47,7 @@ final class StreamConnection implements WebSocket.Listener {
    */
   private record Arrival(String text, boolean isEnd) {}
 
+  private final URI node;
   private final URI url;
   private final Pings pings;
   private final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
@@ -57,6 +58,7 @@ final class StreamConnection implements WebSocket.Listener {
   private int unanswered;
 
   StreamConnection(URI node, Pings pings) {
+    this.node = node;
     url = URI.create(node.toString().replaceFirst("http", "ws") + PATH);
     this.pings = pings;
   }
@@ -67,10 +69,15 @@ final class StreamConnection implements WebSocket.Listener {
 
   /** Connects, and sends the first frame. */
   void open(Transport transport, String frame) {
+    transport.confirmNamespace(node);
     WebSocket.Builder builder = transport.http().newWebSocketBuilder().connectTimeout(OPEN_TIMEOUT);
     String key = transport.key();
     if (key != null) {
       builder.header(Transport.KEY_HEADER, key);
+    }
+    String namespace = transport.namespace().name();
+    if (namespace != null) {
+      builder.header(ChosenNamespace.HEADER, namespace);
     }
     try {
       builder.buildAsync(url, this).thenCompose(open -> open.sendText(frame, true)).get();

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeout for one attempt
  * @param retryFor time after the first failure of a call in which it is repeated
  * @param position which reads wait for, or null
+ * @param namespace which requests name
  */
 record Transport(
     HttpClient http,
@@ -39,7 +40,8 @@ record Transport(
     Supplier<@Nullable String> keys,
     Duration timeout,
     Duration retryFor,
-    @Nullable String position) {
+    @Nullable String position,
+    ChosenNamespace namespace) {
 
   static final String KEY_HEADER = "X-API-Key";
 
@@ -47,11 +49,30 @@ record Transport(
 
   /** Returns a transport that uses only one node. */
   Transport at(URI url) {
-    return new Transport(http, new Coordinators(List.of(url)), keys, timeout, retryFor, position);
+    Coordinators one = new Coordinators(List.of(url));
+    return new Transport(http, one, keys, timeout, retryFor, position, namespace);
   }
 
-  Transport after(String other) {
-    return new Transport(http, coordinators, keys, timeout, retryFor, other);
+  Transport after(@Nullable String other) {
+    return new Transport(http, coordinators, keys, timeout, retryFor, other, namespace);
+  }
+
+  Transport in(ChosenNamespace other) {
+    return new Transport(http, coordinators, keys, timeout, retryFor, position, other);
+  }
+
+  /** Makes sure that a node knows the chosen namespace. Only the first call sends a request. */
+  void confirmNamespace(URI node) {
+    if (!namespace.needsConfirmation(node)) {
+      return;
+    }
+    try {
+      namespace.confirm(node, text(Request.get("/identity"), node));
+    } catch (IOException e) {
+      throw UnreachableException.noResponse(node, e);
+    } catch (InterruptedException e) {
+      throw CallInterruptedException.of(e);
+    }
   }
 
   /** Returns the key for the next attempt. */
@@ -129,7 +150,12 @@ record Transport(
       DistricException failure;
       int status = 0;
       Duration retryAfter = Duration.ZERO;
+      boolean sent = false;
       try {
+        if (request.isForApi()) {
+          confirmNamespace(attempts.url());
+        }
+        sent = true;
         HttpResponse<T> answer = exchange.send(request, attempts.url());
         status = answer.statusCode();
         if (status < 300) {
@@ -137,12 +163,14 @@ record Transport(
         }
         failure = refusal(answer, errorText.apply(answer.body()), null);
         retryAfter = retryAfter(answer);
+      } catch (DistricException e) {
+        failure = e;
       } catch (IOException e) {
         failure = UnreachableException.noResponse(attempts.url(), e);
       } catch (InterruptedException e) {
         throw CallInterruptedException.of(e).withOutcomeUnknown(!request.isRead());
       }
-      unknown |= !request.isRead() && mayBeAccepted(failure);
+      unknown |= sent && !request.isRead() && mayBeAccepted(failure);
       boolean safe = request.isRepeatable() || !unknown;
       try {
         if (!safe || !Attempts.isTemporary(failure) || !attempts.next(status, retryAfter)) {
@@ -165,6 +193,10 @@ record Transport(
 
   private HttpRequest.Builder to(Request request, URI node) {
     HttpRequest.Builder builder = request.to(node, position);
+    String name = namespace.name();
+    if (name != null) {
+      builder.header(ChosenNamespace.HEADER, name);
+    }
     String key = key();
     return key == null ? builder : builder.header(KEY_HEADER, key);
   }

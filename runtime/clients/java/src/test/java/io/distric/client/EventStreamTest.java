@@ -155,7 +155,14 @@ final class EventStreamTest {
   private static EventStream pinging(ScriptedStream node, int unansweredMax) {
     Coordinators one = new Coordinators(List.of(URI.create(node.url())));
     Transport transport =
-        new Transport(HttpClient.newHttpClient(), one, () -> "dk_1", LONG, Duration.ZERO, null);
+        new Transport(
+            HttpClient.newHttpClient(),
+            one,
+            () -> "dk_1",
+            LONG,
+            Duration.ZERO,
+            null,
+            ChosenNamespace.NONE);
     StreamConnection.Pings pings = new StreamConnection.Pings(Duration.ofMillis(75), unansweredMax);
     return EventStream.open(transport, Subscription.ALL, pings);
   }

@@ -20,6 +20,11 @@ public record AccessKey(JsonMap json) implements View {
     return json.text("client");
   }
 
+  /** The namespace to which the key belongs. */
+  public String namespace() {
+    return json.findText("namespace").orElse(Namespace.DEFAULT);
+  }
+
   public List<String> roles() {
     return json.texts("roles");
   }

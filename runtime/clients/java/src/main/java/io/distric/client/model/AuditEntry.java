@@ -24,6 +24,11 @@ public record AuditEntry(JsonMap json) implements View {
     return json.findText("kind");
   }
 
+  /** The namespace that the change concerns. */
+  public String namespace() {
+    return json.findText("namespace").orElse(Namespace.DEFAULT);
+  }
+
   public String who() {
     return json.text("who");
   }

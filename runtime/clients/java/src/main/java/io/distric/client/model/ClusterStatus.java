@@ -31,6 +31,13 @@ public record ClusterStatus(JsonMap json) implements View {
     return new EngineLevel(json.object("engine_level"));
   }
 
+  /**
+   * The placement of all namespaces; only for administrators of the cluster, in {@code default}.
+   */
+  public List<Namespace> namespaces() {
+    return json.objects("namespaces", Namespace::new);
+  }
+
   /** Whether the cluster was restored with a hold, and starts nothing. */
   public boolean isHeld() {
     return json.flag("held");

@@ -15,6 +15,11 @@ public record Identity(JsonMap json) implements View {
     return json.text("client");
   }
 
+  /** The namespace of the request, in which the roles apply. */
+  public String namespace() {
+    return json.findText("namespace").orElse(Namespace.DEFAULT);
+  }
+
   public List<String> roles() {
     return json.texts("roles");
   }

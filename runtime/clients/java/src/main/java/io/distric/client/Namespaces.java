@@ -1,0 +1,95 @@
+package io.distric.client;
+
+import io.distric.client.model.Namespace;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists and manages the namespaces of the cluster. Changes need an administrator of the namespace
+ * {@code default}. These calls do not depend on the namespace that the client has chosen.
+ */
+public final class Namespaces {
+
+  /**
+   * The budget of a namespace at each of its coordinators. Null keeps the current value, or the
+   * default for a new namespace.
+   *
+   * @param memoryPercent its part of the memory; default: 4
+   * @param ratePerSecond messages a second; default: 0, which means no limit
+   */
+  public record Limits(@Nullable Integer memoryPercent, @Nullable Integer ratePerSecond) {
+
+    /** Sets no value. */
+    public static final Limits NONE = new Limits(null, null);
+
+    private Map<String, Object> fields() {
+      Map<String, Object> fields = new LinkedHashMap<>();
+      if (memoryPercent != null) {
+        fields.put("memory_percent", memoryPercent);
+      }
+      if (ratePerSecond != null) {
+        fields.put("rate_per_second", ratePerSecond);
+      }
+      return fields;
+    }
+  }
+
+  private final Transport transport;
+
+  Namespaces(Transport transport) {
+    this.transport = transport.in(ChosenNamespace.NONE);
+  }
+
+  /** Lists the namespaces that this client may use. */
+  public List<Namespace> list() {
+    return transport.list(Request.get("/namespaces"), "namespaces", Namespace::new);
+  }
+
+  /** Creates a namespace with the default limits, on coordinators that the cluster chooses. */
+  public Namespace create(String name) {
+    return create(name, List.of(), Limits.NONE);
+  }
+
+  /**
+   * Creates a namespace, and returns when it works at every coordinator.
+   *
+   * @param coordinators node ids; empty: the cluster chooses up to three
+   */
+  public Namespace create(String name, List<String> coordinators, Limits limits) {
+    Map<String, Object> body = limits.fields();
+    body.put("name", name);
+    if (!coordinators.isEmpty()) {
+      body.put("coordinators", coordinators);
+    }
+    return transport.call(Request.post("/namespaces").json(body), Namespace::new);
+  }
+
+  /**
+   * Begins to move a namespace to other coordinators. It works meanwhile. The placement has ended
+   * when {@link #list} shows that the namespace {@linkplain Namespace#isReady is ready}.
+   *
+   * @param coordinators node ids
+   */
+  public Namespace place(String name, List<String> coordinators) {
+    Request request = Request.post("/namespaces/{}/place", name).repeatable();
+    return transport.call(request.json(Map.of("coordinators", coordinators)), Namespace::new);
+  }
+
+  /** Changes the memory or the rate of a namespace. */
+  public Namespace limit(String name, Limits limits) {
+    Request request = Request.post("/namespaces/{}/limit", name).repeatable();
+    return transport.call(request.json(limits.fields()), Namespace::new);
+  }
+
+  /**
+   * Deletes a namespace with all its data and keys. This cannot be undone.
+   *
+   * @param confirmation the name again; the node refuses any other text
+   */
+  public void delete(String name, String confirmation) {
+    transport.read(
+        Request.delete("/namespaces/{}", name).query("confirm", confirmation), text -> text);
+  }
+}

@@ -1,0 +1,56 @@
+package io.distric.client.model;
+
+import io.distric.client.json.JsonMap;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A namespace with its placement and its limits.
+ *
+ * @param json the object as the node sent it
+ */
+public record Namespace(JsonMap json) implements View {
+
+  /** The name of the namespace that each cluster has. */
+  public static final String DEFAULT = "default";
+
+  public String name() {
+    return json.text("name");
+  }
+
+  /** {@code creating}, {@code ready} or {@code moving}. */
+  public String state() {
+    return json.text("state");
+  }
+
+  /** Whether its creation and its last placement have ended. */
+  public boolean isReady() {
+    return state().equals("ready");
+  }
+
+  /** The node ids of the coordinators on which it is placed. */
+  public List<String> coordinators() {
+    return json.texts("coordinators");
+  }
+
+  /** The node ids of the coordinators that hold it until a placement ends. */
+  public List<String> leaving() {
+    return json.texts("leaving");
+  }
+
+  /** Its part of the memory of each of its coordinators. */
+  public int memoryPercent() {
+    return (int) json.number("memory_percent");
+  }
+
+  /** Messages a second at each of its coordinators; 0: no limit. */
+  public int ratePerSecond() {
+    return (int) json.number("rate_per_second");
+  }
+
+  /** Empty for {@code default}. */
+  public Optional<Instant> createdAt() {
+    return json.findTime("created_at");
+  }
+}
