@@ -172,6 +172,13 @@ public record AccessState(
         next.values().removeIf(token -> token.namespaceId().equals(delete.id()));
         return new AccessState(next, audit, approvals, logins, archive, namespaceList.with(delete));
       }
+      case TokenChange.RestoreNamespace restore -> {
+        next.replaceAll(
+            (_, token) ->
+                token.namespaceId().equals(restore.id()) ? token.in(restore.restoredId()) : token);
+        return new AccessState(
+            next, audit, approvals, logins, archive, namespaceList.with(restore));
+      }
       case TokenChange.OfNamespace other -> {
         return with(namespaceList.with(other));
       }

@@ -73,6 +73,18 @@ public record NamespaceInfo(
         name, id, coordinators, List.of(), State.READY, memoryPercent, ratePerSecond, createdAt);
   }
 
+  NamespaceInfo restored(String newId, String node) {
+    return new NamespaceInfo(
+        name,
+        newId,
+        List.of(node),
+        List.of(),
+        State.READY,
+        memoryPercent,
+        ratePerSecond,
+        createdAt);
+  }
+
   NamespaceInfo limited(int percent, int rate) {
     return new NamespaceInfo(name, id, coordinators, leaving, state, percent, rate, createdAt);
   }

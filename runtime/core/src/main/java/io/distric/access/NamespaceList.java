@@ -5,6 +5,7 @@ import io.distric.access.TokenChange.DeleteNamespace;
 import io.distric.access.TokenChange.LimitNamespace;
 import io.distric.access.TokenChange.OfNamespace;
 import io.distric.access.TokenChange.PlaceNamespace;
+import io.distric.access.TokenChange.RestoreNamespace;
 import io.distric.access.TokenChange.SettleNamespace;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
@@ -12,6 +13,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -68,6 +70,10 @@ public record NamespaceList(Map<String, NamespaceInfo> byName, Map<String, CopyP
         && !Set.copyOf(settle.coordinators()).equals(Set.copyOf(present.coordinators()))) {
       return refused(present, "was placed on %s meanwhile".formatted(present.coordinators()));
     }
+    if (change instanceof RestoreNamespace restore && copied.containsKey(restore.restoredId())) {
+      return refused(
+          present, "cannot have the id '%s', which is taken".formatted(restore.restoredId()));
+    }
     NamespaceInfo changed = changed(change);
     return changed == null ? null : refusalOfValues(changed);
   }
@@ -115,7 +121,7 @@ public record NamespaceList(Map<String, NamespaceInfo> byName, Map<String, CopyP
   private @Nullable Problem refusalOfNode(NamespaceInfo info, String node) {
     List<NamespaceInfo> others =
         byName.values().stream()
-            .filter(other -> !other.id().equals(info.id()) && other.holders().contains(node))
+            .filter(other -> !other.name().equals(info.name()) && other.holders().contains(node))
             .toList();
     if (others.size() >= OF_NODE_MAX) {
       return refused(
@@ -148,6 +154,8 @@ public record NamespaceList(Map<String, NamespaceInfo> byName, Map<String, CopyP
       case SettleNamespace _ -> present.orElseThrow().settled();
       case LimitNamespace limit ->
           present.orElseThrow().limited(limit.memoryPercent(), limit.ratePerSecond());
+      case RestoreNamespace restore ->
+          present.orElseThrow().restored(restore.restoredId(), restore.coordinator());
       case DeleteNamespace _ -> null;
     };
   }
@@ -159,6 +167,10 @@ public record NamespaceList(Map<String, NamespaceInfo> byName, Map<String, CopyP
     NamespaceInfo changed = changed(change);
     if (changed != null) {
       all.put(changed.name(), changed);
+      if (change instanceof RestoreNamespace) {
+        // The restored audit log continues the one that was copied.
+        positions.put(changed.id(), Objects.requireNonNull(positions.remove(change.id())));
+      }
       positions.putIfAbsent(changed.id(), new CopyPosition(changed.name(), 0, "", 0));
       return new NamespaceList(all, positions);
     }

@@ -74,6 +74,22 @@ public record Token(
     return expiresAt != 0 && now >= expiresAt;
   }
 
+  /** Returns the same key for a namespace that has got another id. */
+  Token in(String namespace) {
+    return new Token(
+        id,
+        client,
+        roles,
+        hash,
+        createdAt,
+        createdBy,
+        expiresAt,
+        usedAt,
+        namedRoles,
+        scope,
+        namespace);
+  }
+
   Token used(long when) {
     return new Token(
         id,

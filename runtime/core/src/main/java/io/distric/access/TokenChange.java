@@ -90,6 +90,15 @@ public sealed interface TokenChange {
   /** A namespace gets another budget. */
   record LimitNamespace(String id, int memoryPercent, int ratePerSecond) implements OfNamespace {}
 
+  /**
+   * Restored data on one coordinator takes the place of a namespace, which keeps its name, keys and
+   * budget.
+   *
+   * @param restoredId its id from now on
+   */
+  record RestoreNamespace(String id, String restoredId, String coordinator)
+      implements OfNamespace {}
+
   /** A namespace and its keys are removed. */
   record DeleteNamespace(String id) implements OfNamespace {}
 }

@@ -3,6 +3,7 @@ package io.distric.backup;
 import io.distric.access.Sha256;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -13,22 +14,33 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads backups, and checks that they are complete. */
+/**
+ * Reads backups, and checks that they are complete. The backup of a cluster contains a backup of
+ * each of its namespaces as one file.
+ */
 public final class BackupFile {
 
   static final String LOGS = "logs/";
   static final String JOURNALS = "journal/tasks-";
+  static final String NAMESPACES = "namespaces/";
+  static final String NESTED = ".zip";
 
   private BackupFile() {}
 
   /** Receives the files of a backup, in their order. */
   interface Reader {
-    /** Reads the content of a file, or a part of it. */
+    /**
+     * Reads the content of a file, or a part of it.
+     *
+     * @param info describes the innermost backup that has the file
+     */
     void file(BackupInfo info, String name, Instant changed, InputStream content)
         throws IOException;
   }
@@ -48,15 +60,23 @@ public final class BackupFile {
    * returns.
    */
   static BackupInfo read(Path file, Reader reader) throws IOException {
+    return read(Files.newInputStream(file), file, reader);
+  }
+
+  private static BackupInfo read(InputStream in, Path file, Reader reader) throws IOException {
     StringBuilder found = new StringBuilder();
+    Map<String, String> namespaces = new TreeMap<>();
     BackupInfo info = null;
-    try (ZipInputStream zip =
-        new ZipInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 18))) {
+    try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(in, 1 << 18))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         if (entry.getName().equals(BackupWriter.CHECKSUMS)) {
           String expected = new String(zip.readAllBytes(), StandardCharsets.UTF_8);
           if (info == null || !expected.contentEquals(found)) {
             throw damaged(file, "the checksums differ", null);
+          }
+          if (!namespaces.equals(info.namespaces())) {
+            String why = "it should have the namespaces %s, but has %s";
+            throw damaged(file, why.formatted(info.namespaces(), namespaces), null);
           }
           return info;
         }
@@ -64,6 +84,9 @@ public final class BackupFile {
         DigestInputStream content = new DigestInputStream(zip, digest);
         if (info == null) {
           info = first(entry, content, file);
+        } else if (entry.getName().startsWith(NAMESPACES) && !info.namespaces().isEmpty()) {
+          BackupInfo nested = read(leftOpen(content), file, ofNamespace(info, file, reader));
+          namespaces.put(nested.namespace(), nested.cluster());
         } else {
           reader.file(info, entry.getName(), entry.getLastModifiedTime().toInstant(), content);
         }
@@ -76,6 +99,25 @@ public final class BackupFile {
       throw damaged(file, String.valueOf(broken.getMessage()), broken);
     }
     throw damaged(file, info == null ? "the file has another format" : "its end is missing", null);
+  }
+
+  private static InputStream leftOpen(InputStream in) {
+    return new FilterInputStream(in) {
+      @Override
+      public void close() {
+        // The outer backup continues.
+      }
+    };
+  }
+
+  /** Keeps a reader from taking the files of a nested backup for those of another one. */
+  private static Reader ofNamespace(BackupInfo outer, Path file, Reader reader) {
+    return (info, name, changed, content) -> {
+      if (!info.cluster().equals(outer.namespaces().get(info.namespace()))) {
+        throw damaged(file, "it has a namespace that its description lacks", null);
+      }
+      reader.file(info, name, changed, content);
+    };
   }
 
   private static BackupInfo first(ZipEntry entry, InputStream content, Path file)

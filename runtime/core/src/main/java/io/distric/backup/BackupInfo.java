@@ -1,5 +1,6 @@
 package io.distric.backup;
 
+import io.distric.access.NamespaceInfo;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,6 +18,10 @@ import java.util.TreeMap;
  * @param release release of the node that wrote the backup
  * @param history whether the backup has the event journals
  * @param logs the position of each replicated log, by its name
+ * @param namespace name of the only namespace in the backup, whose id is {@code cluster}; empty for
+ *     a backup of a cluster
+ * @param namespaces ids of the namespaces that the backup of a cluster has besides {@code default},
+ *     by their names
  */
 public record BackupInfo(
     String release,
@@ -24,14 +29,34 @@ public record BackupInfo(
     String cluster,
     String node,
     boolean history,
-    Map<String, Position> logs) {
+    Map<String, Position> logs,
+    String namespace,
+    Map<String, String> namespaces) {
 
   static final String FILE = "backup.properties";
   private static final String FORMAT = "1";
+
+  /** Releases without namespaces refuse this format. */
+  private static final String FORMAT_WITH_NAMESPACES = "2";
+
+  private static final String NAMESPACE = "namespace";
+  private static final String CONTAINED = "namespace.";
   private static final String LOG = "log.";
 
   public BackupInfo {
     logs = Collections.unmodifiableMap(new TreeMap<>(logs));
+    namespaces = Collections.unmodifiableMap(new TreeMap<>(namespaces));
+  }
+
+  /** Describes the backup of a cluster without namespaces. */
+  public BackupInfo(
+      String release,
+      Instant created,
+      String cluster,
+      String node,
+      boolean history,
+      Map<String, Position> logs) {
+    this(release, created, cluster, node, history, logs, "", Map.of());
   }
 
   /**
@@ -44,7 +69,8 @@ public record BackupInfo(
 
   void writeTo(OutputStream out) throws IOException {
     StringBuilder text = new StringBuilder();
-    text.append("format=").append(FORMAT).append('\n');
+    boolean plain = namespace.isEmpty() && namespaces.isEmpty();
+    text.append("format=").append(plain ? FORMAT : FORMAT_WITH_NAMESPACES).append('\n');
     text.append("release=").append(release).append('\n');
     text.append("created=").append(created).append('\n');
     text.append("cluster=").append(cluster).append('\n');
@@ -52,17 +78,23 @@ public record BackupInfo(
     text.append("history=").append(history).append('\n');
     logs.forEach(
         (name, at) -> text.append(LOG + name + "=" + at.term() + "," + at.index()).append('\n'));
+    if (!namespace.isEmpty()) {
+      text.append(NAMESPACE + "=").append(namespace).append('\n');
+    }
+    namespaces.forEach((name, id) -> text.append(CONTAINED + name + "=" + id).append('\n'));
     out.write(text.toString().getBytes(StandardCharsets.UTF_8));
   }
 
   static BackupInfo read(InputStream in) throws IOException {
     Properties values = new Properties();
     values.load(in);
-    if (!FORMAT.equals(values.getProperty("format"))) {
+    String format = values.getProperty("format");
+    if (!FORMAT.equals(format) && !FORMAT_WITH_NAMESPACES.equals(format)) {
       throw new IOException(
-          "the backup has format '%s', but this release reads format %s; use the release '%s'"
-              .formatted(values.getProperty("format"), FORMAT, values.getProperty("release")));
+          "the backup has format '%s', but this release reads formats %s and %s; use the release '%s'"
+              .formatted(format, FORMAT, FORMAT_WITH_NAMESPACES, values.getProperty("release")));
     }
+    Map<String, String> namespaces = new TreeMap<>();
     Map<String, Position> logs = new TreeMap<>();
     for (String key : values.stringPropertyNames()) {
       if (key.startsWith(LOG)) {
@@ -70,6 +102,8 @@ public record BackupInfo(
         logs.put(
             key.substring(LOG.length()),
             new Position(Long.parseLong(at[0]), Long.parseLong(at[1])));
+      } else if (key.startsWith(CONTAINED)) {
+        namespaces.put(name(key.substring(CONTAINED.length())), values.getProperty(key));
       }
     }
     return new BackupInfo(
@@ -78,6 +112,16 @@ public record BackupInfo(
         values.getProperty("cluster"),
         values.getProperty("node"),
         Boolean.parseBoolean(values.getProperty("history")),
-        logs);
+        logs,
+        values.containsKey(NAMESPACE) ? name(values.getProperty(NAMESPACE)) : "",
+        namespaces);
+  }
+
+  /** The name becomes part of a path. */
+  private static String name(String text) {
+    if (!NamespaceInfo.isName(text)) {
+      throw new IllegalArgumentException("'" + text + "' is not the name of a namespace");
+    }
+    return text;
   }
 }

@@ -44,6 +44,18 @@ public final class BackupWriter {
     add(BackupFile.JOURNALS + partition + "/" + file, changed, content);
   }
 
+  /**
+   * Adds a namespace that the description names.
+   *
+   * @param backup writes a complete backup of this namespace alone
+   */
+  public void addNamespace(String name, Instant now, Content backup) throws IOException {
+    // The content is compressed already.
+    zip.setLevel(Deflater.NO_COMPRESSION);
+    add(BackupFile.NAMESPACES + name + BackupFile.NESTED, now, backup);
+    zip.setLevel(Deflater.BEST_SPEED);
+  }
+
   private void add(String name, Instant changed, Content content) throws IOException {
     MessageDigest digest = Sha256.digest();
     ZipEntry entry = new ZipEntry(name);

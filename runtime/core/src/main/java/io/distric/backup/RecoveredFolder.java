@@ -8,18 +8,26 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Turns the data folder of a stopped coordinator into that of the only member of a new cluster.
- * This saves the data if a majority of the coordinators is lost for good.
+ * This saves the data if a majority of the coordinators is lost for good. The namespaces that the
+ * coordinator holds become {@link RestoredNamespace}s.
  */
 public final class RecoveredFolder {
 
   /** The third line of the file {@code identity} while a coordinator has incomplete data. */
   private static final String JOINING = "JOINING";
 
+  private static final Pattern ID =
+      Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+  private final List<String> leftOut = new ArrayList<>();
   private final Path data;
   private final String node;
   private final String cluster;
@@ -57,13 +65,40 @@ public final class RecoveredFolder {
   }
 
   /**
-   * Returns the last entry of each replicated log in the folder.
+   * Returns the last entry of each replicated log in the folder. The logs of a namespace have names
+   * like {@code ID/catalog}.
    *
    * @throws IOException if a node uses the folder; the message is for the operator
    */
   public List<SoleMember.LastEntry> lastEntries() throws IOException {
     RestoredFolder.requireUnused(data);
-    return SoleMember.lastEntries(data.resolve("raft"));
+    List<SoleMember.LastEntry> entries =
+        new ArrayList<>(SoleMember.lastEntries(data.resolve("raft")));
+    for (Path namespace : namespaces()) {
+      for (SoleMember.LastEntry last : SoleMember.lastEntries(namespace.resolve("raft"))) {
+        String log = namespace.getFileName() + "/" + last.log();
+        entries.add(new SoleMember.LastEntry(log, last.term(), last.index()));
+      }
+    }
+    return entries;
+  }
+
+  private List<Path> namespaces() throws IOException {
+    Path all = data.resolve(RestoredNamespace.NAMESPACES);
+    if (!Files.isDirectory(all)) {
+      return List.of();
+    }
+    try (Stream<Path> folders = Files.list(all)) {
+      return folders
+          .filter(it -> ID.matcher(it.getFileName().toString()).matches())
+          .sorted()
+          .toList();
+    }
+  }
+
+  /** Describes each namespace whose data {@link #separate} could not use, for the operator. */
+  public List<String> leftOut() {
+    return List.copyOf(leftOut);
   }
 
   /**
@@ -75,10 +110,14 @@ public final class RecoveredFolder {
    */
   public String separate() throws IOException {
     try (FileChannel _ = RestoredFolder.lock(data)) {
+      check();
+      // The namespaces come first: the node could start without them once its own logs are changed.
+      for (Path namespace : namespaces()) {
+        separate(namespace);
+      }
       String next = cluster;
       // If the logs have another cluster id, an interrupted call has already changed the identity.
       if (SoleMember.fits(member(cluster))) {
-        SoleMember.check(member(cluster));
         next = UUID.randomUUID().toString();
         writeIdentity(next);
       }
@@ -89,6 +128,34 @@ public final class RecoveredFolder {
       }
       return next;
     }
+  }
+
+  private void check() throws IOException {
+    if (SoleMember.fits(member(cluster))) {
+      SoleMember.check(member(cluster));
+    }
+  }
+
+  private void separate(Path folder) throws IOException {
+    String id = folder.getFileName().toString();
+    RecoveredFolder namespace;
+    try {
+      namespace = of(folder);
+      namespace.check();
+    } catch (IOException unusable) {
+      Path aside = folder.resolveSibling("incomplete-" + id);
+      RestoredFolder.rename(folder, aside);
+      leftOut.add(
+          "The namespace with the id %s was not recovered, and its files are in '%s': %s"
+              .formatted(id, aside, unusable.getMessage()));
+      return;
+    }
+    var _ = namespace.separate();
+    RestoredNamespace.markAsReplacing(folder, id);
+    RestoredFolder.copyOwner(data, folder);
+    DurableFile.force(folder);
+    RestoredFolder.rename(folder, RestoredNamespace.folderOf(data, id));
+    DurableFile.force(data.resolve(RestoredNamespace.NAMESPACES));
   }
 
   private LocalMember member(String clusterId) {

@@ -1,12 +1,7 @@
 package io.distric.backup;
 
-import io.distric.replica.LocalMember;
-import io.distric.replica.LogMachine;
-import io.distric.replica.RestoredLogs;
 import io.distric.storage.DurableFile;
-import io.distric.storage.JournalCopy;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryStream;
@@ -16,36 +11,23 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Instant;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
  * Creates the data folder of a coordinator from a backup. The coordinator is the first member of a
- * new cluster.
+ * new cluster, and gets all namespaces as {@link RestoredNamespace}s.
  */
 public final class RestoredFolder {
 
-  /** Names of the logs with an event journal begin with this text. */
-  private static final String PARTITION = "tasks-";
-
-  private final Path folder;
-  private final LocalMember member;
-  private final boolean hold;
-
-  private RestoredFolder(Path folder, LocalMember member, boolean hold) {
-    this.folder = folder;
-    this.member = member;
-    this.hold = hold;
-  }
+  private RestoredFolder() {}
 
   /**
    * The result of a restore.
@@ -80,10 +62,7 @@ public final class RestoredFolder {
     try {
       Path model = Files.exists(data) ? data : parent;
       String id = node.isEmpty() ? UUID.randomUUID().toString() : node;
-      String cluster = UUID.randomUUID().toString();
-      LocalMember member =
-          new LocalMember(part.resolve("raft"), cluster, id, LocalMember.Start.FOUNDER, null);
-      BackupInfo info = new RestoredFolder(part, member, hold).fill(backup);
+      BackupInfo info = fill(backup, part, id, hold);
       Files.setPosixFilePermissions(part, PosixFilePermissions.fromString("rwx------"));
       copyOwner(model, part);
       Optional<Path> replaced = Optional.empty();
@@ -100,7 +79,7 @@ public final class RestoredFolder {
     }
   }
 
-  private static void rename(Path from, Path to) throws IOException {
+  static void rename(Path from, Path to) throws IOException {
     try {
       Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     } catch (FileSystemException refused) {
@@ -113,48 +92,34 @@ public final class RestoredFolder {
     }
   }
 
-  private BackupInfo fill(Path backup) throws IOException {
-    BackupInfo info = BackupFile.read(backup, this::restore);
-    RestoredLogs.finish(member, List.copyOf(info.logs().keySet()));
-    for (Map.Entry<String, BackupInfo.Position> log : info.logs().entrySet()) {
-      if (log.getKey().startsWith(PARTITION)) {
-        Path journal = folder.resolve("journal").resolve(log.getKey());
-        JournalCopy.complete(journal, partition(log.getKey()), log.getValue().index());
-      }
+  private static BackupInfo fill(Path backup, Path folder, String node, boolean hold)
+      throws IOException {
+    Map<String, RestoredData> parts = new TreeMap<>();
+    BackupInfo info =
+        BackupFile.read(
+            backup,
+            (of, name, changed, content) ->
+                parts
+                    .computeIfAbsent(
+                        of.namespace(), it -> new RestoredData(folderOf(it, folder), node, hold))
+                    .restore(of, name, changed, content));
+    if (!info.namespace().isEmpty()) {
+      throw new IOException(
+          ("'%s' has only the namespace '%s', and no cluster. To add the namespace to a cluster,"
+                  + " add --namespace %2$s, and name the data folder of a coordinator with --data")
+              .formatted(backup, info.namespace()));
     }
-    // The third line says that this node is the first member of the cluster.
-    Files.writeString(
-        folder.resolve("identity"), member.nodeId() + "\n" + member.clusterId() + "\nFOUNDER\n");
-    DurableFile.forceAll(folder);
+    for (Map.Entry<String, String> namespace : info.namespaces().entrySet()) {
+      RestoredNamespace.markAsReplacing(folderOf(namespace.getKey(), folder), namespace.getValue());
+    }
+    for (RestoredData part : parts.values()) {
+      var _ = part.finish();
+    }
     return info;
   }
 
-  private void restore(BackupInfo info, String name, Instant changed, InputStream content)
-      throws IOException {
-    if (name.startsWith(BackupFile.LOGS)) {
-      String log = name.substring(BackupFile.LOGS.length());
-      BackupInfo.Position at = info.logs().get(log);
-      if (at != null) {
-        LogMachine.Snapshot state =
-            hold && log.startsWith(PARTITION)
-                ? HeldState.of(partition(log), content)
-                : content::transferTo;
-        RestoredLogs.write(member, log, at.term(), at.index(), state);
-      }
-      return;
-    }
-    Path file = folder.resolve(name).normalize();
-    if (!name.startsWith(BackupFile.JOURNALS) || !file.startsWith(folder)) {
-      throw new IOException(
-          "the backup has an unknown file '" + name + "': it is damaged, or needs a newer release");
-    }
-    Files.createDirectories(file.resolveSibling(""));
-    Files.copy(content, file);
-    Files.setLastModifiedTime(file, FileTime.from(changed));
-  }
-
-  private static int partition(String log) {
-    return Integer.parseInt(log.substring(PARTITION.length()));
+  private static Path folderOf(String namespace, Path data) {
+    return namespace.isEmpty() ? data : RestoredNamespace.folderOf(data, namespace);
   }
 
   private static boolean hasFiles(Path folder) throws IOException {
@@ -201,8 +166,17 @@ public final class RestoredFolder {
    * the service user from starting the node.
    */
   static void copyOwner(Path model, Path folder) throws IOException {
+    copyOwner(model, folder, Integer.MAX_VALUE);
+  }
+
+  /** Does the same as {@link #copyOwner(Path, Path)}, but not for the files in the folder. */
+  static void copyOwnerOnly(Path model, Path folder) throws IOException {
+    copyOwner(model, folder, 0);
+  }
+
+  private static void copyOwner(Path model, Path folder, int depth) throws IOException {
     PosixFileAttributes wanted = Files.readAttributes(model, PosixFileAttributes.class);
-    try (Stream<Path> all = Files.walk(folder)) {
+    try (Stream<Path> all = Files.walk(folder, depth)) {
       for (Path path : all.toList()) {
         // Does not follow links, which could give the folder's owner any file of the machine.
         if (!wanted.owner().equals(Files.getOwner(path, LinkOption.NOFOLLOW_LINKS))) {
@@ -222,7 +196,7 @@ public final class RestoredFolder {
     }
   }
 
-  private static void delete(Path folder) throws IOException {
+  static void delete(Path folder) throws IOException {
     if (!Files.exists(folder)) {
       return;
     }

@@ -8,6 +8,7 @@ import io.distric.access.TokenChange.DeleteNamespace;
 import io.distric.access.TokenChange.LimitNamespace;
 import io.distric.access.TokenChange.OfNamespace;
 import io.distric.access.TokenChange.PlaceNamespace;
+import io.distric.access.TokenChange.RestoreNamespace;
 import io.distric.access.TokenChange.SettleNamespace;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -25,6 +26,7 @@ final class NamespaceCodec {
   private static final int SETTLE = 3;
   private static final int LIMIT = 4;
   private static final int DELETE = 5;
+  private static final int RESTORE = 6;
 
   private NamespaceCodec() {}
 
@@ -64,6 +66,12 @@ final class NamespaceCodec {
         out.writeInt(limit.memoryPercent());
         out.writeInt(limit.ratePerSecond());
       }
+      case RestoreNamespace restore -> {
+        out.writeByte(RESTORE);
+        FieldCodec.write(out, restore.id());
+        FieldCodec.write(out, restore.restoredId());
+        FieldCodec.write(out, restore.coordinator());
+      }
       case DeleteNamespace delete -> {
         out.writeByte(DELETE);
         FieldCodec.write(out, delete.id());
@@ -78,6 +86,8 @@ final class NamespaceCodec {
       case PLACE -> new PlaceNamespace(FieldCodec.read(in), readNodes(in));
       case SETTLE -> new SettleNamespace(FieldCodec.read(in), readNodes(in));
       case LIMIT -> new LimitNamespace(FieldCodec.read(in), in.readInt(), in.readInt());
+      case RESTORE ->
+          new RestoreNamespace(FieldCodec.read(in), FieldCodec.read(in), FieldCodec.read(in));
       case DELETE -> new DeleteNamespace(FieldCodec.read(in));
       default -> throw new UnknownEntryException("a change of a namespace has the type " + kind);
     };

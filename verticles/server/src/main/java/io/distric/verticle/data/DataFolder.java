@@ -257,7 +257,7 @@ public final class DataFolder implements AutoCloseable {
    */
   public Path setAside(NodeConfig.Identity configured) throws IOException {
     Path old = Files.createTempDirectory(dir, "removed-");
-    for (String name : List.of("raft", "journal", "history")) {
+    for (String name : List.of("raft", "journal", "history", "namespaces")) {
       Path data = dir.resolve(name);
       if (Files.exists(data)) {
         Files.move(data, old.resolve(name), StandardCopyOption.ATOMIC_MOVE);

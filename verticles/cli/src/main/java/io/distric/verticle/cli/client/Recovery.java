@@ -43,6 +43,7 @@ record Recovery(Terminal terminal, OutputOption output) {
               .formatted(folder.node()));
     }
     String cluster = folder.separate();
+    folder.leftOut().forEach(terminal::printError);
     terminal.print(
         output.json()
             ? new JsonObject().put("node_id", folder.node()).put("cluster_id", cluster).encode()

@@ -1,0 +1,102 @@
+package io.distric.backup;
+
+import io.distric.replica.LocalMember;
+import io.distric.replica.LogMachine;
+import io.distric.replica.RestoredLogs;
+import io.distric.storage.DurableFile;
+import io.distric.storage.JournalCopy;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the logs and journals of one namespace from a backup into a folder. They get a new cluster
+ * id, and one member. Confined to one thread.
+ */
+final class RestoredData {
+
+  /** Names of the logs with an event journal begin with this text. */
+  private static final String PARTITION = "tasks-";
+
+  private final Path folder;
+  private final LocalMember member;
+  private final boolean hold;
+  private @Nullable BackupInfo source;
+
+  /**
+   * Begins to restore.
+   *
+   * @param node id of the only member
+   * @param hold whether the data starts no work until it is released
+   */
+  RestoredData(Path folder, String node, boolean hold) {
+    String cluster = UUID.randomUUID().toString();
+    this.folder = folder;
+    this.member =
+        new LocalMember(folder.resolve("raft"), cluster, node, LocalMember.Start.FOUNDER, null);
+    this.hold = hold;
+  }
+
+  /** Restores a file of the backup. */
+  void restore(BackupInfo info, String name, Instant changed, InputStream content)
+      throws IOException {
+    source = info;
+    if (name.startsWith(BackupFile.LOGS)) {
+      String log = name.substring(BackupFile.LOGS.length());
+      BackupInfo.Position at = info.logs().get(log);
+      if (at != null) {
+        LogMachine.Snapshot state =
+            hold && log.startsWith(PARTITION)
+                ? HeldState.of(partition(log), content)
+                : content::transferTo;
+        RestoredLogs.write(member, log, at.term(), at.index(), state);
+      }
+      return;
+    }
+    Path file = folder.resolve(name).normalize();
+    if (!name.startsWith(BackupFile.JOURNALS) || !file.startsWith(folder)) {
+      throw new IOException(
+          "the backup has an unknown file '" + name + "': it is damaged, or needs a newer release");
+    }
+    Files.createDirectories(file.resolveSibling(""));
+    Files.copy(content, file);
+    Files.setLastModifiedTime(file, FileTime.from(changed));
+  }
+
+  private static int partition(String log) {
+    return Integer.parseInt(log.substring(PARTITION.length()));
+  }
+
+  /** Returns how many of some logs are partitions. */
+  static long partitions(Collection<String> logs) {
+    return logs.stream().filter(log -> log.startsWith(PARTITION)).count();
+  }
+
+  /** Completes the folder, after the whole backup was read. Returns the description of its data. */
+  BackupInfo finish() throws IOException {
+    BackupInfo info = source;
+    if (info == null) {
+      throw new IOException("the backup has no replicated logs; use another backup");
+    }
+    RestoredLogs.finish(member, List.copyOf(info.logs().keySet()));
+    for (Map.Entry<String, BackupInfo.Position> log : info.logs().entrySet()) {
+      if (log.getKey().startsWith(PARTITION)) {
+        Path journal = folder.resolve("journal").resolve(log.getKey());
+        JournalCopy.complete(journal, partition(log.getKey()), log.getValue().index());
+      }
+    }
+    // The third line says that this node is the first member of the cluster.
+    Files.writeString(
+        folder.resolve("identity"), member.nodeId() + "\n" + member.clusterId() + "\nFOUNDER\n");
+    DurableFile.forceAll(folder);
+    return info;
+  }
+}

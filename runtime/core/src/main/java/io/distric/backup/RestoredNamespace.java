@@ -1,0 +1,164 @@
+package io.distric.backup;
+
+import io.distric.access.NamespaceInfo;
+import io.distric.replica.Replicas;
+import io.distric.replica.StoredLogs;
+import io.distric.storage.DurableFile;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The restored or recovered data of a namespace. It waits in a folder {@code namespaces/restored-*}
+ * until its coordinator has entered it into the list of the cluster. It has a new id, so that no
+ * earlier holder and no cursor takes it for the original.
+ *
+ * @param id its new id
+ * @param replaces id of the namespace in the list whose place it takes; empty if it is added
+ * @param name the name with which it is added; empty if it replaces a namespace
+ */
+public record RestoredNamespace(Path folder, String id, String replaces, String name) {
+
+  /** The folder of the namespaces in a data folder. */
+  static final String NAMESPACES = "namespaces";
+
+  private static final String PREFIX = "restored-";
+  private static final String MARK = "restored";
+  private static final String REPLACES = "replaces ";
+  private static final String ADDS = "adds ";
+
+  /**
+   * Restores one namespace into the data folder of a coordinator, which may run. It adds the
+   * namespace to its cluster as soon as the name is free.
+   *
+   * @param backup of this namespace, or of its cluster
+   * @param namespace its name in the backup
+   * @param name its name in the cluster
+   * @param hold whether it starts no work until it is released
+   * @return the description of its data
+   * @throws IOException if this is not possible; the message is for the operator
+   */
+  public static BackupInfo create(
+      Path backup, String namespace, Path dataFolder, String name, boolean hold)
+      throws IOException {
+    Path data = dataFolder.toAbsolutePath().normalize();
+    requireFree(data, name);
+    Path all = Files.createDirectories(data.resolve(NAMESPACES));
+    RestoredFolder.copyOwnerOnly(data, all);
+    Path part = Files.createTempDirectory(all, "part-");
+    try {
+      String node = Files.readAllLines(data.resolve("identity")).getFirst();
+      BackupInfo info = fill(backup, namespace, new RestoredData(part, node, hold));
+      requireSamePartitions(info, data);
+      DurableFile.replace(part.resolve(MARK), ADDS + name + "\n");
+      RestoredFolder.copyOwner(data, part);
+      DurableFile.force(part);
+      RestoredFolder.rename(part, folderOf(data, name));
+      DurableFile.force(all);
+      return info;
+    } finally {
+      RestoredFolder.delete(part);
+    }
+  }
+
+  private static void requireFree(Path data, String name) throws IOException {
+    if (!NamespaceInfo.isName(name) || name.equals(NamespaceInfo.DEFAULT)) {
+      throw new IOException(
+          "a restored namespace cannot have the name '%s': %s, and is not 'default'"
+              .formatted(name, NamespaceInfo.NAME_FORM));
+    }
+    if (!Files.exists(data.resolve("identity")) || !Replicas.exist(data.resolve("raft"))) {
+      throw new IOException(
+          "'%s' is not the data folder of a coordinator; name one with --data".formatted(data));
+    }
+    if (Files.exists(folderOf(data, name))) {
+      throw new IOException(
+          "restored data already waits in '%s'; see 'distric doctor', or delete this folder"
+              .formatted(folderOf(data, name)));
+    }
+  }
+
+  private static BackupInfo fill(Path backup, String namespace, RestoredData target)
+      throws IOException {
+    BackupInfo whole =
+        BackupFile.read(
+            backup,
+            (of, file, changed, content) -> {
+              if (of.namespace().equals(namespace)) {
+                target.restore(of, file, changed, content);
+              }
+            });
+    List<String> found =
+        whole.namespace().isEmpty()
+            ? List.copyOf(whole.namespaces().keySet())
+            : List.of(whole.namespace());
+    if (!found.contains(namespace)) {
+      throw new IOException(
+          "'%s' has no namespace '%s' that can be restored alone, only %s"
+              .formatted(backup, namespace, found));
+    }
+    return target.finish();
+  }
+
+  private static void requireSamePartitions(BackupInfo info, Path data) throws IOException {
+    long saved = RestoredData.partitions(info.logs().keySet());
+    long present = RestoredData.partitions(StoredLogs.names(data.resolve("raft")));
+    if (saved != present) {
+      throw new IOException(
+          ("namespace '%s' has %d partitions, but the cluster of '%s' has %d; restore it into a"
+                  + " cluster with coordinate.partitions=%2$d")
+              .formatted(info.namespace(), saved, data, present));
+    }
+  }
+
+  /** Returns the folder in which data waits. The label is a name or an id. */
+  static Path folderOf(Path data, String label) {
+    return data.resolve(NAMESPACES).resolve(PREFIX + label);
+  }
+
+  /** Notes that the data in a folder takes the place of the namespace with an id. */
+  static void markAsReplacing(Path folder, String id) throws IOException {
+    DurableFile.replace(folder.resolve(MARK), REPLACES + id + "\n");
+  }
+
+  /** Returns the namespaces that wait in a data folder. */
+  public static List<RestoredNamespace> in(Path data) throws IOException {
+    List<RestoredNamespace> waiting = new ArrayList<>();
+    if (!Files.isDirectory(data.resolve(NAMESPACES))) {
+      return waiting;
+    }
+    try (DirectoryStream<Path> folders =
+        Files.newDirectoryStream(data.resolve(NAMESPACES), PREFIX + "*")) {
+      for (Path folder : folders) {
+        if (Files.exists(folder.resolve(MARK))) {
+          waiting.add(read(folder));
+        }
+      }
+    }
+    waiting.sort(Comparator.comparing(RestoredNamespace::folder));
+    return waiting;
+  }
+
+  private static RestoredNamespace read(Path folder) throws IOException {
+    String mark = Files.readString(folder.resolve(MARK)).strip();
+    List<String> identity = Files.readAllLines(folder.resolve("identity"));
+    if (identity.size() < 2 || !(mark.startsWith(ADDS) || mark.startsWith(REPLACES))) {
+      throw new IOException("'" + folder + "' is damaged; delete it, and restore it again");
+    }
+    return mark.startsWith(ADDS)
+        ? new RestoredNamespace(folder, identity.get(1), "", mark.substring(ADDS.length()))
+        : new RestoredNamespace(folder, identity.get(1), mark.substring(REPLACES.length()), "");
+  }
+
+  /** Makes this the folder of the namespace. Call it when the list has the new id. */
+  public void moveIntoPlace() throws IOException {
+    Path target = folder.resolveSibling(id);
+    RestoredFolder.rename(folder, target);
+    DurableFile.force(target.resolveSibling(""));
+    Files.delete(target.resolve(MARK));
+  }
+}
