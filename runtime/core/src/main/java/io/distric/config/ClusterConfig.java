@@ -15,12 +15,15 @@ import java.util.regex.Pattern;
  *     This exposes all messages and the API key to everyone who can read the network traffic
  * @param balanceDelay how long the leaders of all replicated logs must stay the same, with all
  *     members connected, before a coordinator that leads too many logs transfers one of them
+ * @param namespace the namespace that {@code distric worker} serves; empty: that of its key, or
+ *     {@code default}. Coordinators ignore it
  */
 public record ClusterConfig(
     @Default("") String coordinators,
     @Default("127.0.0.1") String host,
     @Default("false") boolean insecure,
-    @Default("30s") Duration balanceDelay) {
+    @Default("30s") Duration balanceDelay,
+    @Default("") String namespace) {
 
   private static final Pattern ADDRESS =
       Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^:\\s]+):[0-9]{1,5}");
@@ -33,7 +36,16 @@ public record ClusterConfig(
             "must be host:port, separated by commas, e.g. node1:9090,node2:9090")
         .filled("host", host)
         .positive("balanceDelay", balanceDelay)
+        .require(
+            namespace.matches("([a-z][a-z0-9-]{0,39})?"),
+            "namespace",
+            "must be the name of a namespace, e.g. fraud")
         .verify();
+  }
+
+  /** Creates the settings of a node that chooses no namespace. */
+  public ClusterConfig(String coordinators, String host, boolean insecure, Duration balanceDelay) {
+    this(coordinators, host, insecure, balanceDelay, "");
   }
 
   /** Returns whether a text has the form {@code host:port}. */

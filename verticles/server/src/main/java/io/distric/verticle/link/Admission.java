@@ -66,9 +66,7 @@ final class Admission {
   /** Passes a worker on to the streams, or refuses the request. */
   void ifWorker(
       GrpcServerRequest<WorkerMessage, CoordinatorMessage> request, WorkerStreams streams) {
-    SSLSession session = request.connection().sslSession();
-    if (tls != null && !tls.isWorker(session)) {
-      refuse(request, session, "tls.workers");
+    if (!acceptsCertificate(request)) {
       return;
     }
     Client client = hasClusterKey(request) ? WITH_CLUSTER_KEY : clients.apply(request);
@@ -79,6 +77,16 @@ final class Admission {
     } else {
       GrpcResponses.problem(request.response(), refusal);
     }
+  }
+
+  /** Returns whether the certificate of a worker is accepted. Otherwise refuses the request. */
+  boolean acceptsCertificate(GrpcServerRequest<?, ?> request) {
+    SSLSession session = request.connection().sslSession();
+    boolean accepted = tls == null || tls.isWorker(session);
+    if (!accepted) {
+      refuse(request, session, "tls.workers");
+    }
+    return accepted;
   }
 
   private static @Nullable Problem refusal(@Nullable Client client) {
@@ -104,7 +112,7 @@ final class Admission {
             .formatted(NodeTls.names(session), setting));
   }
 
-  private boolean hasClusterKey(GrpcServerRequest<?, ?> request) {
+  boolean hasClusterKey(GrpcServerRequest<?, ?> request) {
     byte[] sent =
         String.valueOf(request.headers().get("authorization")).getBytes(StandardCharsets.UTF_8);
     byte[] wanted = ("Bearer " + key).getBytes(StandardCharsets.UTF_8);

@@ -1,5 +1,11 @@
 package io.distric.verticle.link;
 
+import io.distric.access.NamespaceInfo;
+import io.distric.config.ClusterConfig;
+import io.vertx.core.MultiMap;
+import java.util.stream.Stream;
+import java.util.Map;
+import java.util.List;
 import io.distric.security.NodeTls;
 import io.distric.verticle.FailureText;
 import io.netty.channel.ConnectTimeoutException;
@@ -29,9 +35,16 @@ final class ClientStream<Q, A> {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClientStream.class);
   private static final long RETRY_MILLIS = 200;
+  private static final String NO_NAMESPACES =
+      "the coordinator runs a release without namespaces; upgrade it, or remove cluster.namespace";
 
   /** Short, because a refused retry shows that the process of the coordinator has stopped. */
   private static final long FIRST_RETRY_MILLIS = 10;
+
+  /** A coordinator that does not hold a namespace rarely gets it. */
+  private static final long ELSEWHERE_RETRY_MILLIS = 1000;
+
+  private static final int ADDRESSES_MAX = 64;
 
   /** Coordinators send a message at least once a second. */
   static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
@@ -51,6 +64,8 @@ final class ClientStream<Q, A> {
   private final ServiceMethod<A, Q> method;
   private final String key;
   private final Listener<Q, A> listener;
+  private Map<String, String> metadata = Map.of();
+  private List<String> elsewhere = List.of();
   private GrpcClient client;
   private long clientCreatedAt = System.nanoTime();
   private @Nullable GrpcClientRequest<Q, A> request;
@@ -87,6 +102,24 @@ final class ClientStream<Q, A> {
     }
   }
 
+  /** Other coordinators hold the namespace. */
+  private static final class ElsewhereException extends IOException {
+    private static final long serialVersionUID = 1;
+    private final String holders;
+
+    ElsewhereException(String reason, String holders) {
+      super(reason);
+      this.holders = holders;
+    }
+
+    List<String> addresses() {
+      return Stream.of(holders.split(","))
+          .filter(ClusterConfig::isAddress)
+          .limit(ADDRESSES_MAX)
+          .toList();
+    }
+  }
+
   /** Receives the messages of a stream. */
   interface Listener<Q, A> {
     /** The first message to the coordinator. */
@@ -111,6 +144,17 @@ final class ClientStream<Q, A> {
   /** Why the coordinator did not admit this node at the last attempt; otherwise an empty text. */
   String denial() {
     return denial;
+  }
+
+  /** The coordinators that the last attempt was told to use instead; usually none. */
+  List<String> elsewhere() {
+    return elsewhere;
+  }
+
+  /** Opens the stream, and sends metadata with each attempt. */
+  void open(Map<String, String> fields) {
+    metadata = Map.copyOf(fields);
+    open();
   }
 
   void open() {
@@ -149,6 +193,7 @@ final class ClientStream<Q, A> {
     if (!key.isEmpty()) {
       opened.headers().set("authorization", "Bearer " + key);
     }
+    metadata.forEach(opened.headers()::set);
     opened.exceptionHandler(failure -> breakOff(opened, failure));
     opened
         .response()
@@ -162,14 +207,30 @@ final class ClientStream<Q, A> {
     response.endHandler(end -> breakOff(opened, refusal(response)));
     response.handler(
         message -> {
+          if (closed) {
+            return;
+          }
+          if (!connected && ignoresNamespace(response)) {
+            breakOff(opened, new DeniedException(NO_NAMESPACES));
+            opened.cancel();
+            return;
+          }
           heardAt = System.nanoTime();
           if (!connected) {
             denial = "";
+            elsewhere = List.of();
             connected = true;
             LOG.info("Connected to coordinator {}", address);
           }
           listener.received(message);
         });
+  }
+
+  /** A release without namespaces would give this worker the tasks of {@code default}. */
+  private boolean ignoresNamespace(GrpcClientResponse<?, ?> response) {
+    String name = metadata.getOrDefault(NamespaceStreams.NAME, NamespaceInfo.DEFAULT);
+    return !name.equals(NamespaceInfo.DEFAULT)
+        && !name.equals(response.headers().get(NamespaceStreams.NAME));
   }
 
   /** Why the coordinator ended the stream; null if it gave no reason. */
@@ -178,6 +239,15 @@ final class ClientStream<Q, A> {
     GrpcStatus status = response.status();
     if (status == GrpcStatus.UNAUTHENTICATED || status == GrpcStatus.PERMISSION_DENIED) {
       return new DeniedException(String.valueOf(reason));
+    }
+    if (status == GrpcStatus.NOT_FOUND) {
+      return new DeniedException(String.valueOf(reason));
+    }
+    // A response without messages has its trailers among the headers.
+    MultiMap fields = response.trailers() == null || response.trailers().isEmpty() ? response.headers() : response.trailers();
+    String holders = fields.get(NamespaceStreams.COORDINATORS);
+    if (holders != null) {
+      return new ElsewhereException(String.valueOf(reason), holders);
     }
     return reason == null ? null : new IOException(reason);
   }
@@ -242,7 +312,8 @@ final class ClientStream<Q, A> {
     lastReason = reason;
     denial = failure instanceof DeniedException ? reason : "";
     refused = failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException);
-    vertx.setTimer(delayMillis, timer -> open());
+    elsewhere = failure instanceof ElsewhereException moved ? moved.addresses() : List.of();
+    vertx.setTimer(elsewhere.isEmpty() ? delayMillis : ELSEWHERE_RETRY_MILLIS, timer -> open());
   }
 
   /** The first cause of a failure: TLS errors have their reason there. */

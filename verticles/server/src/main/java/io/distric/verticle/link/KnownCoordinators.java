@@ -16,7 +16,7 @@ final class KnownCoordinators {
   private static final int MEMBERS_MAX = 64;
 
   private final String node;
-  private final List<String> seeds;
+  private List<String> seeds;
 
   /** The address of each member by its node id; an empty text if it is unknown. */
   private Map<String, String> members = Map.of();
@@ -39,6 +39,11 @@ final class KnownCoordinators {
    * @param refused whether nothing listens at the address
    */
   record Connection(String address, String coordinator, boolean connected, boolean refused) {}
+
+  /** Replaces the configured addresses. */
+  void useSeeds(List<String> addresses) {
+    seeds = List.copyOf(addresses);
+  }
 
   /** Takes the members from the lists of the connected coordinators, unless all are empty. */
   void learn(List<Map<String, String>> lists) {

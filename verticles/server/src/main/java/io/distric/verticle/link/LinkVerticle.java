@@ -1,5 +1,8 @@
 package io.distric.verticle.link;
 
+import java.util.function.Supplier;
+import java.util.Map;
+import io.vertx.core.Context;
 import io.distric.access.Client;
 import io.distric.config.ClusterConfig;
 import io.distric.config.ServerConfig;
@@ -47,6 +50,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Other verticles use the event-bus addresses of {@link Addresses}, whether the receiver is on
  * this node or on another.
+ *
+ * <p>Each namespace other than {@code default} has a {@linkplain #guest guest} link, which opens no
+ * port.
  */
 public final class LinkVerticle extends VerticleBase implements Relay {
 
@@ -61,6 +67,8 @@ public final class LinkVerticle extends VerticleBase implements Relay {
   private final @Nullable NodeTls tls;
   private final InstantSource clock;
   private final @Nullable LocalCoordinator local;
+  private final @Nullable Guest guest;
+  private final Admission admission;
   private final PeerStreams peerStreams;
   private final MemberAddresses members = new MemberAddresses();
   private final ClusterWorkers clusterWorkers;
@@ -69,6 +77,8 @@ public final class LinkVerticle extends VerticleBase implements Relay {
   private volatile Coordinators coordinators;
   private WorkerClients workerClients;
   private WorkerStreams workerStreams;
+  private NamespaceStreams streams;
+  private long timer;
   private volatile @Nullable GrpcPort grpcPort;
 
   /**
@@ -84,7 +94,6 @@ public final class LinkVerticle extends VerticleBase implements Relay {
    * @param clock wall clock
    * @param local the coordinator of this process; null if it only has a worker
    */
-  @SuppressWarnings("NullAway.Init") // start() sets the last fields
   public LinkVerticle(
       ClusterConfig config,
       int port,
@@ -95,6 +104,21 @@ public final class LinkVerticle extends VerticleBase implements Relay {
       @Nullable NodeTls tls,
       InstantSource clock,
       @Nullable LocalCoordinator local) {
+    this(config, port, lease, node, session, key, tls, clock, local, null);
+  }
+
+  @SuppressWarnings("NullAway.Init") // start() sets the last fields
+  private LinkVerticle(
+      ClusterConfig config,
+      int port,
+      Duration lease,
+      String node,
+      String session,
+      String key,
+      @Nullable NodeTls tls,
+      InstantSource clock,
+      @Nullable LocalCoordinator local,
+      @Nullable Guest guest) {
     this.config = config;
     this.port = port;
     this.lease = lease;
@@ -104,15 +128,63 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     this.tls = tls;
     this.clock = clock;
     this.local = local;
-    this.peerStreams = new PeerStreams(node, config.addresses());
+    this.guest = guest;
+    this.admission = new Admission(key, tls);
+    List<String> addresses = addresses();
+    this.peerStreams = new PeerStreams(node, addresses);
     this.clusterWorkers = new ClusterWorkers(node, lease);
     this.coordinators =
         new Coordinators(
             List.of(),
-            config.addresses(),
+            addresses,
             Set.of(),
-            config.addresses().size(),
-            config.addresses().size());
+            addresses.size(),
+            addresses.size());
+  }
+
+  /**
+   * The namespace of a guest link.
+   *
+   * @param host the link of the node
+   * @param holders returns the node ids of the coordinators that hold the namespace
+   */
+  private record Guest(LinkVerticle host, String id, Supplier<List<String>> holders) {}
+
+  /**
+   * Creates the link of a namespace. It must be deployed on the event loop of {@link #context}, with
+   * an event bus of its own. Any thread.
+   *
+   * @param holders returns the node ids of its current coordinators; must not block
+   * @param workerSession id of this start of the namespace's worker in this process
+   */
+  public LinkVerticle guest(
+      String id,
+      Supplier<List<String>> holders,
+      Duration leaseDuration,
+      String workerSession,
+      LocalCoordinator coordinator) {
+    Guest namespace = new Guest(this, id, holders);
+    return new LinkVerticle(
+        config, 0, leaseDuration, node, workerSession, key, tls, clock, coordinator, namespace);
+  }
+
+  /** The context on which this link runs. Any thread. */
+  public Context context() {
+    return context;
+  }
+
+  /** The coordinators to which this link connects by itself. */
+  private List<String> addresses() {
+    if (guest == null) {
+      return config.addresses();
+    }
+    Map<String, String> known = guest.host().peerAddresses();
+    return guest.holders().get().stream().filter(known::containsKey).map(known::get).toList();
+  }
+
+  /** The last known gRPC address of each other coordinator, by its node id. Any thread. */
+  public Map<String, String> peerAddresses() {
+    return peerStreams.addresses();
   }
 
   /**
@@ -133,33 +205,32 @@ public final class LinkVerticle extends VerticleBase implements Relay {
 
   @Override
   public Future<?> start() {
-    workerClients = new WorkerClients(vertx, clock, node, local, config.addresses(), lease);
+    workerClients = new WorkerClients(vertx, clock, node, local, addresses(), lease);
     workerStreams = new WorkerStreams(vertx, clock, session, this::welcome);
     EventBus bus = vertx.eventBus();
     bus.<WorkerHello>localConsumer(Addresses.WORKERS, message -> onHeartbeat(message.body()));
-    vertx.setPeriodic(STATUS_MILLIS, timer -> tick());
+    timer = vertx.setPeriodic(STATUS_MILLIS, id -> tick());
     if (local == null) {
       return Future.succeededFuture();
     }
     for (int partition = 0; partition < local.partitions(); partition++) {
       bus.localConsumer(Addresses.leader(partition), this::onWork);
     }
-    config.addresses().forEach(address -> connect(address, local));
-    Admission admission = new Admission(key, tls);
-    GrpcServer grpc =
-        GrpcServer.server(vertx, LinkOptions.grpcServer())
-            .callHandler(
-                Methods.SERVE_COORDINATORS,
-                request ->
-                    admission.ifCoordinator(
-                        request,
-                        () ->
-                            peerStreams.add(
-                                new PeerServer(
-                                    vertx, local, workerStreams, request, peerStreams::remove))))
-            .callHandler(
-                Methods.SERVE_WORKERS, request -> admission.ifWorker(request, workerStreams));
-    GrpcPort opening = new GrpcPort(vertx, config, port, tls, admission, grpc);
+    addresses().forEach(address -> connect(address, local));
+    NamespaceStreams.Receiver receiver =
+        new NamespaceStreams.Receiver(
+            admission,
+            request ->
+                peerStreams.add(
+                    new PeerServer(vertx, local, workerStreams, request, peerStreams::remove)),
+            workerStreams);
+    if (guest != null) {
+      streams = guest.host().streams;
+      streams.add(guest.id(), receiver);
+      return Future.succeededFuture();
+    }
+    streams = new NamespaceStreams(receiver);
+    GrpcPort opening = new GrpcPort(vertx, config, port, tls, admission, streams.server(vertx));
     grpcPort = opening;
     return opening.open();
   }
@@ -168,6 +239,12 @@ public final class LinkVerticle extends VerticleBase implements Relay {
   public Future<?> stop() {
     peerStreams.clients().forEach(PeerClient::close);
     workerClients.close();
+    vertx.cancelTimer(timer);
+    if (guest != null) {
+      streams.remove(guest.id());
+      peerStreams.servers().forEach(PeerServer::close);
+      workerStreams.close();
+    }
     return Future.succeededFuture();
   }
 
@@ -199,6 +276,16 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     return created.future();
   }
 
+  /** Sets the function that finds the namespace of a worker. Any thread. */
+  public void findNamespacesBy(Function<GrpcServerRequest<?, ?>, Destination> find) {
+    context.runOnContext(event -> streams.findBy(find));
+  }
+
+  /** Lets the workers of a guest link use access keys, as {@link #serveClients}. Any thread. */
+  public void identifyWorkersBy(Function<GrpcServerRequest<?, ?>, @Nullable Client> identify) {
+    context.runOnContext(event -> admission.identifyBy(identify));
+  }
+
   /** The other coordinators. Any thread. */
   public Coordinators coordinators() {
     return coordinators;
@@ -223,20 +310,30 @@ public final class LinkVerticle extends VerticleBase implements Relay {
   }
 
   private void connect(String address, LocalCoordinator coordinator) {
+    var method = guest == null ? Methods.CALL_AS_COORDINATOR : Methods.CALL_AS_HOLDER;
     peerStreams.add(
         address,
         new PeerClient(
             vertx.eventBus(),
             coordinator,
-            peer -> open(address, Methods.CALL_AS_COORDINATOR, peer)));
+            peer -> open(address, method, peer)));
   }
 
   private <Q, A> ClientStream<Q, A> open(
       String address, ServiceMethod<A, Q> method, ClientStream.Listener<Q, A> listener) {
     ClientStream<Q, A> stream =
         new ClientStream<>(vertx, tls, LinkOptions.socket(address), method, key, listener);
-    stream.open();
+    stream.open(metadata());
     return stream;
+  }
+
+  private Map<String, String> metadata() {
+    if (guest != null) {
+      return Map.of(NamespaceStreams.ID, guest.id());
+    }
+    return local == null && !config.namespace().isEmpty()
+        ? Map.of(NamespaceStreams.NAME, config.namespace())
+        : Map.of();
   }
 
   /** Heartbeats of this process's worker go to all coordinators on other nodes. */
@@ -346,6 +443,11 @@ public final class LinkVerticle extends VerticleBase implements Relay {
   }
 
   private void tick(LocalCoordinator coordinator) {
+    if (guest != null) {
+      List<String> holders = addresses();
+      peerStreams.list(holders, address -> connect(address, coordinator));
+      workerClients.useAddresses(holders);
+    }
     leads = coordinator.leads();
     // Also tells the workers that this coordinator is alive.
     workerStreams.sendWelcome();
@@ -354,6 +456,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     peerStreams.sendStatus(own.encode());
     peerStreams.closeOwn(coordinator);
     peerStreams.clients().forEach(PeerClient::check);
+    peerStreams.noteAddresses();
     coordinators = peerStreams.coordinators();
     peerStreams.followUnlisted(peers(), address -> connect(address, coordinator));
     members.update(own, peers());

@@ -13,29 +13,39 @@ import io.vertx.grpc.common.ServiceName;
 /** The gRPC methods by which nodes connect, for the client and for the server. */
 final class Methods {
 
+  private static final String CONNECT = "Connect";
+
+  /** Has a name of its own, because older releases would ignore the metadata. */
+  private static final String CONNECT_NAMESPACE = "ConnectNamespace";
+
   private static final ServiceName WORKERS = ServiceName.create("distric.v1.Workers");
   private static final ServiceName COORDINATORS = ServiceName.create("distric.v1.Coordinators");
 
   static final ServiceMethod<CoordinatorMessage, WorkerMessage> CALL_AS_WORKER =
-      client(WORKERS, CoordinatorMessage.getDefaultInstance());
+      client(WORKERS, CONNECT, CoordinatorMessage.getDefaultInstance());
   static final ServiceMethod<WorkerMessage, CoordinatorMessage> SERVE_WORKERS =
-      server(WORKERS, WorkerMessage.getDefaultInstance());
+      server(WORKERS, CONNECT, WorkerMessage.getDefaultInstance());
   static final ServiceMethod<PeerResponse, PeerRequest> CALL_AS_COORDINATOR =
-      client(COORDINATORS, PeerResponse.getDefaultInstance());
+      client(COORDINATORS, CONNECT, PeerResponse.getDefaultInstance());
   static final ServiceMethod<PeerRequest, PeerResponse> SERVE_COORDINATORS =
-      server(COORDINATORS, PeerRequest.getDefaultInstance());
+      server(COORDINATORS, CONNECT, PeerRequest.getDefaultInstance());
+
+  static final ServiceMethod<PeerResponse, PeerRequest> CALL_AS_HOLDER =
+      client(COORDINATORS, CONNECT_NAMESPACE, PeerResponse.getDefaultInstance());
+  static final ServiceMethod<PeerRequest, PeerResponse> SERVE_HOLDERS =
+      server(COORDINATORS, CONNECT_NAMESPACE, PeerRequest.getDefaultInstance());
 
   private Methods() {}
 
   private static <Q extends Message, A extends Message> ServiceMethod<A, Q> client(
-      ServiceName service, A answer) {
+      ServiceName service, String method, A answer) {
     return ServiceMethod.client(
-        service, "Connect", GrpcMessageEncoder.encoder(), GrpcMessageDecoder.decoder(answer));
+        service, method, GrpcMessageEncoder.encoder(), GrpcMessageDecoder.decoder(answer));
   }
 
   private static <Q extends Message, A extends Message> ServiceMethod<Q, A> server(
-      ServiceName service, Q question) {
+      ServiceName service, String method, Q question) {
     return ServiceMethod.server(
-        service, "Connect", GrpcMessageEncoder.encoder(), GrpcMessageDecoder.decoder(question));
+        service, method, GrpcMessageEncoder.encoder(), GrpcMessageDecoder.decoder(question));
   }
 }

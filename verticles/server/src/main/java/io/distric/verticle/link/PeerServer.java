@@ -93,6 +93,10 @@ final class PeerServer {
     stream.send(PeerResponse.newBuilder().setStatus(latest).build());
   }
 
+  void close() {
+    stream.closeWithNamespace();
+  }
+
   private void received(PeerRequest request) {
     heardAt = System.nanoTime();
     switch (request.getContentCase()) {

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param resources its CPU and memory; null if it does not report them
  * @param replicas its settings and replicas
  * @param startup how far it has come since its start
+ * @param hosting its namespaces, and its ports for their clients
  */
 public record PeerStatus(
     String node,
@@ -46,7 +47,8 @@ public record PeerStatus(
     Map<String, Long> lastEntries,
     @Nullable NodeResources resources,
     ReplicaReport replicas,
-    Startup startup) {
+    Startup startup,
+    Hosting hosting) {
 
   public PeerStatus {
     joining = List.copyOf(joining);
@@ -84,7 +86,8 @@ public record PeerStatus(
         lastEntries,
         null,
         ReplicaReport.NONE,
-        Startup.DONE);
+        Startup.DONE,
+        Hosting.NONE);
   }
 
   /** Whether this coordinator leads a log of which a node is not a member. */
@@ -101,6 +104,7 @@ public record PeerStatus(
     if (resources != null) {
       status.setResources(WorkerMessages.encode(resources));
     }
+    hosting.encode(status);
     return status
         .setProtocol(WorkerMessages.PROTOCOL)
         .setNode(node)
@@ -137,7 +141,8 @@ public record PeerStatus(
         status.getLastEntriesMap(),
         status.hasResources() ? WorkerMessages.decode(status.getResources()) : null,
         ReplicaReport.decode(status.getReplicas()),
-        startup(status));
+        startup(status),
+        Hosting.decode(status));
   }
 
   private static Startup startup(io.distric.grpc.v1.Status status) {

@@ -1,5 +1,6 @@
 package io.distric.verticle.link;
 
+import java.util.HashMap;
 import io.distric.grpc.v1.Status;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,9 +18,10 @@ import org.jspecify.annotations.Nullable;
 final class PeerStreams {
 
   private final String node;
-  private final List<String> listed;
   private final Map<String, PeerClient> clients = new LinkedHashMap<>();
   private final Set<PeerServer> servers = new LinkedHashSet<>();
+  private List<String> listed;
+  private volatile Map<String, String> addresses = Map.of();
 
   /**
    * Creates no streams yet.
@@ -30,6 +32,36 @@ final class PeerStreams {
   PeerStreams(String node, List<String> listed) {
     this.node = node;
     this.listed = List.copyOf(listed);
+  }
+
+  /** Replaces the listed addresses, and connects to the new ones. */
+  void list(List<String> current, Consumer<String> connect) {
+    listed = current;
+    current.stream().filter(address -> !clients.containsKey(address)).forEach(connect);
+  }
+
+  /** The last known address of each other coordinator, by its node id. Any thread. */
+  Map<String, String> addresses() {
+    return addresses;
+  }
+
+  /** Updates {@link #addresses}. The configured address of a coordinator has priority. */
+  void noteAddresses() {
+    Map<String, String> known = new HashMap<>(addresses);
+    Set<String> configured = new HashSet<>();
+    clients.forEach(
+        (address, peer) -> {
+          PeerStatus status = peer.status();
+          if (status != null && !configured.contains(status.node())) {
+            known.put(status.node(), address);
+            if (listed.contains(address)) {
+              configured.add(status.node());
+            }
+          }
+        });
+    if (!known.equals(addresses)) {
+      addresses = Map.copyOf(known);
+    }
   }
 
   void add(String address, PeerClient client) {

@@ -61,6 +61,13 @@ final class ServerStream<Q, A> {
     }
   }
 
+  /** Ends the stream, and ignores the messages that still arrive. The connection stays open. */
+  void closeWithNamespace() {
+    request.handler(late -> {});
+    GrpcResponses.ifOpen(
+        () -> refuse(GrpcStatus.UNAVAILABLE, "the namespace was closed on this coordinator"));
+  }
+
   private void close() {
     if (!closed) {
       closed = true;

@@ -99,6 +99,11 @@ final class WorkerClient implements ClientStream.Listener<WorkerMessage, Coordin
     return stream.isRefused();
   }
 
+  /** See {@link ClientStream#elsewhere}. */
+  List<String> elsewhere() {
+    return stream.elsewhere();
+  }
+
   /** See {@link ClientStream#denial}. */
   String denial() {
     return stream.denial();

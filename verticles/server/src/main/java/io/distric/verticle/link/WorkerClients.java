@@ -37,7 +37,6 @@ final class WorkerClients {
   private final InstantSource clock;
   private final String node;
   private final @Nullable LocalCoordinator local;
-  private final List<String> addresses;
   private final KnownCoordinators known;
   private final Map<String, WorkerClient> clients = new LinkedHashMap<>();
 
@@ -50,6 +49,10 @@ final class WorkerClients {
   /** When the last message from the leader of a partition arrived, by partition. */
   private final Map<Integer, Long> heardAt = new HashMap<>();
 
+  /** Addresses of {@link #addresses} to which the next heartbeat connects. */
+  private final Set<String> unopened = new LinkedHashSet<>();
+
+  private List<String> addresses;
   private long leaseNanos;
 
   /** When a coordinator last admitted the worker, or none denied it, in nanoseconds. */
@@ -76,6 +79,7 @@ final class WorkerClients {
     this.node = node;
     this.local = local;
     this.addresses = addresses;
+    this.unopened.addAll(addresses);
     this.known = new KnownCoordinators(node, addresses);
     this.leaseNanos = lease.toNanos();
   }
@@ -90,10 +94,20 @@ final class WorkerClients {
       BiFunction<String, WorkerClient, ClientStream<WorkerMessage, CoordinatorMessage>> open) {
     if (reachedAt.isEmpty()) {
       expectPartitions(local == null ? 1 : local.partitions());
-      addresses.forEach(address -> connect(address, hello, open));
     }
+    unopened.removeAll(clients.keySet());
+    unopened.forEach(address -> connect(address, hello, open));
+    unopened.clear();
     follow(address -> connect(address, hello, open));
     clients.values().forEach(client -> client.heartbeat(hello));
+  }
+
+  /** Replaces the configured addresses, because the coordinators of a namespace have changed. */
+  void useAddresses(List<String> current) {
+    current.stream().filter(address -> !addresses.contains(address)).forEach(unopened::add);
+    unopened.retainAll(current);
+    addresses = current;
+    known.useSeeds(current);
   }
 
   private void connect(
@@ -112,13 +126,27 @@ final class WorkerClients {
 
   /** Connects to members that the configuration does not list, and disconnects from former ones. */
   private void follow(Consumer<String> connect) {
-    Set<String> learned = known.learned(connections());
+    Set<String> learned = new LinkedHashSet<>(known.learned(connections()));
+    learned.addAll(referred());
     for (String address : List.copyOf(clients.keySet())) {
       if (!addresses.contains(address) && !learned.contains(address)) {
         Objects.requireNonNull(clients.remove(address)).close();
       }
     }
     learned.stream().filter(address -> !clients.containsKey(address)).forEach(connect);
+  }
+
+  /**
+   * The holders of the namespace, as other coordinators name them. They are needed until a holder
+   * names the members itself.
+   */
+  private List<String> referred() {
+    return clients.values().stream().anyMatch(it -> it.welcome().getCoordinatorsCount() > 0)
+        ? List.of()
+        : clients.values().stream()
+            .flatMap(client -> client.elsewhere().stream())
+            .filter(address -> !addresses.contains(address))
+            .toList();
   }
 
   private List<KnownCoordinators.Connection> connections() {

@@ -113,6 +113,10 @@ final class WorkerServer {
     return System.nanoTime() - heardAt <= ClientStream.SILENCE_NANOS_MAX;
   }
 
+  void close() {
+    stream.closeWithNamespace();
+  }
+
   private void received(WorkerMessage message) {
     silence.heard(System.nanoTime());
     silent = false;

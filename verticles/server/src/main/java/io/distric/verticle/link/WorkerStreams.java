@@ -144,6 +144,11 @@ final class WorkerStreams {
     List.copyOf(open).forEach(stream -> stream.check(current));
   }
 
+  /** Ends all streams, so that the workers look for the namespace elsewhere. */
+  void close() {
+    List.copyOf(open).forEach(WorkerServer::close);
+  }
+
   /** The worker of this process has sent a heartbeat. */
   void ownHeartbeat() {
     hasOwnWorker = true;
