@@ -562,6 +562,9 @@ cluster:
   # How long the leaders of all replicated logs must stay the same, with all members connected,
   # before a coordinator that leads too many logs transfers one of them.
   balanceDelay: 30s
+  # The namespace that `distric worker` serves; empty: that of its key, or `default`. Coordinators
+  # ignore it.
+  namespace: ""
 
 # Mutual TLS between nodes, for gRPC and the replicated logs.
 tls:

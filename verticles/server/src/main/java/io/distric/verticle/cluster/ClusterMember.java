@@ -13,6 +13,7 @@ import io.distric.replica.SupervisedGroup;
 import io.distric.verticle.ResourceSampler;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.Partitions;
+import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.LocalCoordinator;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.ReplicaReport;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -66,6 +68,13 @@ public final class ClusterMember implements LocalCoordinator {
   /** When this node caught up after its start, by {@link System#nanoTime}. */
   private volatile OptionalLong startedAt = OptionalLong.empty();
 
+  private volatile @Nullable Placement placement;
+
+  /** For a namespace: the member of its node, whose drain it follows. */
+  private volatile @Nullable ClusterMember host;
+
+  private volatile Supplier<Hosting> hosting = () -> Hosting.NONE;
+  private volatile boolean leaving;
   private volatile boolean draining;
   private volatile boolean joinsFacts;
   private volatile boolean stopping;
@@ -100,6 +109,42 @@ public final class ClusterMember implements LocalCoordinator {
   /** Sets a function that returns the status of the other coordinators. */
   public void follow(Supplier<List<PeerStatus>> coordinators) {
     others = coordinators;
+  }
+
+  /**
+   * Makes this a member of a namespace other than {@code default}. Call it before other nodes can
+   * connect.
+   *
+   * @param node the member of the node
+   */
+  public void placeBy(Placement wanted, ClusterMember node) {
+    placement = wanted;
+    host = node;
+  }
+
+  /** Where the namespace should be; null for {@code default}, which is on all coordinators. */
+  @Nullable Placement placement() {
+    return placement;
+  }
+
+  /** Sets a function that returns what this node reports about namespaces. It must not block. */
+  public void report(Supplier<Hosting> state) {
+    hosting = state;
+  }
+
+  Hosting hosting() {
+    return hosting.get();
+  }
+
+  /** Sets whether the namespace moves away from this node, and its new holders can lead. */
+  void setLeaving(boolean leaves) {
+    leaving = leaves;
+  }
+
+  /** Whether an operator has drained this node. */
+  public boolean isDraining() {
+    ClusterMember node = host;
+    return node == null ? draining : node.draining;
   }
 
   /** Tells the other coordinators that this node has caught up, so that it can get leaderships. */
@@ -149,14 +194,15 @@ public final class ClusterMember implements LocalCoordinator {
         identity.membership().hasData() ? joiningLater(open) : joining(open),
         open == null ? Map.of() : led(open),
         avoidsLeading(),
-        address,
+        Objects.requireNonNullElse(host, this).address,
         engineLevelMax,
         System.currentTimeMillis(),
         pausedWorkers(),
         open == null ? Map.of() : lastEntries(open),
         resources.sample(),
         replicaReport(),
-        startup());
+        startup(),
+        hosting());
   }
 
   /** The settings and replicas of this coordinator. */
@@ -285,7 +331,7 @@ public final class ClusterMember implements LocalCoordinator {
    * hangs, or its clock is wrong.
    */
   boolean avoidsLeading() {
-    return stopping || avoidsWriting() || clocks.differTooMuch();
+    return stopping || leaving || avoidsWriting() || clocks.differTooMuch();
   }
 
   /** How long the leaders must stay the same before this node transfers a log to balance them. */
@@ -300,7 +346,7 @@ public final class ClusterMember implements LocalCoordinator {
 
   /** Whether this node should write little, because it drains, or its disk is full or hangs. */
   public boolean avoidsWriting() {
-    return draining || diskIsFull.getAsBoolean() || diskHangs();
+    return isDraining() || diskIsFull.getAsBoolean() || diskHangs();
   }
 
   private boolean diskHangs() {
@@ -318,9 +364,13 @@ public final class ClusterMember implements LocalCoordinator {
 
   /**
    * Whether a coordinator may join: it has the same partitions, and the configuration lists it or
-   * somebody has asked for it.
+   * somebody has asked for it. Only the wanted coordinators may join a namespace.
    */
   boolean mayJoin(PeerStatus peer) {
+    Placement placed = placement;
+    if (placed != null) {
+      return !settings.hasOtherPartitions(peer) && placed.wanted().contains(peer.node());
+    }
     return !settings.hasOtherPartitions(peer)
         && (config.cluster().addresses().contains(peer.address()) || allowed.contains(peer.node()));
   }

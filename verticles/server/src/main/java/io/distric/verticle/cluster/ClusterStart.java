@@ -11,6 +11,7 @@ import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,12 +25,17 @@ import org.slf4j.LoggerFactory;
  * others have answered that they have no data. All others join it, including those that lost their
  * data: a member that votes without its data could make the cluster lose acknowledged messages. For
  * the same reason, a member with an old copy of its data joins again.
+ *
+ * <p>The logs of a namespace other than {@code default} are only created while the list of
+ * namespaces says that it is new.
  */
 public final class ClusterStart {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterStart.class);
   private static final long POLL_MILLIS = 50;
   private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private static final long NAMESPACE_REPORT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   /** How long a node with data waits for coordinators that neither answer nor refuse. */
   private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -62,6 +68,7 @@ public final class ClusterStart {
   public LocalMember.Start decide() throws IOException, InterruptedException {
     DataFolder.Identity identity = folder.identity();
     if (!config.cluster().enabled()) {
+      refuseToStartEmpty();
       if (identity.membership() == DataFolder.Membership.CREATING) {
         // Without other coordinators, this node does not wait for a majority.
         folder.setCluster(identity.clusterId(), DataFolder.Membership.FOUNDER);
@@ -75,7 +82,50 @@ public final class ClusterStart {
         return identity.membership().start();
       }
     }
-    return joinOrCreate(folder.identity());
+    Placement placement = member.placement();
+    return placement == null ? joinOrCreate(folder.identity()) : joinOrCreate(placement);
+  }
+
+  private void refuseToStartEmpty() throws IOException {
+    Placement placement = member.placement();
+    if (placement != null && !folder.hasLogs() && !placement.allowsCreation()) {
+      throw new IOException(
+          ("its data is missing in %s, and there is no other coordinator. Put the folder back, or"
+                  + " delete the namespace")
+              .formatted(folder.dir()));
+    }
+  }
+
+  /** Joins the holders of a namespace. The first of the wanted coordinators creates a new one. */
+  private LocalMember.Start joinOrCreate(Placement placement)
+      throws IOException, InterruptedException {
+    DataFolder.Identity identity = folder.identity();
+    long reportedAt = System.nanoTime();
+    while (true) {
+      List<PeerStatus> peers = link.peers();
+      if (peers.stream().anyMatch(peer -> !peer.cluster().isEmpty() || !peer.leads().isEmpty())) {
+        folder.setCluster(identity.clusterId(), DataFolder.Membership.JOINING);
+        awaitRemoval(identity.nodeId());
+        return LocalMember.Start.JOIN;
+      }
+      List<String> answered = new ArrayList<>(List.of(identity.nodeId()));
+      peers.forEach(peer -> answered.add(peer.node()));
+      List<String> wanted = placement.wanted();
+      if (placement.allowsCreation()
+          && wanted.getFirst().equals(identity.nodeId())
+          && answered.containsAll(wanted)) {
+        folder.setCluster(identity.clusterId(), DataFolder.Membership.CREATING);
+        return LocalMember.Start.CREATE;
+      }
+      if (System.nanoTime() - reportedAt > NAMESPACE_REPORT_NANOS) {
+        reportedAt = System.nanoTime();
+        LOG.info(
+            "This node has no data of namespace '{}', and waits for its coordinators {}",
+            placement.info().name(),
+            placement.info().holders());
+      }
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
   }
 
   /** Gives the running coordinators time to report, because open logs can vote at once. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +32,8 @@ public final class ClusterWatch implements AutoCloseable {
    */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(30);
 
-  private final int coordinators;
+  private final int configured;
+  private final @Nullable Placement placement;
   private final DataFolder folder;
   private final ClusterView cluster;
   private final CatalogService catalog;
@@ -57,7 +59,8 @@ public final class ClusterWatch implements AutoCloseable {
       ClusterMember self,
       CatalogService catalog,
       OtherReplicas others) {
-    this.coordinators = coordinators;
+    this.configured = coordinators;
+    this.placement = self.placement();
     this.folder = folder;
     this.cluster = cluster;
     this.catalog = catalog;
@@ -85,7 +88,7 @@ public final class ClusterWatch implements AutoCloseable {
       case CREATING ->
           Health.Result.down(
               "%d of %d coordinators have joined the new cluster; it accepts messages when %d have"
-                  .formatted(joined(), coordinators, majority()));
+                  .formatted(joined(), coordinators(), majority()));
       case JOINING -> Health.Result.down("the leader has not added this node to all logs yet");
       case REMOVED -> Health.Result.down(REMOVED);
       case FOUNDER, JOINED -> {
@@ -109,8 +112,12 @@ public final class ClusterWatch implements AutoCloseable {
     return cluster.members("catalog").stream().filter(node -> !connected.contains(node)).toList();
   }
 
+  private int coordinators() {
+    return placement == null ? configured : placement.wanted().size();
+  }
+
   private int majority() {
-    return coordinators / 2 + 1;
+    return coordinators() / 2 + 1;
   }
 
   /** Returns the number of connected coordinators of the cluster, including this one. */

@@ -195,6 +195,7 @@ public final class Partitions implements AutoCloseable {
    * Opens the logs of the catalog and of all partitions, and the log of facts if this node has it.
    *
    * @param joinsFacts whether this node is new, and its cluster has the log of facts
+   * @param host the logs of the node, if these are the logs of another namespace
    */
   public Replicas openLogs(
       DataFolder folder,
@@ -203,7 +204,8 @@ public final class Partitions implements AutoCloseable {
       LocalMember.Start start,
       boolean joinsFacts,
       @Nullable NodeTls tls,
-      Peers peers)
+      Peers peers,
+      @Nullable Replicas host)
       throws IOException {
     List<GroupSpec> groups = new ArrayList<>();
     groups.add(new GroupSpec("catalog", catalog));
@@ -218,7 +220,10 @@ public final class Partitions implements AutoCloseable {
         new LocalMember(folder.raft(), identity.clusterId(), identity.nodeId(), start, tls);
     Duration timeout = config.coordinate().proposalTimeout();
     Replicas replicas =
-        Replicas.open(config.replica(), local, groups, timeout, folder::fault, peers);
+        host == null
+            ? Replicas.open(config.replica(), local, groups, timeout, folder::fault, peers)
+            : Replicas.openBeside(
+                host, config.replica(), local, groups, timeout, folder::fault, peers);
     folder.watch(folder.raft());
     folder.watch(folder.journal());
     return replicas;

@@ -21,31 +21,40 @@ import io.distric.verticle.cluster.ClusterWatch;
 import io.distric.verticle.cluster.HandOver;
 import io.distric.verticle.cluster.MemberCommands;
 import io.distric.verticle.cluster.MissingEvents;
+import io.distric.verticle.cluster.NamespaceDirectory;
 import io.distric.verticle.cluster.OtherCluster;
 import io.distric.verticle.cluster.OtherJournals;
 import io.distric.verticle.cluster.OtherReplicas;
+import io.distric.verticle.cluster.Placement;
 import io.distric.verticle.cluster.ReplicaComparison;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.DiskWatch;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.http.KeyGate;
+import io.distric.verticle.http.Refused;
+import io.distric.verticle.link.Destination;
 import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.process.EventLoops;
 import io.distric.verticle.service.Coordinators;
 import io.distric.verticle.stream.EventStreams;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.grpc.server.GrpcServerRequest;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Connects a node to the other nodes of its cluster. */
+/**
+ * Connects a node to the other nodes of its cluster, or a namespace to its other coordinators. The
+ * cluster of a namespace is a guest of that of its node, whose ports it shares.
+ */
 final class Cluster {
 
   /** Time in which a worker connects to all coordinators. */
@@ -59,6 +68,9 @@ final class Cluster {
   private final OtherReplicas others;
   private final AutoCloseable deployed;
   private final MissingEvents missingEvents;
+  private final @Nullable Cluster host;
+  private volatile @Nullable Replicas logs;
+  private volatile @Nullable NamespaceDirectory directory;
 
   /**
    * Opens the port for other nodes, and connects to the coordinators.
@@ -77,6 +89,7 @@ final class Cluster {
       throws IOException, InterruptedException {
     this.config = config;
     this.folder = folder;
+    this.host = null;
     this.tls = NodeTls.open(config).orElse(null);
     this.member =
         new ClusterMember(
@@ -102,6 +115,42 @@ final class Cluster {
     this.missingEvents = new MissingEvents(new OtherJournals(link, folder), member::avoidsWriting);
   }
 
+  /**
+   * Connects to the other coordinators of a namespace.
+   *
+   * @param host the cluster of the node, whose logs are open
+   * @param loops have the event bus of the namespace
+   * @param session id of this start of the namespace's worker
+   */
+  Cluster(
+      Cluster host,
+      Placement placement,
+      NodeConfig config,
+      DataFolder folder,
+      DiskWatch disk,
+      EventLoops loops,
+      String session)
+      throws IOException, InterruptedException {
+    this.config = config;
+    this.folder = folder;
+    this.host = host;
+    this.tls = host.tls;
+    this.member =
+        new ClusterMember(config, folder, disk, host.member.status().engineLevel(), () -> {});
+    member.placeBy(placement, host.member);
+    this.link =
+        host.link.guest(
+            placement.info().id(),
+            () -> placement.info().holders(),
+            config.coordinate().leaseDuration(),
+            session,
+            member);
+    member.follow(link::peers);
+    this.others = new OtherReplicas(folder, link::peers, link);
+    this.deployed = loops.deployBeside(host.link.context(), link);
+    this.missingEvents = new MissingEvents(new OtherJournals(link, folder), member::avoidsWriting);
+  }
+
   /** Waits until it is clear how this node opens its logs, see {@link ClusterStart}. */
   LocalMember.Start decideStart() throws IOException, InterruptedException {
     return new ClusterStart(config, folder, link, member, others).decide();
@@ -111,7 +160,16 @@ final class Cluster {
   Replicas openLogs(LocalMember.Start start, Partitions partitions, CatalogMachine catalog)
       throws IOException {
     Replicas replicas =
-        partitions.openLogs(folder, config, catalog, start, member.joinsFacts(), tls, others);
+        partitions.openLogs(
+            folder,
+            config,
+            catalog,
+            start,
+            member.joinsFacts(),
+            tls,
+            others,
+            host == null ? null : host.logs);
+    logs = replicas;
     member.use(replicas, partitions);
     if (config.cluster().enabled()) {
       missingEvents.start(partitions);
@@ -125,10 +183,13 @@ final class Cluster {
    */
   AutoCloseable watch(
       Replicas replicas, CatalogService catalog, Health health, MeterRegistry registry) {
-    if (tls != null) {
+    if (host == null) {
+      directory = new NamespaceDirectory(link, catalog.access());
+    }
+    if (host == null && tls != null) {
       tls.register(registry, InstantSource.system());
     }
-    if (config.cluster().addresses().size() <= 1) {
+    if (host == null && config.cluster().addresses().size() <= 1) {
       // The configuration lists no other coordinators, but theirs can list this node.
       OtherCluster other = new OtherCluster(folder, link);
       replicas.refuseWhile(other::conflict);
@@ -211,6 +272,7 @@ final class Cluster {
       EventStreams streams,
       MeterRegistry registry,
       Tracing tracing) {
+    link.findNamespacesBy(request -> destination(gate, request));
     ClientServices services =
         link.serveClients(
                 config.http(),
@@ -219,6 +281,24 @@ final class Cluster {
                     new ClientServices(vertx, config, gate, evaluators, streams, registry, tracing))
             .await();
     return () -> services.stop().await();
+  }
+
+  private Destination destination(KeyGate gate, GrpcServerRequest<?, ?> request) {
+    try {
+      return directory().destination(gate.select(request));
+    } catch (Refused refused) {
+      return Destination.refused(refused.problem());
+    }
+  }
+
+  /** Tells where namespaces are served. Only the node has it, after {@link #watch}. */
+  NamespaceDirectory directory() {
+    return Objects.requireNonNull(directory, "the cluster of the node is not watched yet");
+  }
+
+  /** Lets the workers of a namespace use its access keys. */
+  void identifyWorkers(KeyGate gate) {
+    link.identifyWorkersBy(gate::identify);
   }
 
   /** The certificates of this node; null: connections have no TLS. */

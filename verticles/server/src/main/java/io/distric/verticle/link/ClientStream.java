@@ -2,13 +2,10 @@ package io.distric.verticle.link;
 
 import io.distric.access.NamespaceInfo;
 import io.distric.config.ClusterConfig;
-import io.vertx.core.MultiMap;
-import java.util.stream.Stream;
-import java.util.Map;
-import java.util.List;
 import io.distric.security.NodeTls;
 import io.distric.verticle.FailureText;
 import io.netty.channel.ConnectTimeoutException;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.grpc.client.GrpcClient;
@@ -18,8 +15,11 @@ import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.ServiceMethod;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -244,7 +244,10 @@ final class ClientStream<Q, A> {
       return new DeniedException(String.valueOf(reason));
     }
     // A response without messages has its trailers among the headers.
-    MultiMap fields = response.trailers() == null || response.trailers().isEmpty() ? response.headers() : response.trailers();
+    MultiMap fields =
+        response.trailers() == null || response.trailers().isEmpty()
+            ? response.headers()
+            : response.trailers();
     String holders = fields.get(NamespaceStreams.COORDINATORS);
     if (holders != null) {
       return new ElsewhereException(String.valueOf(reason), holders);

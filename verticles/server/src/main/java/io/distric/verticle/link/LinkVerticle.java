@@ -1,8 +1,5 @@
 package io.distric.verticle.link;
 
-import java.util.function.Supplier;
-import java.util.Map;
-import io.vertx.core.Context;
 import io.distric.access.Client;
 import io.distric.config.ClusterConfig;
 import io.distric.config.ServerConfig;
@@ -22,6 +19,7 @@ import io.distric.replica.RelayedEntry;
 import io.distric.replica.ReplicaGroup;
 import io.distric.security.NodeTls;
 import io.distric.verticle.Delivery;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -31,16 +29,17 @@ import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.grpc.common.ServiceMethod;
-import io.vertx.grpc.server.GrpcServer;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,12 +133,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     this.peerStreams = new PeerStreams(node, addresses);
     this.clusterWorkers = new ClusterWorkers(node, lease);
     this.coordinators =
-        new Coordinators(
-            List.of(),
-            addresses,
-            Set.of(),
-            addresses.size(),
-            addresses.size());
+        new Coordinators(List.of(), addresses, Set.of(), addresses.size(), addresses.size());
   }
 
   /**
@@ -151,8 +145,8 @@ public final class LinkVerticle extends VerticleBase implements Relay {
   private record Guest(LinkVerticle host, String id, Supplier<List<String>> holders) {}
 
   /**
-   * Creates the link of a namespace. It must be deployed on the event loop of {@link #context}, with
-   * an event bus of its own. Any thread.
+   * Creates the link of a namespace. It must be deployed on the event loop of {@link #context},
+   * with an event bus of its own. Any thread.
    *
    * @param holders returns the node ids of its current coordinators; must not block
    * @param workerSession id of this start of the namespace's worker in this process
@@ -313,10 +307,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     var method = guest == null ? Methods.CALL_AS_COORDINATOR : Methods.CALL_AS_HOLDER;
     peerStreams.add(
         address,
-        new PeerClient(
-            vertx.eventBus(),
-            coordinator,
-            peer -> open(address, method, peer)));
+        new PeerClient(vertx.eventBus(), coordinator, peer -> open(address, method, peer)));
   }
 
   private <Q, A> ClientStream<Q, A> open(

@@ -1,9 +1,9 @@
 package io.distric.verticle.link;
 
-import java.util.HashMap;
 import io.distric.grpc.v1.Status;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -34,7 +34,8 @@ final class ReportedResourcesTest {
             Map.of(),
             resources,
             ReplicaReport.NONE,
-            Startup.WARMING_UP);
+            Startup.WARMING_UP,
+            new Hosting(8080, 7070, Map.of("id", new Hosting.State(true, 2, 7)), true));
 
     // when, then
     assertEquals(status, PeerStatus.decode(status.encode()));
