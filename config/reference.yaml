@@ -274,8 +274,9 @@ replica:
   # How long the data folder can be missing while the node runs, for example because it was
   # unmounted. After that, the node stops.
   folderAwayMax: 30s
-  # Log entries that are not applied, such as `tasks-0:1234`, separated by commas. Use this only if
-  # a node cannot start because of such an entry.
+  # Log entries that are not applied, such as `tasks-0:1234`, separated by commas;
+  # `fraud/tasks-0:1234` is in the namespace `fraud`. Use this only if a node cannot start because
+  # of such an entry.
   skipEntries: ""
   # Host name or address under which other coordinators reach the port; empty: replica.host.
   advertise: ""

@@ -88,6 +88,11 @@ public record IngestConfig(
         .verify();
   }
 
+  /** Returns the namespace to which these limits apply. */
+  public Scope scope() {
+    return inflightBytesMax.scope();
+  }
+
   /** Returns whether {@code endpointRoles} allows a role. */
   public boolean allowsEndpointRole(String role) {
     return endpointRoles.equals("*") || ValueParser.list(endpointRoles).contains(role);

@@ -72,15 +72,14 @@ enum Inheritance {
 
   /**
    * The default value, unless the file of the namespace has another. Brokers and plugins come with
-   * credentials, and MVEL can do all that the process can. The other keys name clients, plugins or
-   * log entries of one namespace.
+   * credentials, and MVEL can do all that the process can. The other keys name clients, task types
+   * or plugins of one namespace.
    */
   OWN(
       """
       ingest: priorities
       coordinate: placement builtInTasks
       execute: pluginsDir
-      replica: skipEntries
       kafka: servers topics sendTopics propertiesFile startTime contentType ignoreMessageId name
       kafka: roles
       mqtt: url topics sendTopics user password authoritiesFile contentType ignoreMessageId name
@@ -93,6 +92,7 @@ enum Inheritance {
       """
       node: data clusterId
       secrets: dir
+      replica: skipEntries
       catalog: dir
       cluster: coordinators
       """);

@@ -34,7 +34,13 @@ public final class NamespaceSettings {
       List<String> grpcAddresses,
       DoubleSupplier memoryPart)
       throws IOException {
-    Scope scope = new Scope(name, id, memoryPart);
+    return derive(node, new Scope(name, id, memoryPart, MessageRate.NONE), folder, grpcAddresses);
+  }
+
+  /** Does the same for a namespace that can have a rate. */
+  public static NodeConfig derive(
+      NodeConfig node, Scope scope, Path folder, List<String> grpcAddresses) throws IOException {
+    String name = scope.name();
     Map<String, Object> values = values(node, scope);
     for (ConfigKey key : ConfigKeys.all()) {
       if (Inheritance.of(key) == Inheritance.OWN || Inheritance.of(key) == Inheritance.DERIVED) {
@@ -42,8 +48,9 @@ public final class NamespaceSettings {
       }
     }
     values.put("node.data", folder.toString());
-    values.put("node.clusterId", id);
+    values.put("node.clusterId", scope.id());
     values.put("cluster.coordinators", String.join(",", grpcAddresses));
+    values.put("replica.skipEntries", node.replica().skipEntriesOf(name));
     values.put("secrets.dir", child(node.secrets().dir(), name));
     values.put("catalog.dir", watchedFolder(node.namespaces(), name));
     try {
@@ -60,7 +67,7 @@ public final class NamespaceSettings {
    * @param part returns the part of the memory limits that the other namespaces on the node leave
    */
   public static NodeConfig withMemory(NodeConfig node, DoubleSupplier part) {
-    Scope scope = new Scope(Scope.NODE.name(), "", part);
+    Scope scope = new Scope(Scope.NODE.name(), "", part, MessageRate.NONE);
     try {
       return ConfigLoader.derive(values(node, scope), null, scope);
     } catch (ConfigException e) {

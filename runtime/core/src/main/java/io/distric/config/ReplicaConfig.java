@@ -35,7 +35,8 @@ import java.util.stream.Collectors;
  * @param folderAwayMax how long the data folder can be missing while the node runs, for example
  *     because it was unmounted. After that, the node stops
  * @param skipEntries log entries that are not applied, such as {@code tasks-0:1234}, separated by
- *     commas. Use this only if a node cannot start because of such an entry
+ *     commas; {@code fraud/tasks-0:1234} is in the namespace {@code fraud}. Use this only if a node
+ *     cannot start because of such an entry
  * @param advertise host name or address under which other coordinators reach the port; empty:
  *     replica.host
  */
@@ -56,7 +57,8 @@ public record ReplicaConfig(
     @Default("") String skipEntries,
     @Default("") String advertise) {
 
-  private static final String ENTRIES = "(|[a-z0-9-]+:\\d{1,18}(,[a-z0-9-]+:\\d{1,18})*)";
+  private static final String ENTRIES =
+      "(|%1$s(,%1$s)*)".formatted("([a-z0-9-]+/)?[a-z0-9-]+:\\d{1,18}");
 
   public ReplicaConfig {
     new Constraints()
@@ -84,6 +86,14 @@ public record ReplicaConfig(
             "skipEntries",
             "must be GROUP:INDEX, separated by commas, e.g. tasks-0:1234")
         .verify();
+  }
+
+  /** Returns {@code skipEntries} for a namespace other than {@code default}. */
+  String skipEntriesOf(String namespace) {
+    return Arrays.stream(skipEntries.split(","))
+        .filter(entry -> entry.startsWith(namespace + "/"))
+        .map(entry -> entry.substring(namespace.length() + 1))
+        .collect(Collectors.joining(","));
   }
 
   /** Returns the indexes of the entries of a log that are not applied. */

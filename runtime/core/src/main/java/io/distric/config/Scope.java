@@ -9,11 +9,12 @@ import java.util.function.DoubleSupplier;
  * @param id id of the namespace; empty for {@code default}
  * @param memoryPart returns the current part of the node's memory limits that the namespace has,
  *     from 0 to 1. It is called for each message, and from any thread
+ * @param rate limits the messages of the namespace
  */
-public record Scope(String name, String id, DoubleSupplier memoryPart) {
+public record Scope(String name, String id, DoubleSupplier memoryPart, MessageRate rate) {
 
   /** The namespace {@code default} on a node without other namespaces. */
-  public static final Scope NODE = new Scope("default", "", () -> 1);
+  public static final Scope NODE = new Scope("default", "", () -> 1, MessageRate.NONE);
 
   /** Returns whether this is the namespace {@code default}. */
   public boolean isDefault() {

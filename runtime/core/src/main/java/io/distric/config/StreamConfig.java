@@ -28,6 +28,9 @@ public record StreamConfig(
     @Default("512") int pageEvents,
     @Default("16") int pagesInflightMax) {
 
+  /** The smallest namespace can have this many streams. */
+  private static final int CONNECTIONS_MIN = 50;
+
   public StreamConfig {
     new Constraints()
         .positive("connectionsMax", connectionsMax)
@@ -38,6 +41,13 @@ public record StreamConfig(
         .positive("pageEvents", pageEvents)
         .positive("pagesInflightMax", pagesInflightMax)
         .verify();
+  }
+
+  /** Returns how many streams a namespace can have, so that their queues fit into its memory. */
+  public int connectionsMax(Scope scope) {
+    long all = MemorySize.parse(HeapBudget.EVENT_STREAMS).bytes();
+    long fitting = scope.memory(all) / socketBytesMax();
+    return (int) Math.min(connectionsMax, Math.max(CONNECTIONS_MIN, fitting));
   }
 
   /** Returns the maximum size of a send queue, which is lower if the heap is small. */

@@ -19,6 +19,10 @@ record SecretFolder(Path dir) implements SecretStore {
   @Override
   public Optional<String> read(String name) throws IOException {
     Path file = dir.resolve(name);
+    if (Files.isDirectory(file)) {
+      // It has the secrets of the namespace with this name.
+      return Optional.empty();
+    }
     byte[] bytes;
     try (InputStream in = Files.newInputStream(file)) {
       bytes = in.readNBytes(Secrets.BYTES_MAX + 1);

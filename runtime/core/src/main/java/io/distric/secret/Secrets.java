@@ -31,6 +31,10 @@ public final class Secrets {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
   private final SecretsConfig config;
+
+  /** Empty, unless these are the secrets of a namespace inside a coordinator. */
+  private final String namespace;
+
   private final SecretHosts hosts;
   private final List<SecretStore> stores = new ArrayList<>();
 
@@ -44,6 +48,15 @@ public final class Secrets {
    * @param plugins further stores, in the order in which they are asked
    */
   public Secrets(SecretsConfig config, Map<String, String> variables, List<SecretStore> plugins) {
+    this(config, variables, plugins, "");
+  }
+
+  private Secrets(
+      SecretsConfig config,
+      Map<String, String> variables,
+      List<SecretStore> plugins,
+      String namespace) {
+    this.namespace = namespace;
     this.config = config;
     this.hosts = new SecretHosts(config.hostMap());
     if (!config.dir().isEmpty()) {
@@ -51,6 +64,14 @@ public final class Secrets {
     }
     stores.add(name -> Optional.ofNullable(variables.get(SecretName.variable(name))));
     stores.addAll(plugins);
+  }
+
+  /**
+   * Returns the secrets of a namespace inside a coordinator. They are only in its folder, because
+   * the variables and stores of the process belong to {@code default}.
+   */
+  public static Secrets ofNamespace(SecretsConfig config, String namespace) {
+    return new Secrets(config, Map.of(), List.of(), namespace);
   }
 
   /**
@@ -154,6 +175,14 @@ public final class Secrets {
 
   /** Returns the sentence that tells an operator how to supply a secret that is missing. */
   public String missing(String name) {
+    if (!namespace.isEmpty()) {
+      return "the secret '%s' is missing or empty; %s"
+          .formatted(
+              name,
+              config.dir().isEmpty()
+                  ? "set secrets.dir, and create the file '%s/%s' in it".formatted(namespace, name)
+                  : "create the file " + Path.of(config.dir()).resolve(name));
+    }
     String file =
         config.dir().isEmpty()
             ? "put the file '" + name + "' into a folder and set secrets.dir"

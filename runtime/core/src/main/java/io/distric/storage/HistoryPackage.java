@@ -9,15 +9,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Loads the client of a history database from an optional package, which is a folder of jars or
  * part of the class path.
  */
 public final class HistoryPackage {
+
+  /** By their jars, so that all namespaces share the classes and native code of a package. */
+  private static final Map<List<String>, ClassLoader> LOADERS = new ConcurrentHashMap<>();
 
   private HistoryPackage() {}
 
@@ -79,6 +84,8 @@ public final class HistoryPackage {
     } catch (IOException unreadable) {
       throw new IOException("cannot read the folder " + key + ": " + unreadable, unreadable);
     }
-    return new URLClassLoader(key, jars.toArray(URL[]::new), node);
+    return LOADERS.computeIfAbsent(
+        jars.stream().map(URL::toString).sorted().toList(),
+        _ -> new URLClassLoader(key, jars.toArray(URL[]::new), node));
   }
 }

@@ -13,8 +13,11 @@ public enum MessageLimit {
   QUEUE_AGE("ingest.queueAgeMax"),
   /** Messages per second of a client. */
   RATE("ingest.ratePerSecond"),
-  /** Share of the other limits that a client can use because of its priority. */
+  /** Messages per second of a key. */
   KEY_RATE("scope.rate"),
+  /** Messages per second of a namespace. */
+  NAMESPACE_RATE("namespace.rate"),
+  /** Share of the other limits that a client can use because of its priority. */
   PRIORITIES("ingest.priorities"),
   /** Commands that wait for the replicated log. */
   QUEUE("coordinate.queueMax"),

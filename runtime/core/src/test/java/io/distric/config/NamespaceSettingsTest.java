@@ -45,7 +45,7 @@ final class NamespaceSettingsTest {
                 "execute.httpPrivateAllowed", "false",
                 "catalog.mvel", "true",
                 "catalog.dir", "rules",
-                "replica.skipEntries", "tasks-0:7",
+                "replica.skipEntries", "tasks-0:7,fraud/facts:8,fraud2/facts:9",
                 "secrets.dir", "secrets"));
 
     // when
@@ -58,7 +58,7 @@ final class NamespaceSettingsTest {
     assertFalse(fraud.execute().httpPrivateAllowed());
     assertFalse(fraud.catalog().mvel());
     assertEquals("", fraud.catalog().dir());
-    assertEquals("", fraud.replica().skipEntries());
+    assertEquals("facts:8", fraud.replica().skipEntries());
     assertEquals(Path.of("secrets", "fraud").toString(), fraud.secrets().dir());
     assertEquals(dir.toString(), fraud.node().data());
     assertEquals("id-1", fraud.node().clusterId());

@@ -1,6 +1,7 @@
 package io.distric.catalog.runs;
 
 import io.distric.api.Event;
+import io.distric.config.Scope;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,6 +21,7 @@ public final class UnmatchedMessages {
   private static final int MESSAGES_PER_SECOND = 1000;
 
   private final long bytesMax;
+  private final Scope scope;
   private final Map<String, Event.MessageAccepted> byId = new LinkedHashMap<>();
   private long bytes;
   private long second;
@@ -31,7 +33,13 @@ public final class UnmatchedMessages {
    * @param bytesMax memory limit in bytes; 0 keeps no messages
    */
   public UnmatchedMessages(long bytesMax) {
+    this(bytesMax, Scope.NODE);
+  }
+
+  /** Creates an empty store for a namespace, which has a part of the node's limit. */
+  public UnmatchedMessages(long bytesMax, Scope scope) {
     this.bytesMax = bytesMax;
+    this.scope = scope;
   }
 
   /**
@@ -58,7 +66,7 @@ public final class UnmatchedMessages {
     bytes += size(message) - (replaced == null ? 0 : size(replaced));
     byId.put(message.messageId(), message);
     Iterator<Event.MessageAccepted> oldest = byId.values().iterator();
-    while (bytes > bytesMax) {
+    while (bytes > scope.memory(bytesMax)) {
       bytes -= size(oldest.next());
       oldest.remove();
     }

@@ -70,6 +70,10 @@ public final class TaskRegistry {
   /** Loads like {@link #load(NodeConfig)}, and adds plugins of the application. */
   public static TaskRegistry load(NodeConfig config, List<TaskPlugin> more) {
     TaskRegistry registry = load(config.execute(), more);
+    if (!config.scope().isDefault()) {
+      registry.secrets = Secrets.ofNamespace(config.secrets(), config.scope().name());
+      return registry;
+    }
     try {
       ServiceLoader.load(SecretStore.class).forEach(registry::add);
     } catch (ServiceConfigurationError e) {

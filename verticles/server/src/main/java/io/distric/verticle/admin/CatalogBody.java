@@ -54,7 +54,8 @@ final class CatalogBody {
       Consumer<SourceText> taker) {
     this.decoder = decoder;
     this.call = call;
-    this.bytesMax = bytesMax;
+    // A longer body would be refused as busy for ever.
+    this.bytesMax = Math.min(bytesMax, budget.bytesMax() / CatalogConfig.UPLOAD_FACTOR);
     this.budget = budget;
     this.taker = taker;
     this.bytes = new BodyPieces(expected(call.request().getHeader(HttpHeaders.CONTENT_LENGTH)));
@@ -104,7 +105,9 @@ final class CatalogBody {
     if (bytes.size() + (long) length > bytesMax) {
       String origin =
           bytesMax == budget.bytesMax() / CatalogConfig.UPLOAD_FACTOR
-              ? ", which is a third of catalog.uploadBytesMax; raise this limit or the heap"
+              ? ", which is a third of catalog.uploadBytesMax"
+                  + budget.hint()
+                  + "; raise this limit or the heap"
               : "";
       refuse(
           ProblemCode.BODY_TOO_LARGE.problem(

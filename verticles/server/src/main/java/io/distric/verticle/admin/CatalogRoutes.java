@@ -7,6 +7,7 @@ import io.distric.catalog.change.CatalogChange;
 import io.distric.catalog.item.ItemKind;
 import io.distric.catalog.log.CatalogVersion;
 import io.distric.codec.JsonText;
+import io.distric.config.CatalogConfig;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.source.SourceText;
 import io.distric.verticle.RefusedException;
@@ -37,7 +38,7 @@ public final class CatalogRoutes implements Routes {
   private final CatalogWrites writes;
   private final BlockingReads reads;
   private final long bodyBytesMax;
-  private final long bundleBytesMax;
+  private final CatalogConfig limits;
   private final UploadBudget budget;
   private final TrialRoute trials;
   private final BiConsumer<JsonText, String> scheduleState;
@@ -61,8 +62,8 @@ public final class CatalogRoutes implements Routes {
     this.writes = new CatalogWrites(service);
     this.reads = new BlockingReads(config.http().readsInflightMax());
     this.bodyBytesMax = config.http().bodyBytesMax();
-    this.bundleBytesMax = config.catalog().bodyBytesMax();
-    this.budget = new UploadBudget(config.catalog().uploadBytesMax().bytes(), registry);
+    this.limits = config.catalog();
+    this.budget = new UploadBudget(config.catalog().uploadBytesMax(), registry);
     this.trials =
         new TrialRoute(
             new MessageTrials(service.reference(), facts, config, InstantSource.system()),
@@ -100,7 +101,7 @@ public final class CatalogRoutes implements Routes {
     }
     CatalogBody.read(
         call,
-        bundleBytesMax,
+        limits.bodyBytesMax(),
         budget,
         source ->
             writes.apply(

@@ -110,7 +110,9 @@ final class Admission {
 
   private Problem overloaded(int messages, MessageLimit limit, long max, String reason) {
     meters.refused(limit, messages);
+    String hint =
+        limit == MessageLimit.OPEN_BYTES ? config.openBytesMax().scope().memoryHint() : "";
     return ProblemCode.OVERLOADED.retry(
-        reason + ", but " + limit.key() + " allows " + max + "; try again", RETRY_SECONDS);
+        reason + ", but " + limit.key() + " allows " + max + hint + "; try again", RETRY_SECONDS);
   }
 }

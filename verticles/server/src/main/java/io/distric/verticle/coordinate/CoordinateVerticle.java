@@ -71,7 +71,6 @@ public final class CoordinateVerticle extends VerticleBase {
   private final IntSupplier engineLevel;
   private final ClusterCursors cursors;
   private final CoordinateMeters meters;
-  private final ResultMemory resultMemory;
   private final Workers workers;
   private final ScheduledRuns schedules;
   private PartitionLeader leader;
@@ -122,7 +121,6 @@ public final class CoordinateVerticle extends VerticleBase {
     this.workers = new Workers(config.coordinate().leaseDuration().toNanos(), strategy);
     this.meters = new CoordinateMeters(registry, partition, tracing);
     this.admission = new Admission(config, diskIsFull, meters);
-    this.resultMemory = new ResultMemory(StorageLimits.openBytesMax(config.coordinate()));
   }
 
   /** False while this replica is elected, but does not accept messages yet. Any thread. */
@@ -277,7 +275,8 @@ public final class CoordinateVerticle extends VerticleBase {
       case OperatorCommands batch -> leader.add(new Work.Operations(batch, message));
       case ReportBatch batch -> {
         ReportBatch limited =
-            resultMemory.limit(ScopedReports.limit(batch, machine::sessionOf), leader.openBytes());
+            new ResultMemory(StorageLimits.openBytesMax(config.coordinate()))
+                .limit(ScopedReports.limit(batch, machine::sessionOf), leader.openBytes());
         leader.add(new Work.Reports(limited, message));
       }
       default -> throw new IllegalArgumentException(message.body().getClass().getName());

@@ -21,7 +21,7 @@ final class HeldRequests {
   private static final int COMMAND_BYTES = 256;
 
   private final int commandsMax;
-  private final long bytesMax;
+  private final CoordinateConfig config;
   private final CoordinateMeters meters;
   private final PriorityQueue<Request> requests =
       new PriorityQueue<>((a, b) -> Long.signum(a.arrivedNanos() - b.arrivedNanos()));
@@ -30,7 +30,7 @@ final class HeldRequests {
 
   HeldRequests(CoordinateConfig config, CoordinateMeters meters) {
     this.commandsMax = config.queueMax();
-    this.bytesMax = StorageLimits.openBytesMax(config);
+    this.config = config;
     this.meters = meters;
   }
 
@@ -51,6 +51,7 @@ final class HeldRequests {
     if (commands >= commandsMax) {
       return overloaded(work, MessageLimit.QUEUE, commandsMax);
     }
+    long bytesMax = StorageLimits.openBytesMax(config);
     return bytes >= bytesMax ? overloaded(work, MessageLimit.OPEN_BYTES, bytesMax) : null;
   }
 

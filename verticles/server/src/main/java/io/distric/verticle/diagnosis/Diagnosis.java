@@ -306,6 +306,9 @@ public final class Diagnosis {
     return switch (limit) {
       case "ingest.ratePerSecond", "scope.rate" ->
           "a client sends too fast; it must wait for the time in the response header Retry-After";
+      case "namespace.rate" ->
+          "the clients of the namespace send too fast; raise its rate with 'distric namespace"
+              + " limit'";
       case "ingest.priorities" ->
           "clients with a low priority are refused first; increase their priority, or add"
               + " coordinators";

@@ -23,6 +23,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,7 +124,8 @@ public final class EvaluateVerticle extends VerticleBase implements Evaluator {
   private void createStages() {
     Duration timeout = config.coordinate().proposalTimeout();
     // The other half remains for the messages as they were sent.
-    long bytesMax = config.ingest().inflightBytesMax().each(config.evaluate().instances()) / 2;
+    LongSupplier bytesMax =
+        () -> config.ingest().inflightBytesMax().each(config.evaluate().instances()) / 2;
     expansions = new Expansions(vertx, instance, bytesMax, timeout, this::resume);
     sender = new FactsSender(context, facts, config, registry);
     sender.onAnswers(this::afterCount);

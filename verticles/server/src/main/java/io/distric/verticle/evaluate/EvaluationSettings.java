@@ -3,6 +3,7 @@ package io.distric.verticle.evaluate;
 import io.distric.catalog.runs.RuleCounts;
 import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.config.IngestConfig;
+import io.distric.config.MemorySize;
 import io.distric.config.NodeConfig;
 import io.distric.message.MessageIds;
 import io.distric.message.PartitionSlots;
@@ -21,7 +22,7 @@ import java.util.SplittableRandom;
  * @param unmatched stores messages without an effect, so that users can ask why
  * @param slots maps message keys to partitions
  * @param partitions number of partitions
- * @param keptSignalBytesMax memory that the kept signals of a partition may take
+ * @param keptSignals memory that the kept signals may take
  * @param accepted finds messages that were accepted before
  * @param tracing creates the spans of messages
  * @param counts counts the matches of each rule
@@ -34,7 +35,7 @@ record EvaluationSettings(
     UnmatchedMessages unmatched,
     PartitionSlots slots,
     int partitions,
-    long keptSignalBytesMax,
+    MemorySize keptSignals,
     AcceptedIds accepted,
     Tracing tracing,
     RuleCounts counts,
@@ -54,12 +55,16 @@ record EvaluationSettings(
         unmatched,
         new PartitionSlots(partitions),
         partitions,
-        config.coordinate().keptSignalBytesMax().each(partitions),
+        config.coordinate().keptSignalBytesMax(),
         accepted,
         tracing,
         counts,
         new MessageIds(
             InstantSource.system(), new SplittableRandom(new SecureRandom().nextLong())));
+  }
+
+  long keptSignalBytesMax() {
+    return keptSignals.each(partitions);
   }
 
   String newId() {

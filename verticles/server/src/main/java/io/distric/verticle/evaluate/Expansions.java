@@ -14,6 +14,7 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * Limits the memory of messages that are much larger after their evaluation than as they were sent,
@@ -33,7 +34,7 @@ final class Expansions {
 
   private final Vertx vertx;
   private final int instance;
-  private final long bytesMax;
+  private final LongSupplier bytesMax;
   private final long lostMillis;
   private final Listener listener;
   private volatile long held;
@@ -58,7 +59,11 @@ final class Expansions {
    * @param proposalTimeout {@code coordinate.proposalTimeout}: no reply takes twice this time
    */
   Expansions(
-      Vertx vertx, int instance, long bytesMax, Duration proposalTimeout, Listener listener) {
+      Vertx vertx,
+      int instance,
+      LongSupplier bytesMax,
+      Duration proposalTimeout,
+      Listener listener) {
     this.vertx = vertx;
     this.instance = instance;
     this.bytesMax = bytesMax;
@@ -100,7 +105,7 @@ final class Expansions {
 
   /** Returns how many bytes can be reserved before the memory is full. */
   long room() {
-    return bytesMax - held;
+    return bytesMax.getAsLong() - held;
   }
 
   /** Returns whether the evaluation has to wait for the {@link Listener}. */
@@ -112,7 +117,7 @@ final class Expansions {
   @SuppressWarnings("NonAtomicVolatileUpdate") // only the event loop writes
   List<EvaluatedBatch> hold(List<EvaluatedBatch> batches, long bytes) {
     held += bytes;
-    full |= held > bytesMax;
+    full |= held > bytesMax.getAsLong();
     int messages = batches.stream().mapToInt(batch -> batch.messages().size()).sum();
     String address = ADDRESS + instance + "-" + watched++;
     new Reservation(address, batches.getFirst().replyTo(), messages, bytes).open();

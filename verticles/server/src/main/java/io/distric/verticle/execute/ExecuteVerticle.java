@@ -3,6 +3,7 @@ package io.distric.verticle.execute;
 import io.distric.command.Command;
 import io.distric.command.LogLines;
 import io.distric.config.ExecuteConfig;
+import io.distric.config.MemorySize;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.TaskError;
 import io.distric.protocol.Addresses;
@@ -59,8 +60,8 @@ public final class ExecuteVerticle extends VerticleBase {
   private final TaskRunner runner;
   private final MeterRegistry meters;
 
-  /** Minimum number of slots for a task type whose tasks only wait. It depends on the memory. */
-  private final int waitingSlots;
+  /** Decides the minimum number of slots for a task type whose tasks only wait. */
+  private final MemorySize openBytesMax;
 
   private final Map<String, String> labels;
   private final InstantSource clock;
@@ -105,8 +106,7 @@ public final class ExecuteVerticle extends VerticleBase {
     this.registry = registry;
     this.runner = new TaskRunner(registry, config.execute().resultBytesMax(), tracing);
     this.meters = meters;
-    long openBytesMax = config.coordinate().openBytesMax().bytes();
-    this.waitingSlots = (int) Math.min(openBytesMax / WAITING_BYTES, WAITING_SLOTS_MAX);
+    this.openBytesMax = config.coordinate().openBytesMax();
     this.labels = WorkerHello.withZone(config.execute().labelMap(), config.node().zone());
     this.clock = clock;
     this.instances = config.execute().instances();
@@ -204,7 +204,8 @@ public final class ExecuteVerticle extends VerticleBase {
   private int slots(String type) {
     int capacity = Math.min(capacity(), registry.runningMax(type));
     return capacity > 0 && runner.thread(type) == TaskThread.WAITING
-        ? Math.max(capacity, waitingSlots)
+        ? Math.max(
+            capacity, (int) Math.min(openBytesMax.bytes() / WAITING_BYTES, WAITING_SLOTS_MAX))
         : capacity;
   }
 

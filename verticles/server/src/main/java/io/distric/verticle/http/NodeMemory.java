@@ -11,18 +11,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 public final class NodeMemory {
 
-  private final long serverBytesMax;
-  private final long bytesMax;
+  private final IngestConfig config;
   private final List<MemoryBudget> servers = new CopyOnWriteArrayList<>();
 
   NodeMemory(IngestConfig config) {
-    serverBytesMax = config.inflightBytesMax().each(config.instances());
-    bytesMax = serverBytesMax * config.instances();
+    this.config = config;
   }
 
   /** Returns the budget of another server. */
   public MemoryBudget addServer(List<? extends Evaluator> evaluators) {
-    MemoryBudget budget = new MemoryBudget(serverBytesMax, bytesMax, () -> held(evaluators));
+    MemoryBudget budget =
+        new MemoryBudget(config.inflightBytesMax(), config.instances(), () -> held(evaluators));
     servers.add(budget);
     return budget;
   }

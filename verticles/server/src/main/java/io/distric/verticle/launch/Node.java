@@ -367,7 +367,8 @@ public final class Node implements RunningNode {
         new NodeFacts(
             facts,
             creation,
-            new FactsUpkeep(facts, catalogs, FactsLimits.of(config), level, cluster::clockIsWrong),
+            new FactsUpkeep(
+                facts, catalogs, () -> FactsLimits.of(config), level, cluster::clockIsWrong),
             health,
             registry);
     resources.add("upkeep of facts", work);

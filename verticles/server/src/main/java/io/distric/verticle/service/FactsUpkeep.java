@@ -17,6 +17,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,10 +38,11 @@ public final class FactsUpkeep {
 
   private final FactsLog log;
   private final CatalogReference catalogs;
-  private final FactsLimits limits;
+  private final Supplier<FactsLimits> currentLimits;
   private final SteadyClock clock = new SteadyClock(InstantSource.system(), System::nanoTime);
   private final IntSupplier clusterLevel;
   private final BooleanSupplier clockIsWrong;
+  private @Nullable FactsLimits sentLimits;
   private boolean complete;
   private long catalogVersion;
   private long hash;
@@ -48,18 +51,19 @@ public final class FactsUpkeep {
   /**
    * Creates the work of a node.
    *
+   * @param limits returns the limits, which change with the budgets of namespaces
    * @param clusterLevel returns the engine level of the first partition
    * @param clockIsWrong whether the clock differs too much from those of other coordinators
    */
   public FactsUpkeep(
       FactsLog log,
       CatalogReference catalogs,
-      FactsLimits limits,
+      Supplier<FactsLimits> limits,
       IntSupplier clusterLevel,
       BooleanSupplier clockIsWrong) {
     this.log = log;
     this.catalogs = catalogs;
-    this.limits = limits;
+    this.currentLimits = limits;
     this.clusterLevel = clusterLevel;
     this.clockIsWrong = clockIsWrong;
   }
@@ -77,14 +81,20 @@ public final class FactsUpkeep {
     long interval = state.hash() == hash ? IDLE_NANOS : BUSY_NANOS;
     // A partition that is still being opened has a lower level than this log.
     int level = Math.max(clusterLevel.getAsInt(), log.machine().level());
-    boolean isCurrent = catalog.version() == catalogVersion && level == log.machine().level();
+    FactsLimits limits = currentLimits.get();
+    boolean isCurrent =
+        limits.equals(sentLimits)
+            && catalog.version() == catalogVersion
+            && level == log.machine().level();
     if (complete && isCurrent && System.nanoTime() - sentAt < interval) {
       return;
     }
     try {
-      FactsOutcome outcome = log.submit(List.of(command(catalog, level, now))).get().getFirst();
+      FactsOutcome outcome =
+          log.submit(List.of(command(catalog, limits, level, now))).get().getFirst();
       complete = outcome.equals(new FactsOutcome.Maintained(true));
       catalogVersion = catalog.version();
+      sentLimits = limits;
       if (!limits.equals(state.limits())) {
         state
             .beyond(limits)
@@ -97,7 +107,7 @@ public final class FactsUpkeep {
     }
   }
 
-  private FactsCommand command(ActiveCatalog catalog, int level, long steady) {
+  private FactsCommand command(ActiveCatalog catalog, FactsLimits limits, int level, long steady) {
     byte[] secret = new byte[log.machine().secret().length == 0 ? SECRET_BYTES : 0];
     new SecureRandom().nextBytes(secret);
     List<Long> windows =

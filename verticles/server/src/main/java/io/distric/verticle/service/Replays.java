@@ -29,8 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Replays {
 
-  /** The limit for the messages of a replay, and for the windows of each catalog. */
-  private static final long BYTES_MAX = Math.min(64L << 20, HeapBudget.replayBytes());
+  private static final long BYTES_MAX = 64L << 20;
 
   private static final int EXAMPLES = 20;
 
@@ -103,7 +102,7 @@ public final class Replays {
             new Replay.Rules(draft.model(), draft.matcher()),
             facts.rows(),
             EXAMPLES,
-            BYTES_MAX);
+            bytesMax());
     period.lines().forEach(line -> replay.add(StoredPeriod.input(line, active.version())));
     List<String> notes = new ArrayList<>(firstNotes);
     notes.addAll(period.notes());
@@ -113,14 +112,23 @@ public final class Replays {
     return replay.report(notes);
   }
 
+  /** Returns the limit for the messages of a replay, and for the windows of each catalog. */
+  private long bytesMax() {
+    return Math.min(BYTES_MAX, messages.scope().memory(HeapBudget.replayBytes()));
+  }
+
+  private static String size(long bytes) {
+    return bytes >= 1 << 20 ? (bytes >> 20) + " MiB" : (bytes >> 10) + " KiB";
+  }
+
   private StoredPeriod period(Instant since) {
-    return StoredPeriod.read(cursor -> page(since, cursor), BYTES_MAX, _ -> {})
+    return StoredPeriod.read(cursor -> page(since, cursor), bytesMax(), _ -> {})
         .orElseThrow(
             () ->
                 RefusedException.badParameter(
-                    ("the messages since %s have more than %d MiB, the limit of a replay on this"
-                            + " node; choose a shorter period, or use 'distric replay'")
-                        .formatted(since, BYTES_MAX >> 20),
+                    ("the messages since %s have more than %s, the limit of a replay on this"
+                            + " node%s; choose a shorter period, or use 'distric replay'")
+                        .formatted(since, size(bytesMax()), messages.scope().memoryHint()),
                     "since"));
   }
 

@@ -5,6 +5,7 @@ import io.distric.api.Problem;
 import io.distric.codec.JsonText;
 import io.distric.command.SenderRoles;
 import io.distric.config.NodeConfig;
+import io.distric.config.Scope;
 import io.distric.dsl.window.ValueBytes;
 import io.distric.facts.KeptMessage;
 import io.distric.facts.KeptMessages;
@@ -129,6 +130,11 @@ public final class StoredMessages {
     if (behind.isPresent()) {
       throw new RefusedException(behind.get());
     }
+  }
+
+  /** Returns the namespace of the messages. */
+  Scope scope() {
+    return config.scope();
   }
 
   /** Says which messages the configuration does not store. */

@@ -7,6 +7,7 @@ import io.distric.api.Event;
 import io.distric.api.LiveEvent;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.config.Scope;
 import io.distric.config.StreamConfig;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.EventBatch;
@@ -50,6 +51,7 @@ final class StreamHub {
 
   private final Vertx vertx;
   private final StreamConfig limits;
+  private final Scope scope;
   private final List<EventJournal> journals;
   private final ClusterCursors cursors;
   private final PartitionGateway gateway;
@@ -70,6 +72,7 @@ final class StreamHub {
   StreamHub(Vertx vertx, StreamParts parts, AtomicInteger open) {
     this.vertx = vertx;
     this.open = open;
+    scope = parts.config().scope();
     limits = parts.config().stream();
     journals = parts.journals();
     cursors = parts.cursors();
@@ -148,14 +151,17 @@ final class StreamHub {
 
   /** Counts a new stream. Returns the error if the node already has the maximum. */
   @Nullable Problem admit() {
-    if (open.incrementAndGet() <= limits.connectionsMax()) {
+    int max = limits.connectionsMax(scope);
+    if (open.incrementAndGet() <= max) {
       return null;
     }
     open.decrementAndGet();
     return ProblemCode.TOO_MANY_STREAMS.retry(
         "the node already has "
-            + limits.connectionsMax()
-            + " streams, the maximum (stream.connectionsMax); close one, or try again",
+            + max
+            + " streams, the maximum (stream.connectionsMax)"
+            + (max < limits.connectionsMax() ? scope.memoryHint() : "")
+            + "; close one, or try again",
         RETRY_SECONDS);
   }
 

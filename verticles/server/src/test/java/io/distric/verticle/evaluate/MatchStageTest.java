@@ -40,7 +40,7 @@ final class MatchStageTest {
           stages.settings,
           new FactsSender(
               stages.vertx.getOrCreateContext(), stages.access, stages.config, stages.registry),
-          new Expansions(stages.vertx, 0, 100, Duration.ofMinutes(1), released::complete),
+          new Expansions(stages.vertx, 0, () -> 100, Duration.ofMinutes(1), released::complete),
           new UncountStage(new UncountQueue(), () -> {}, stages.outbox, Duration.ZERO),
           stages.registry);
 

@@ -161,7 +161,7 @@ final class UncountStageTest {
             stages.settings,
             new FactsSender(
                 stages.vertx.getOrCreateContext(), stages.access, stages.config, stages.registry),
-            new Expansions(stages.vertx, 0, 1 << 20, HOUR, _ -> {}),
+            new Expansions(stages.vertx, 0, () -> 1 << 20, HOUR, _ -> {}),
             stage,
             stages.registry);
     count.removeComplete().forEach(match::add);

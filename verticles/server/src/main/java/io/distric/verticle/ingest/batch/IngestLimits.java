@@ -6,8 +6,10 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.config.ClientPriorities;
 import io.distric.config.IngestConfig;
+import io.distric.config.Scope;
 import io.distric.telemetry.MessageLimit;
 import io.distric.verticle.http.KeyGate;
+import io.distric.verticle.http.NamespaceRate;
 import io.distric.verticle.http.RateLimits;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,7 @@ public final class IngestLimits {
   private static final int ALL = 100;
 
   private final IngestConfig config;
+  private final Scope scope;
   private final ClientPriorities priorities;
   private final RateLimits rates;
   private final PendingTable pending;
@@ -35,6 +38,7 @@ public final class IngestLimits {
   public IngestLimits(
       IngestConfig config, RateLimits rates, PendingTable pending, IngestMeters meters) {
     this.config = config;
+    this.scope = config.scope();
     this.priorities = new ClientPriorities(config);
     this.rates = rates;
     this.pending = pending;
@@ -43,9 +47,15 @@ public final class IngestLimits {
 
   /** Returns true if a single message is within the limits, and counts it. */
   public boolean admits(String client) {
-    return pending.hasRoomFor(1)
-        && use().percent < priorities.percent(client)
-        && rates.take(client, 1, System.nanoTime()) == 0;
+    boolean admitted =
+        pending.hasRoomFor(1)
+            && use().percent < priorities.percent(client)
+            && NamespaceRate.refusal(scope, 1) == null
+            && rates.take(client, 1, System.nanoTime()) == 0;
+    if (admitted) {
+      scope.rate().count(1);
+    }
+    return admitted;
   }
 
   /** Returns whether the server is too busy for messages of any client. */
@@ -79,19 +89,30 @@ public final class IngestLimits {
 
   /** Counts messages for the limits of the node, and then for the rate of the client's key. */
   public @Nullable Problem refusal(Client client, int messages) {
-    Problem refusal = refusal(client.name(), messages);
+    Problem refusal = refusalByName(client.name(), messages);
     if (refusal != null) {
       return refusal;
     }
     Problem tooFast = rates.refusalOfKey(client, messages);
     if (tooFast != null) {
       meters.shed(MessageLimit.KEY_RATE, messages);
+    } else {
+      scope.rate().count(messages);
     }
     return tooFast;
   }
 
   /** Counts messages of a sender without a key. Returns the error if they exceed a limit. */
   public @Nullable Problem refusal(String client, int messages) {
+    Problem refusal = refusalByName(client, messages);
+    if (refusal == null) {
+      scope.rate().count(messages);
+    }
+    return refusal;
+  }
+
+  /** Does not count for the namespace, because refused messages must not use up its rate. */
+  private @Nullable Problem refusalByName(String client, int messages) {
     // First, because messages without room must not count for the rate of the client.
     if (!pending.hasRoomFor(messages)) {
       meters.shed(MessageLimit.INFLIGHT, messages);
@@ -107,6 +128,11 @@ public final class IngestLimits {
     Problem overload = overload(client, messages);
     if (overload != null) {
       return overload;
+    }
+    Problem flooded = NamespaceRate.refusal(scope, messages);
+    if (flooded != null) {
+      meters.shed(MessageLimit.NAMESPACE_RATE, messages);
+      return flooded;
     }
     Problem tooFast = rates.refusal(client, messages);
     if (tooFast != null) {

@@ -116,7 +116,7 @@ public final class ResultsAnswer implements PendingTable.Answer {
     if (ended || overLimit) {
       return false;
     }
-    if (memory.take(bytes)) {
+    if (memory.takeMore(bytes, held)) {
       held += bytes;
       return true;
     }

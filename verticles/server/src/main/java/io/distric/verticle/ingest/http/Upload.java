@@ -84,7 +84,7 @@ public final class Upload implements Handler<Buffer> {
       return;
     }
     int room = bytes.roomTakenFor(length);
-    if (room > 0 && !memory.take(room)) {
+    if (room > 0 && !memory.takeMore(room, held)) {
       refuse();
       receiver.tooMuch(request);
       return;

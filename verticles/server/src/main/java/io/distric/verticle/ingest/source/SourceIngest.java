@@ -1,6 +1,7 @@
 package io.distric.verticle.ingest.source;
 
 import io.distric.access.Client;
+import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.api.Reply;
 import io.distric.command.MessageContext;
@@ -12,6 +13,7 @@ import io.distric.protocol.MessageBatch;
 import io.distric.source.SourceRecord;
 import io.distric.verticle.Delivery;
 import io.distric.verticle.http.MemoryBudget;
+import io.distric.verticle.http.NamespaceRate;
 import io.distric.verticle.http.Refused;
 import io.distric.verticle.ingest.batch.CollectedReplies;
 import io.distric.verticle.ingest.batch.IngestMeters;
@@ -30,6 +32,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -113,7 +116,13 @@ public final class SourceIngest extends VerticleBase {
   private void send(List<SourceRecord> records, PendingTable.Answer replies) {
     long nanos = System.nanoTime();
     List<InboundMessage> messages = new ArrayList<>(records.size());
-    for (int i = 0; i < records.size(); i++) {
+    int allowed = config.scope().rate().takeUpTo(records.size(), nanos);
+    if (allowed < records.size()) {
+      // The source waits, and passes these records again.
+      Problem tooFast = NamespaceRate.exceeded(config.scope(), 1);
+      IntStream.range(allowed, records.size()).forEach(i -> replies.reply(i, tooFast));
+    }
+    for (int i = 0; i < allowed; i++) {
       SourceRecord record = records.get(i);
       meters.received(1, record.content().length);
       try {

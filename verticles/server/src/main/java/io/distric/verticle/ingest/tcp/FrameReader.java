@@ -160,7 +160,7 @@ final class FrameReader {
 
   private int readBody(Buffer chunk, int at, int count) {
     int room = body.roomTakenFor(count);
-    if (room > 0 && !memory.take(room)) {
+    if (room > 0 && !memory.takeMore(room, held)) {
       int id = head.getInt(4);
       skip();
       receiver.overloaded(id);

@@ -63,7 +63,7 @@ final class FrameMemory extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext in, Object part) {
     int count = part instanceof ByteBuf bytes ? bytes.readableBytes() : 0;
-    if (!over && memory.take(count)) {
+    if (!over && memory.takeMore(count, held)) {
       held += count;
       in.fireChannelRead(part);
       return;
