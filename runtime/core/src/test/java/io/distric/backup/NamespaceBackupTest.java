@@ -1,0 +1,173 @@
+package io.distric.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Backup files with namespaces, and the folders that are restored from them. */
+class NamespaceBackupTest {
+
+  private static final Instant NOW = Instant.parse("2026-01-31T00:00:00Z");
+  private static final Map<String, BackupInfo.Position> LOGS =
+      Map.of("tasks-0", new BackupInfo.Position(1, 7));
+
+  @TempDir Path dir;
+
+  @Test
+  void shouldUseTheFirstFormatOnlyWithoutNamespaces() throws IOException {
+    assertEquals(
+        "format=1\n"
+            + "release=r\n"
+            + "created=2026-01-31T00:00:00Z\n"
+            + "cluster=c\n"
+            + "node=n\n"
+            + "history=true\n"
+            + "log.tasks-0=1,7\n",
+        text(info("c", "", Map.of())));
+    assertTrue(text(info("c", "", Map.of("pay", "a"))).startsWith("format=2\n"));
+    assertTrue(text(info("a", "pay", Map.of())).startsWith("format=2\n"));
+  }
+
+  @Test
+  void shouldRestoreEachNamespaceOfAClusterWithANewId() throws IOException {
+    // given
+    Path backup =
+        cluster(
+            Map.of("pay", "a", "pay2", "b"),
+            Map.of("pay", alone("pay", "a"), "pay2", alone("pay2", "b")));
+    Path data = dir.resolve("data");
+
+    // when
+    RestoredFolder.create(backup, data, "n1", false, false);
+
+    // then
+    List<RestoredNamespace> waiting = RestoredNamespace.in(data);
+    assertEquals(List.of("a", "b"), waiting.stream().map(RestoredNamespace::replaces).toList());
+    assertNotEquals("a", waiting.getFirst().id());
+    assertTrue(hasState(waiting.getFirst().folder(), "state of a"));
+    assertFalse(hasState(waiting.getFirst().folder(), "state of b"));
+    assertFalse(hasState(data.resolve("raft"), "state of a"));
+  }
+
+  @Test
+  void shouldRefuseABackupThatLacksAPartOfANamespace() throws IOException {
+    byte[] pay = alone("pay", "a");
+    Path missing = cluster(Map.of("pay", "a", "pay2", "b"), Map.of("pay", pay));
+    Path other = cluster(Map.of("pay", "b"), Map.of("pay", pay));
+    Path cut = cluster(Map.of("pay", "a"), Map.of("pay", Arrays.copyOf(pay, pay.length / 2)));
+
+    for (Path backup : List.of(missing, other, cut)) {
+      assertRefused("is not a complete backup", () -> BackupFile.verify(backup));
+    }
+  }
+
+  @Test
+  void shouldRestoreOneNamespaceOfAClusterUnderAnotherName() throws IOException {
+    // given
+    Path data = coordinator();
+    Path backup =
+        cluster(
+            Map.of("pay", "a", "pay2", "b"),
+            Map.of("pay", alone("pay", "a"), "pay2", alone("pay2", "b")));
+
+    // when
+    RestoredNamespace.create(backup, "pay2", data, "copy", false);
+
+    // then
+    List<RestoredNamespace> waiting = RestoredNamespace.in(data);
+    assertEquals(List.of("copy"), waiting.stream().map(RestoredNamespace::name).toList());
+    assertTrue(hasState(data, "state of b"));
+    assertFalse(hasState(data, "state of a"));
+    assertRefused(
+        "already waits", () -> RestoredNamespace.create(backup, "pay", data, "copy", false));
+  }
+
+  @Test
+  void shouldLeaveNothingBehindIfANamespaceCannotBeRestored() throws IOException {
+    // given
+    Path data = coordinator();
+    Path pay = Files.write(dir.resolve("pay.backup"), alone("pay", "a"));
+    Path empty = dir.resolve("empty");
+
+    // when
+    assertRefused("only [pay]", () -> RestoredNamespace.create(pay, "x", data, "x", false));
+    assertRefused("the name", () -> RestoredNamespace.create(pay, "pay", data, "../x", false));
+    assertRefused("the name", () -> RestoredNamespace.create(pay, "pay", data, "default", false));
+    assertRefused("not the data", () -> RestoredNamespace.create(pay, "pay", empty, "x", false));
+    assertRefused("--namespace pay", () -> RestoredFolder.create(pay, empty, "", false, false));
+    Files.writeString(data.resolve("raft/groups"), "1 tasks-0\n2 tasks-1\n");
+    assertRefused("partitions=1", () -> RestoredNamespace.create(pay, "pay", data, "x", false));
+
+    // then
+    assertFalse(Files.exists(empty));
+    assertEquals(0, data.resolve("namespaces").toFile().list().length);
+  }
+
+  private static void assertRefused(String why, Executable action) {
+    String message = assertThrows(IOException.class, action).getMessage();
+    assertTrue(message.contains(why), message);
+  }
+
+  private Path coordinator() throws IOException {
+    Path data = dir.resolve("data");
+    RestoredFolder.create(cluster(Map.of(), Map.of()), data, "n1", false, false);
+    return data;
+  }
+
+  private static boolean hasState(Path folder, String state) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(state)) {
+          return true;
+        }
+      }
+      return false;
+    }
+  }
+
+  private static BackupInfo info(String id, String namespace, Map<String, String> namespaces) {
+    return new BackupInfo("r", NOW, id, "n", true, LOGS, namespace, namespaces);
+  }
+
+  private static String text(BackupInfo info) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    info.writeTo(out);
+    return out.toString(StandardCharsets.UTF_8);
+  }
+
+  private static byte[] alone(String name, String id) throws IOException {
+    return backup(info(id, name, Map.of()), Map.of());
+  }
+
+  private Path cluster(Map<String, String> listed, Map<String, byte[]> parts) throws IOException {
+    return Files.write(Files.createTempFile(dir, "", ""), backup(info("c", "", listed), parts));
+  }
+
+  private static byte[] backup(BackupInfo info, Map<String, byte[]> parts) throws IOException {
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    BackupWriter writer = new BackupWriter(file, info);
+    byte[] state = ("state of " + info.cluster()).getBytes(StandardCharsets.UTF_8);
+    writer.addLog("tasks-0", NOW, out -> out.write(state));
+    for (Map.Entry<String, byte[]> part : parts.entrySet()) {
+      writer.addNamespace(part.getKey(), NOW, out -> out.write(part.getValue()));
+    }
+    writer.finish();
+    return file.toByteArray();
+  }
+}
