@@ -31,6 +31,7 @@ record Layers(String parent, List<Set<String>> layers) {
             Set.of("launch"),
             Set.of("admin", "cli"),
             Set.of("console", "ingest", "login", "stream"),
+            Set.of("entrance"),
             Set.of("http"),
             Set.of("news"),
             Set.of("service"),

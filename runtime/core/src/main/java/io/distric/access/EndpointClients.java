@@ -17,6 +17,11 @@ public final class EndpointClients {
     return Sender.ENDPOINT_PREFIX + endpoint;
   }
 
+  /** Returns the path at which the endpoint of a namespace takes requests. */
+  public static String path(String namespace, String endpoint) {
+    return name(namespace.equals(NamespaceInfo.DEFAULT) ? endpoint : namespace + "/" + endpoint);
+  }
+
   /** Returns the endpoint that has a client name, or null for other clients. */
   public static @Nullable String endpoint(String client) {
     return client.startsWith(Sender.ENDPOINT_PREFIX)

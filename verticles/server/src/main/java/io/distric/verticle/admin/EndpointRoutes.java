@@ -22,8 +22,10 @@ public final class EndpointRoutes implements Routes {
 
   private final CatalogReference catalogs;
   private final Secrets secrets;
+  private final String namespace;
 
-  public EndpointRoutes(CatalogReference catalogs, Secrets secrets) {
+  public EndpointRoutes(CatalogReference catalogs, Secrets secrets, String namespace) {
+    this.namespace = namespace;
     this.catalogs = catalogs;
     this.secrets = secrets;
   }
@@ -55,12 +57,12 @@ public final class EndpointRoutes implements Routes {
     return Future.all(keys).map(all -> json(endpoints, all.list()));
   }
 
-  private static JsonText json(List<Endpoint> endpoints, List<EndpointKeys> keys) {
+  private JsonText json(List<Endpoint> endpoints, List<EndpointKeys> keys) {
     JsonText out = new JsonText(1024).object().name("endpoints").list();
     for (int i = 0; i < endpoints.size(); i++) {
       Endpoint endpoint = endpoints.get(i);
       out.object().name("name").text(endpoint.name());
-      out.name("path").text(EndpointClients.name(endpoint.name()));
+      out.name("path").text(EndpointClients.path(namespace, endpoint.name()));
       out.name("scheme").text(endpoint.signature().scheme().word());
       out.name("roles").texts(endpoint.roles());
       out.name("ready").bool(!keys.get(i).keys().isEmpty());

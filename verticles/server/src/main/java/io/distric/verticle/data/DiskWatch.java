@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -26,6 +28,7 @@ public final class DiskWatch implements BooleanSupplier {
 
   private final Path dir;
   private final long freeSpaceMin;
+  private final List<Retention> retentions = new CopyOnWriteArrayList<>();
   private volatile boolean full;
   private volatile long free = Long.MAX_VALUE;
 
@@ -64,14 +67,15 @@ public final class DiskWatch implements BooleanSupplier {
     }
   }
 
-  public void start(Vertx vertx, Health health, Retention retention) {
+  /** Begins the regular checks. */
+  public void start(Vertx vertx, Health health) {
     health.register("disk", () -> shortage().map(Health.Result::down).orElseGet(Health.Result::ok));
     vertx.setPeriodic(
         0,
         CHECK_MILLIS,
         timer -> {
           try {
-            vertx.executeBlocking(() -> checkAndRetain(retention));
+            vertx.executeBlocking(this::checkAndRetain);
           } catch (RejectedExecutionException closing) {
             // While Vert.x closes, its timers run for longer than its threads.
             vertx.cancelTimer(timer);
@@ -79,14 +83,32 @@ public final class DiskWatch implements BooleanSupplier {
         });
   }
 
-  private boolean checkAndRetain(Retention retention) throws IOException {
+  /** Lets each check delete old data of a namespace. Closing the result ends this. */
+  public AutoCloseable add(Retention retention) {
+    retentions.add(retention);
+    return () -> {
+      synchronized (retention) {
+        retentions.remove(retention);
+      }
+    };
+  }
+
+  private boolean checkAndRetain() throws IOException {
     boolean nowFull = check();
+    retentions.forEach(this::retain);
+    return nowFull;
+  }
+
+  private void retain(Retention retention) {
     try {
-      retention.run(missing());
+      synchronized (retention) {
+        if (retentions.contains(retention)) {
+          retention.run(missing());
+        }
+      }
     } catch (IOException | RuntimeException failed) {
       LOG.warn("Deleting old data in {} failed, and is tried again: {}", dir, failed.toString());
     }
-    return nowFull;
   }
 
   /**

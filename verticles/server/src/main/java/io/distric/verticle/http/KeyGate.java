@@ -203,7 +203,7 @@ public final class KeyGate {
   }
 
   /** Returns whether a request has a key or ticket, valid or not. */
-  boolean hasKey(HttpServerRequest request) {
+  public boolean hasKey(HttpServerRequest request) {
     return given(request) != null || ticketOf(request).isPresent() || loginToken(request) != null;
   }
 

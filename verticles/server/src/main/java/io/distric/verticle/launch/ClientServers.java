@@ -1,7 +1,6 @@
 package io.distric.verticle.launch;
 
 import io.distric.access.Sha256;
-import io.distric.access.Tickets;
 import io.distric.access.Token;
 import io.distric.api.ClusterStatus;
 import io.distric.api.InstanceJson;
@@ -9,20 +8,13 @@ import io.distric.catalog.CatalogDrafts;
 import io.distric.catalog.CatalogReference;
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.MessageExplainer;
-import io.distric.catalog.keys.AccessService;
-import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.command.Entry;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Workflow;
-import io.distric.facts.FactsLog;
 import io.distric.protocol.Addresses;
-import io.distric.protocol.Evaluator;
 import io.distric.protocol.WorkerHello;
-import io.distric.replica.Replicas;
-import io.distric.task.run.TaskRegistry;
 import io.distric.task.run.TaskRunner;
-import io.distric.telemetry.Health;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.admin.AccessRoutes;
 import io.distric.verticle.admin.ActivityRoute;
@@ -63,26 +55,17 @@ import io.distric.verticle.admin.WorkerRoutes;
 import io.distric.verticle.admin.WorkerSupply;
 import io.distric.verticle.admin.WorkflowHeading;
 import io.distric.verticle.admin.WorkflowOverviewRoutes;
-import io.distric.verticle.cluster.ClusterUpgrade;
-import io.distric.verticle.console.ConsoleFiles;
 import io.distric.verticle.data.AfterRelease;
-import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.http.ApiRouter;
 import io.distric.verticle.http.BlockingReads;
 import io.distric.verticle.http.CatalogGate;
-import io.distric.verticle.http.ClientPorts;
 import io.distric.verticle.http.KeyGate;
-import io.distric.verticle.http.OperatorVerticle;
 import io.distric.verticle.http.RequestGate;
 import io.distric.verticle.http.Routes;
-import io.distric.verticle.ingest.IngestVerticle;
-import io.distric.verticle.login.Authentication;
 import io.distric.verticle.news.ClusterNews;
 import io.distric.verticle.news.LeaderWork;
 import io.distric.verticle.news.NodeNews;
-import io.distric.verticle.process.EventLoops;
-import io.distric.verticle.process.OpenResources;
 import io.distric.verticle.service.AnswerRecorder;
 import io.distric.verticle.service.BulkActions;
 import io.distric.verticle.service.BulkCommands;
@@ -105,7 +88,6 @@ import io.distric.verticle.service.RuleUses;
 import io.distric.verticle.service.Schedules;
 import io.distric.verticle.service.Signals;
 import io.distric.verticle.service.StoredMessages;
-import io.distric.verticle.service.Tables;
 import io.distric.verticle.service.Webhooks;
 import io.distric.verticle.service.WindowCorrections;
 import io.distric.verticle.service.WorkflowMoves;
@@ -113,11 +95,6 @@ import io.distric.verticle.stream.EventStreams;
 import io.distric.verticle.stream.StreamParts;
 import io.distric.verticle.stream.TicketRoute;
 import io.distric.workflow.InstanceQueries;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.vertx.core.Handler;
-import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpServerRequest;
-import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -126,89 +103,71 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Starts what a node offers to clients: its servers, the events of the cluster, and webhooks.
+ * Starts what a namespace offers to its clients: routes, the events of the cluster, and webhooks.
  *
- * @param resources gets the servers
- * @param loops run the servers
- * @param cluster has the port for gRPC
+ * @param keys has the keys and logins of the cluster
  */
 record ClientServers(
+    NamespaceEngine engine,
     NodeConfig config,
-    DataFolder.Identity identity,
-    OpenResources resources,
-    EventLoops loops,
-    Cluster cluster,
-    Replicas replicas,
     Partitions partitions,
     PartitionGateway gateway,
-    FactsLog facts,
-    Tables tables,
-    WindowCorrections windows,
     CatalogService catalog,
-    TaskRegistry tasks,
-    UnmatchedMessages unmatched,
+    NodeAccess keys,
     Sources sources,
-    Health health,
-    PrometheusMeterRegistry registry,
-    Tracing tracing) {
+    NodeStatus status) {
+
+  ClientServers(NamespaceEngine engine, NodeAccess keys) {
+    this(
+        engine,
+        engine.config,
+        engine.partitions,
+        engine.gateway,
+        engine.catalog,
+        keys,
+        new Sources(engine.partitions, engine.gateway),
+        new NodeStatus(
+            engine.config, engine.identity, engine.catalog, engine.replicas, engine.upgrade));
+  }
 
   /**
-   * Starts the servers.
+   * Creates the routes, and starts the threads that they need.
    *
-   * @param key the key with all roles, or null if clients need none
-   * @return the open ports
+   * @param gate identifies the clients of the namespace
+   * @param clusterRoutes the routes that concern the whole cluster
    */
-  ClientPorts start(
-      @Nullable String key,
-      List<? extends Evaluator> evaluators,
-      ClusterUpgrade upgrade,
-      NodeStatus status)
-      throws IOException, InterruptedException {
-    AccessService access = catalog.access();
-    Tickets tickets =
-        new Tickets(
-            key == null ? "" : key,
-            KeyGate.holder(key),
-            access::state,
-            access::isCurrent,
-            InstantSource.system());
-    Authentication authentication = new Authentication(config, key, identity.clusterId(), access);
-    resources.add("single sign-on", authentication);
-    KeyGate gate =
-        new KeyGate(
-            key, authentication, tickets, authentication.logins(), cluster.tls(), config.ingest());
-    Supplier<ClusterStatus> reported =
-        () -> cluster.addReports(status.get()).withHold(partitions.isHeld());
+  ServedNamespace start(KeyGate gate, List<Routes> clusterRoutes) {
+    Supplier<ClusterStatus> reported = this::reported;
     EventStreams streams = streams(gate);
     BlockingReads reads = new BlockingReads(config.http().readsInflightMax());
     ConnectedWorkers workers = new ConnectedWorkers(config.coordinate().leaseDuration());
-    workers.register(registry);
+    workers.register(engine.registry);
     List<Routes> routes = new ArrayList<>(routes(gate, reported, reads, workers));
     routes.addAll(conditionRoutes(gate, reported, reads, workers));
     routes.addAll(authorRoutes(reads));
     routes.add(startBulkActions(gate, reported, reads, workers));
     routes.add(streams);
-    routes.add(new TicketRoute(tickets, gate::keyOf));
-    routes.add(new MemberRoutes(cluster.commands(replicas), upgrade, reported));
+    routes.add(new TicketRoute(keys.tickets(), gate::keyOf));
+    routes.add(
+        new MemberRoutes(engine.cluster.commands(engine.replicas), engine.upgrade, reported));
+    routes.addAll(clusterRoutes);
     RequestGate requests =
         new RequestGate(
             gate::identify,
             gate::unauthorized,
-            access::record,
+            catalog.access()::record,
             gateway::reach,
             NodeRoutes.operations());
-    CatalogGate known = new CatalogGate(new CatalogState(catalog, replicas.group("catalog")));
-    ClientPorts ports =
-        openPorts(
-            gate,
-            evaluators,
-            withConsole(new ApiRouter(requests, known, routes), authentication.routes(gate)));
-    resources.add(
-        "gRPC services", cluster.serveClients(gate, evaluators, streams, registry, tracing));
-    return ports;
+    CatalogGate known =
+        new CatalogGate(new CatalogState(catalog, engine.replicas.group("catalog")));
+    return new ServedNamespace(engine, gate, new ApiRouter(requests, known, routes), streams);
+  }
+
+  /** Returns the status with the reports of the other coordinators. */
+  ClusterStatus reported() {
+    return engine.cluster.addReports(status.get()).withHold(partitions.isHeld());
   }
 
   /**
@@ -217,8 +176,10 @@ record ClientServers(
    *
    * @param nodes finds nodes that join or leave; gets the heartbeats of the workers for this
    */
-  void startLeaderWork(ClusterTable table, NodeNews nodes, NodeStatus status) {
-    loops
+  void startLeaderWork(NodeNews nodes) {
+    ClusterTable table = engine.table;
+    engine
+        .loops
         .vertx()
         .eventBus()
         .<WorkerHello>localConsumer(
@@ -228,7 +189,7 @@ record ClientServers(
             table,
             nodes,
             status,
-            cluster::connected,
+            engine.cluster::connected,
             () -> catalog.queries().versions(),
             () -> catalog.access().state().approvals().proposals());
     var webhooks =
@@ -236,11 +197,11 @@ record ClientServers(
             config.webhook(),
             table,
             partitions.journals(),
-            partitions.cursors(identity.clusterId()),
-            new TaskRunner(tasks, config.execute().resultBytesMax(), Tracing.OFF),
+            partitions.cursors(engine.identity.clusterId()),
+            new TaskRunner(engine.tasks, config.execute().resultBytesMax(), Tracing.OFF),
             InstantSource.system(),
-            registry);
-    resources.add("work of the leader", new LeaderWork(news, webhooks)::close);
+            engine.registry);
+    engine.resources.add("work of the leader", new LeaderWork(news, webhooks)::close);
   }
 
   /**
@@ -251,15 +212,23 @@ record ClientServers(
   void startSources(Consumer<String> giveUp) throws IOException, InterruptedException {
     AfterRelease.start(
         partitions,
-        resources,
+        engine.resources,
         giveUp,
         opened ->
-            sources.start(config, loops, replicas, catalog.reference(), opened, health, registry));
+            sources.start(
+                config,
+                engine.loops,
+                engine.replicas,
+                catalog.reference(),
+                opened,
+                engine.health,
+                engine.registry));
   }
 
   private AnswerRecorder startAnswerRecorder() {
-    AnswerRecorder answers = new AnswerRecorder(partitions, replicas, gateway, catalog.access());
-    resources.add("audit of answers", answers::close);
+    AnswerRecorder answers =
+        new AnswerRecorder(partitions, engine.replicas, gateway, catalog.access());
+    engine.resources.add("audit of answers", answers::close);
     return answers;
   }
 
@@ -276,10 +245,10 @@ record ClientServers(
             new Signals(gateway, queries, instances),
             new DeadLetters(gateway, queries),
             workflows);
-    ClusterTable table = new ClusterTable(partitions, replicas, gateway);
+    ClusterTable table = engine.table;
     Supplier<Reasons> reasons =
         () -> new Reasons(queries, new WorkerSupply(workers, status.get(), queries));
-    resources.add(
+    engine.resources.add(
         "bulk actions",
         new BulkRunner(gateway, table, commands, catalog.access(), reasons, BulkBody::parse)
             ::close);
@@ -292,7 +261,7 @@ record ClientServers(
             partitions::engineTime),
         request ->
             gate.keyOf(request)
-                .map(key -> catalog.access().state().tokens().get(Sha256.hex(key)))
+                .map(key -> keys.service().state().tokens().get(Sha256.hex(key)))
                 .map(Token::id)
                 .orElse(""),
         id -> catalog.reference().get().signals(id),
@@ -310,21 +279,26 @@ record ClientServers(
             gate::identifyAgain,
             partitions.queries(),
             partitions.journals(),
-            partitions.cursors(identity.clusterId()),
+            partitions.cursors(engine.identity.clusterId()),
             gateway,
-            registry));
+            engine.registry));
   }
 
   /** Returns the route of {@code doctor}, and the routes whose answers it examines. */
   private List<Routes> conditionRoutes(
       KeyGate gate, Supplier<ClusterStatus> status, BlockingReads reads, ConnectedWorkers workers) {
-    Coordinators coordinators = cluster.coordinators(replicas);
-    MonitoringRoutes monitoring = new MonitoringRoutes(health, registry, config.tracing(), reads);
+    Coordinators coordinators = engine.cluster.coordinators(engine.replicas);
+    MonitoringRoutes monitoring =
+        new MonitoringRoutes(engine.health, engine.registry, config.tracing(), reads);
     NodeRoutes nodes = new NodeRoutes(status, reads, workers);
-    EndpointRoutes endpoints = new EndpointRoutes(catalog.reference(), tasks.secrets());
+    EndpointRoutes endpoints =
+        new EndpointRoutes(catalog.reference(), engine.tasks.secrets(), config.scope().name());
     SecretRoute secrets =
         new SecretRoute(
-            identity.nodeId(), tasks.secrets(), () -> catalog.reference().get().model(), workers);
+            engine.identity.nodeId(),
+            engine.tasks.secrets(),
+            () -> catalog.reference().get().model(),
+            workers);
     Limits limits = new Limits(gateway, partitions.queries());
     return List.of(
         monitoring.forClients(gate::identify),
@@ -333,13 +307,13 @@ record ClientServers(
         secrets,
         new TaskLimitRoutes(limits, reads),
         new ChecklistRoute(
-            identity.nodeId(),
+            engine.identity.nodeId(),
             config,
             catalog.access(),
             catalog.reference(),
             reads,
             InstantSource.system()),
-        new ActivityRoute(identity.nodeId(), registry, coordinators, reads),
+        new ActivityRoute(engine.identity.nodeId(), engine.registry, coordinators, reads),
         new DoctorRoute(
             coordinators,
             monitoring,
@@ -363,12 +337,13 @@ record ClientServers(
   /** Returns the routes that help to write rules. */
   private List<Routes> authorRoutes(BlockingReads reads) {
     CatalogReference catalogs = catalog.reference();
-    FactsReads factsReads = new FactsReads(facts);
+    FactsReads factsReads = new FactsReads(engine.facts);
     StoredMessages stored = new StoredMessages(gateway, partitions.journals(), factsReads, config);
     CatalogDrafts drafts =
         new CatalogDrafts(config.ingest(), new Dialects(config.catalog().mvel()));
     return List.of(
-        new RuleStatisticsRoute(new RuleUses(cluster.coordinators(replicas)), catalogs, reads),
+        new RuleStatisticsRoute(
+            new RuleUses(engine.cluster.coordinators(engine.replicas)), catalogs, reads),
         new StoredMessageRoute(stored, reads),
         new ReplayRoute(new Replays(catalogs, drafts, stored, factsReads), catalog, reads),
         new EditorRoute(catalogs, () -> catalog.taskTypes().described(), reads));
@@ -379,7 +354,7 @@ record ClientServers(
     InstanceQueries queries = partitions.queries();
     Instances instances =
         new Instances(gateway, queries, id -> catalog.reference().get().definitions(id));
-    InstanceJson writer = new InstanceJson(client -> catalog.access().state().logins().who(client));
+    InstanceJson writer = new InstanceJson(client -> keys.service().state().logins().who(client));
     InstanceRoutes reading =
         new InstanceRoutes(
             queries,
@@ -413,15 +388,25 @@ record ClientServers(
         new ReleaseRoute(new ClusterHold(gateway, status), reads),
         new WorkerRoutes(workers),
         new TaskTypeRoute(catalog.taskTypes(), reads),
-        new CatalogRoutes(catalog, new FactsReads(facts), config, registry, schedules::writeState),
+        new CatalogRoutes(
+            catalog, new FactsReads(engine.facts), config, engine.registry, schedules::writeState),
         schedules,
         new PauseRoutes(pausedWork(), instances, reading, reads),
-        new TableRoutes(tables, reads),
-        new WindowChangeRoutes(windows, reads),
-        new WindowRoutes(new FactsReads(facts), catalog.reference(), reads),
+        new TableRoutes(engine.tables, reads),
+        new WindowChangeRoutes(
+            WindowCorrections.of(
+                config, engine.facts, catalog.reference(), engine.table, engine.disk),
+            reads),
+        new WindowRoutes(new FactsReads(engine.facts), catalog.reference(), reads),
         new MessageRoutes(
-            gateway, partitions.history(), unmatched, new FactsReads(facts), explainer, config),
-        new BackupRoutes(new NodeBackup(identity, replicas, partitions, facts)),
+            gateway,
+            partitions.history(),
+            engine.unmatched,
+            new FactsReads(engine.facts),
+            explainer,
+            config),
+        new BackupRoutes(
+            new NodeBackup(engine.identity, engine.replicas, partitions, engine.facts)),
         new AccessRoutes(catalog.access(), startAnswerRecorder()::awaitRecords),
         new WebhookRoutes(
             new Webhooks(
@@ -429,58 +414,8 @@ record ClientServers(
                 config.webhook(),
                 partitions.machine(ClusterTable.PARTITION).engine()::values,
                 partitions.journals(),
-                partitions.cursors(identity.clusterId()),
-                Objects.requireNonNull(tasks.find("http.post")))),
+                partitions.cursors(engine.identity.clusterId()),
+                Objects.requireNonNull(engine.tasks.find("http.post")))),
         sources.routes());
-  }
-
-  /** Returns a function that creates the handler of an event loop for the console and the API. */
-  private Function<Vertx, Handler<HttpServerRequest>> withConsole(
-      ApiRouter api, Consumer<Router> logins) throws IOException {
-    ConsoleFiles files = config.console().enabled() ? ConsoleFiles.load() : ConsoleFiles.NONE;
-    return vertx -> {
-      Router router = api.create(vertx);
-      logins.accept(router);
-      return request -> {
-        if (!files.answers(request)) {
-          router.handle(request);
-        }
-      };
-    };
-  }
-
-  private ClientPorts openPorts(
-      KeyGate gate,
-      List<? extends Evaluator> evaluators,
-      Function<Vertx, Handler<HttpServerRequest>> routes)
-      throws IOException, InterruptedException {
-    ClientPorts ports = ClientPorts.of(config);
-    if (config.ports().hasAdmin()) {
-      // The first one to open is the last one to close, so that operators see a shutdown.
-      OperatorVerticle server =
-          new OperatorVerticle(config, ports, gate, routes, IngestVerticle::takes);
-      resources.add("port for operators", loops.deployAlone(server));
-      ports = server.actualPorts();
-    }
-    for (int i = 0; i < config.ingest().instances(); i++) {
-      IngestVerticle server =
-          new IngestVerticle(
-              config,
-              i,
-              ports,
-              gate,
-              evaluators,
-              partitions.queries(),
-              catalog.reference(),
-              tasks.secrets(),
-              new FactsReads(facts),
-              routes,
-              registry,
-              tracing);
-      resources.add("ingest", loops.deploy(server));
-      // If the first server has picked a free port, the others share it.
-      ports = server.actualPorts();
-    }
-    return ports;
   }
 }

@@ -8,6 +8,7 @@ import io.distric.config.NodeConfig;
 import io.distric.protocol.Evaluator;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.GrpcResponses;
+import io.distric.verticle.entrance.Entrance;
 import io.distric.verticle.http.ClientAddress;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.KeyGate;
@@ -16,7 +17,6 @@ import io.distric.verticle.link.Reflection;
 import io.distric.verticle.stream.EventStreams;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
-import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.grpc.server.GrpcProtocol;
@@ -28,7 +28,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The gRPC services for clients. Confined to the event loop of their port, except for stopping. */
-final class ClientServices implements Handler<HttpServerRequest> {
+final class ClientServices implements Entrance {
 
   /** Space for the fields of a request around the message. */
   private static final int FIELDS_BYTES_MAX = 4 << 10;
@@ -90,8 +90,9 @@ final class ClientServices implements Handler<HttpServerRequest> {
     return address != null && InetAddress.ofLiteral(address).isLoopbackAddress();
   }
 
-  /** Refuses new messages, and waits for the replies to accepted ones. Any thread. */
-  Future<Void> stop() {
+  /** Any thread. */
+  @Override
+  public Future<Void> drain() {
     return ingest.stop();
   }
 }

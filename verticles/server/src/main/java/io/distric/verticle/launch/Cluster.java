@@ -6,12 +6,10 @@ import io.distric.catalog.CatalogService;
 import io.distric.catalog.log.CatalogMachine;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.Addresses;
-import io.distric.protocol.Evaluator;
 import io.distric.replica.LocalMember;
 import io.distric.replica.Replicas;
 import io.distric.security.NodeTls;
 import io.distric.telemetry.Health;
-import io.distric.tracing.Tracing;
 import io.distric.verticle.cluster.ClusterCommands;
 import io.distric.verticle.cluster.ClusterMember;
 import io.distric.verticle.cluster.ClusterStart;
@@ -37,8 +35,10 @@ import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.process.EventLoops;
 import io.distric.verticle.service.Coordinators;
-import io.distric.verticle.stream.EventStreams;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -48,6 +48,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -265,22 +266,14 @@ final class Cluster {
     return new ClusterView(folder.identity().nodeId(), replicas, link);
   }
 
-  /** Serves gRPC clients on the port for other nodes. Closing the result ends this. */
-  AutoCloseable serveClients(
-      KeyGate gate,
-      List<? extends Evaluator> evaluators,
-      EventStreams streams,
-      MeterRegistry registry,
-      Tracing tracing) {
+  /**
+   * Serves gRPC clients on the port for other nodes.
+   *
+   * @param create creates the services on the event loop of the port
+   */
+  <T extends Handler<HttpServerRequest>> T serveClients(KeyGate gate, Function<Vertx, T> create) {
     link.findNamespacesBy(request -> destination(gate, request));
-    ClientServices services =
-        link.serveClients(
-                config.http(),
-                gate::identify,
-                vertx ->
-                    new ClientServices(vertx, config, gate, evaluators, streams, registry, tracing))
-            .await();
-    return () -> services.stop().await();
+    return link.serveClients(config.http(), gate::identify, create).await();
   }
 
   private Destination destination(KeyGate gate, GrpcServerRequest<?, ?> request) {

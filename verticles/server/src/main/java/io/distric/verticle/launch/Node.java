@@ -1,38 +1,24 @@
 package io.distric.verticle.launch;
 
-import io.distric.catalog.CatalogReference;
-import io.distric.catalog.CatalogService;
-import io.distric.catalog.log.CatalogMachine;
-import io.distric.catalog.runs.RuleCounts;
-import io.distric.catalog.runs.UnmatchedMessages;
-import io.distric.command.EngineFeature;
+import io.distric.access.NamespaceInfo;
 import io.distric.config.HostPort;
 import io.distric.config.NodeConfig;
-import io.distric.facts.FactsLimits;
-import io.distric.facts.FactsLog;
-import io.distric.protocol.Evaluator;
 import io.distric.protocol.WorkerHello;
-import io.distric.replica.LocalMember;
 import io.distric.replica.Replicas;
-import io.distric.source.SourcePackage;
-import io.distric.task.PlacementPlugins;
 import io.distric.task.run.TaskRegistry;
 import io.distric.telemetry.Health;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.ProductVersion;
 import io.distric.verticle.RunningNode;
-import io.distric.verticle.cluster.ClusterUpgrade;
-import io.distric.verticle.cluster.GroupHealth;
+import io.distric.verticle.cluster.NamespaceDirectory;
 import io.distric.verticle.cluster.RemovedMember;
-import io.distric.verticle.coordinate.CoordinateVerticle;
 import io.distric.verticle.data.ApiKey;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.DiskWatch;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.data.StoredData;
-import io.distric.verticle.evaluate.EvaluateVerticle;
-import io.distric.verticle.evaluate.FactsAccess;
-import io.distric.verticle.execute.ExecuteVerticle;
+import io.distric.verticle.entrance.Directory;
+import io.distric.verticle.entrance.Holder;
 import io.distric.verticle.gossip.GossipMember;
 import io.distric.verticle.gossip.GossipParts;
 import io.distric.verticle.gossip.MembersFile;
@@ -46,28 +32,17 @@ import io.distric.verticle.process.JvmMeters;
 import io.distric.verticle.process.Logging;
 import io.distric.verticle.process.NodeWatch;
 import io.distric.verticle.process.OpenResources;
-import io.distric.verticle.service.ClusterTable;
-import io.distric.verticle.service.FactsCreation;
-import io.distric.verticle.service.FactsUpkeep;
-import io.distric.verticle.service.PartitionGateway;
-import io.distric.verticle.service.PartitionLog;
-import io.distric.verticle.service.Tables;
-import io.distric.verticle.service.WindowCorrections;
 import io.distric.workflow.PartitionEngine;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,7 +55,7 @@ public final class Node implements RunningNode {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
   /** How long a start waits for the operator to repair a fault, for example a full disk. */
-  private static final Duration FAULT_TIMEOUT = Duration.ofSeconds(5);
+  static final Duration FAULT_TIMEOUT = Duration.ofSeconds(5);
 
   private final long createdNanos = System.nanoTime();
   private final NodeConfig config;
@@ -89,8 +64,6 @@ public final class Node implements RunningNode {
   private final PrometheusMeterRegistry registry;
   private final CompletableFuture<Optional<String>> ended = new CompletableFuture<>();
   private final OpenResources resources = new OpenResources();
-  private final List<Evaluator> evaluators = new ArrayList<>();
-  private final UnmatchedMessages unmatched;
   private final NodeNews nodeNews;
   private final CompletableFuture<EventLoops> starting;
   private DataFolder folder;
@@ -103,17 +76,12 @@ public final class Node implements RunningNode {
   private EventLoops loops;
   private Optional<String> key = Optional.empty();
   private ClientPorts ports;
-  private ClusterTable table;
-  private FactsLog facts;
-  private Tables tables;
-  private RuleCounts ruleCounts;
   private volatile boolean handsOver = true;
 
   @SuppressWarnings("NullAway.Init") // run() sets the fields before start() returns
   private Node(NodeConfig config, int engineLevelMax) {
     this.config = config;
     this.engineLevelMax = engineLevelMax;
-    this.unmatched = new UnmatchedMessages(config.ingest().unmatchedBytesMax());
     this.nodeNews =
         new NodeNews(config.coordinate().leaseDuration(), config.execute().silenceMax());
     this.registry = Exemplars.registry(config.tracing());
@@ -211,60 +179,26 @@ public final class Node implements RunningNode {
     long startedAt = System.currentTimeMillis();
     DiskWatch disk = openFolder();
     identify();
-    TaskRegistry tasks = loadTasks();
+    TaskRegistry tasks = NamespaceEngine.loadTasks(config, resources);
     OpenResources journals = closedLast();
     Cluster cluster = connect(disk);
-    LocalMember.Start start = cluster.decideStart();
-    Partitions partitions = Partitions.open(folder, config, engineLevelMax, health, registry);
-    journals.add("journals", partitions);
-    CatalogMachine catalogMachine = new CatalogMachine();
-    Replicas replicas = cluster.openLogs(start, partitions, catalogMachine);
-    resources.add("replicated logs", replicas);
-    // The node may have joined another cluster when its logs were opened.
-    identity = folder.identity();
-    partitions.openDatabase(folder, config, health, registry);
-    PartitionGateway gateway = gateway(partitions, replicas);
-    table = new ClusterTable(partitions, replicas, gateway);
-    ClusterUpgrade upgrade = cluster.upgrade(replicas, partitions);
-    NodeCatalog rules = new NodeCatalog(config, resources, loops, table, health, registry);
-    CatalogService catalog = rules.open(catalogMachine, replicas, tasks, upgrade);
-    resources.add("cluster watch", cluster.watch(replicas, catalog, health, registry));
-    CompletableFuture<Boolean> folderRead = rules.watch(catalog, identity.nodeId());
-    disk.start(loops.vertx(), health, missing -> partitions.retain(folder, missing));
-    watch(replicas);
-    startFacts(cluster, partitions, replicas, catalog, disk);
-    deployWorkflowEngine(cluster, partitions, replicas, catalog, disk, tasks);
-    Sources sources = new Sources(partitions, gateway);
-    NodeStatus status = new NodeStatus(config, identity, catalog, replicas, upgrade);
-    ClientServers servers =
-        new ClientServers(
-            config,
-            identity,
-            resources,
-            loops,
-            cluster,
-            replicas,
-            partitions,
-            gateway,
-            facts,
-            tables,
-            WindowCorrections.of(config, facts, catalog.reference(), table, disk),
-            catalog,
-            tasks,
-            unmatched,
-            sources,
-            health,
-            registry,
-            tracing);
-    openPorts(servers, upgrade, status);
-    String gossip = startGossip(catalog, replicas, status);
-    addHandOver(cluster, replicas);
-    servers.startLeaderWork(table, nodeNews, status);
-    Readiness readiness = new Readiness(health, disk, replicas.groups(), folder);
-    readiness.awaitReachable(FAULT_TIMEOUT, folderRead);
+    SharedParts shared = new SharedParts(loops, disk, session, engineLevelMax, tracing);
+    Namespace.Place place = new Namespace.Place(config, folder, health, registry);
+    NamespaceEngine engine = new NamespaceEngine(shared, place, loops, tasks, resources);
+    engine.start(cluster, journals);
+    identity = engine.identity;
+    disk.start(loops.vertx(), health);
+    watch(engine.replicas);
+    ClientServers servers = new ClientServers(engine, NodeAccess.open(key.orElse(null), engine));
+    var _ = openPorts(servers);
+    String gossip = startGossip(engine, servers.status());
+    engine.handOverAtClose(() -> handsOver);
+    servers.startLeaderWork(nodeNews);
+    Readiness readiness = engine.readiness();
+    readiness.awaitReachable(FAULT_TIMEOUT, engine.folderRead);
     cluster.announceStarted();
     servers.startSources(this::giveUp);
-    writeNodeFile(startedAt, replicas, cluster.port(), gossip);
+    writeNodeFile(startedAt, engine.replicas, cluster.port(), gossip);
     awaitReady(readiness, onWaiting);
   }
 
@@ -275,29 +209,25 @@ public final class Node implements RunningNode {
     return journals;
   }
 
-  private TaskRegistry loadTasks() throws IOException {
-    TaskRegistry tasks = TaskRegistry.load(config);
-    tasks.problems().forEach(LOG::warn);
-    tasks.addSenders(SourcePackage.senders(config));
-    resources.add("connections of tasks", tasks::closeSenders);
-    return tasks;
+  private NodePorts openPorts(ClientServers servers) throws IOException, InterruptedException {
+    NodeAccess access = servers.keys();
+    Directory directory =
+        new Directory(
+            () -> access.service().state().namespaces(),
+            access.service()::isCurrent,
+            namespace -> holders(servers.engine().cluster, namespace));
+    NodePorts opened = new NodePorts(config, access, directory, List.of());
+    opened.open(servers.engine(), servers.start(access.gate(), opened.clusterRoutes()));
+    ports = opened.ports();
+    servers.status().setHttpPort(ports.http());
+    return opened;
   }
 
-  private void openPorts(ClientServers servers, ClusterUpgrade upgrade, NodeStatus status)
-      throws IOException, InterruptedException {
-    ports = servers.start(key.orElse(null), evaluators, upgrade, status);
-    status.setHttpPort(ports.http());
-  }
-
-  /** Webhooks and sources have to close before it, because only a leader stores their progress. */
-  private void addHandOver(Cluster cluster, Replicas replicas) {
-    resources.add(
-        "leaderships",
-        () -> {
-          if (handsOver) {
-            cluster.handOver(replicas);
-          }
-        });
+  private static List<Holder> holders(Cluster cluster, NamespaceInfo namespace) {
+    return cluster.directory().holders(namespace).stream()
+        .filter(NamespaceDirectory.Holder::answers)
+        .map(it -> new Holder(it.node(), it.http(), it.grpc(), it.tcp()))
+        .toList();
   }
 
   /** Locks and checks the data folder, and waits until its disk has enough space. */
@@ -321,19 +251,9 @@ public final class Node implements RunningNode {
     return cluster;
   }
 
-  private PartitionGateway gateway(Partitions partitions, Replicas replicas) {
-    List<PartitionLog> logs = new ArrayList<>();
-    for (int p = 0; p < partitions.size(); p++) {
-      logs.add(PartitionLog.of(replicas.group(Partitions.group(p)), partitions.machine(p)));
-    }
-    return new PartitionGateway(
-        loops.vertx().eventBus(), logs, partitions.cursors(identity.clusterId()));
-  }
-
   /** Reports faults of the logs and event loops. */
   private void watch(Replicas replicas) {
     resources.add("meters", JvmMeters.bind(registry));
-    replicas.groups().forEach(group -> GroupHealth.register(group, health));
     NodeWatch watch = new NodeWatch(replicas, loops.watch(), this::giveUp);
     watch.start(health, registry);
     resources.add("node watch", watch);
@@ -350,94 +270,10 @@ public final class Node implements RunningNode {
     resources.add("trace collector", tracing);
   }
 
-  private void startFacts(
-      Cluster cluster,
-      Partitions partitions,
-      Replicas replicas,
-      CatalogService catalog,
-      DiskWatch disk) {
-    CatalogReference catalogs = catalog.reference();
-    IntSupplier level = () -> partitions.machine(ClusterTable.PARTITION).gauges().level();
-    BooleanSupplier upgraded = () -> EngineFeature.FACTS_LOG.isIn(level.getAsInt());
-    FactsCreation creation =
-        new FactsCreation(partitions.facts(), replicas, table, catalogs, identity, upgraded);
-    facts = creation.log();
-    tables = new Tables(facts, catalogs, disk);
-    NodeFacts work =
-        new NodeFacts(
-            facts,
-            creation,
-            new FactsUpkeep(
-                facts, catalogs, () -> FactsLimits.of(config), level, cluster::clockIsWrong),
-            health,
-            registry);
-    resources.add("upkeep of facts", work);
-    work.start();
-  }
-
-  private void deployWorkflowEngine(
-      Cluster cluster,
-      Partitions partitions,
-      Replicas replicas,
-      CatalogService catalog,
-      DiskWatch disk,
-      TaskRegistry tasks)
-      throws IOException, InterruptedException {
-    FactsAccess access =
-        new FactsAccess(
-            facts,
-            disk,
-            cluster::clockIsWrong,
-            partitions::isHeld,
-            p -> partitions.isFull(p, config.coordinate()));
-    ruleCounts = new RuleCounts(registry, config.journal().messages());
-    for (int i = 0; i < config.evaluate().instances(); i++) {
-      EvaluateVerticle evaluator =
-          new EvaluateVerticle(
-              config,
-              i,
-              catalog.reference(),
-              unmatched,
-              partitions::hasAccepted,
-              access,
-              ruleCounts,
-              registry,
-              tracing);
-      resources.add("evaluate", loops.deploy(evaluator));
-      evaluators.add(evaluator);
-    }
-    for (int p = 0; p < partitions.size(); p++) {
-      CoordinateVerticle coordinator =
-          new CoordinateVerticle(
-              config,
-              p,
-              partitions.machine(p),
-              replicas.group(Partitions.group(p)),
-              catalog.reference(),
-              disk,
-              cluster::clockIsWrong,
-              cluster.upgrade(replicas, partitions).automaticLevel(p),
-              partitions.cursors(identity.clusterId()),
-              PlacementPlugins.load(config),
-              registry,
-              tracing);
-      resources.add("coordinate", loops.deploy(coordinator));
-      cluster.addPartition(coordinator::pausedWorkers);
-      health.register("partition-" + p, () -> GroupHealth.of(coordinator));
-    }
-    new CoordinatorTasks(config, loops, resources, registry, tracing)
-        .start(identity.nodeId(), tables, catalog.reference());
-    if (config.execute().capacity() > 0) {
-      ExecuteVerticle worker =
-          new ExecuteVerticle(
-              config, identity.nodeId(), session, tasks, registry, InstantSource.system(), tracing);
-      resources.add("task execution", loops.deploy(worker));
-    }
-  }
-
   /** Starts to gossip. Returns the address for other members; empty if gossip is off. */
-  private String startGossip(CatalogService catalog, Replicas replicas, NodeStatus status)
+  private String startGossip(NamespaceEngine engine, NodeStatus status)
       throws IOException, InterruptedException {
+    Replicas replicas = engine.replicas;
     if (!config.gossip().enabled()) {
       return "";
     }
@@ -459,9 +295,10 @@ public final class Node implements RunningNode {
                 PacketFilter.NONE,
                 new MembersFile(folder.dir()),
                 registry,
-                new MemberNewsPublisher(loops.vertx().eventBus(), nodeNews, table::isAvailable),
+                new MemberNewsPublisher(
+                    loops.vertx().eventBus(), nodeNews, engine.table::isAvailable),
                 keys -> {},
-                () -> catalog.reference().get().version(),
+                () -> engine.catalog.reference().get().version(),
                 () -> Optional.of(!replicas.group("catalog").status().leader().isEmpty())));
     resources.add("gossip", member::close);
     status.setGossip(member);

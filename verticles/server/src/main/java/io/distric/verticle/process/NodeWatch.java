@@ -48,7 +48,6 @@ public final class NodeWatch implements AutoCloseable {
     health.registerVital("logs", this::logHealth);
     health.registerVital("event-loops", eventLoops::health);
     Gauge.builder(Metrics.NODE_READY, health, it -> it.report().up() ? 1 : 0).register(registry);
-    replicas.groups().forEach(group -> measure(group, registry));
     var _ = checks.scheduleWithFixedDelay(this::check, 1, 1, TimeUnit.SECONDS);
   }
 

@@ -279,7 +279,7 @@ final class OpenApiTest {
             facts,
             catalog.service.explainer(new Dialects(false)),
             config),
-        new EndpointRoutes(catalog.service.reference(), Secrets.NONE),
+        new EndpointRoutes(catalog.service.reference(), Secrets.NONE, "default"),
         new AccessRoutes(catalog.service.access(), () -> {}),
         new TicketRoute(tickets, request -> Optional.of("")),
         new WebhookRoutes(

@@ -8,6 +8,7 @@ import io.distric.verticle.ingest.http.BatchRefusal;
 import io.distric.verticle.ingest.http.MessageResource;
 import io.distric.verticle.ingest.http.ReceiptResponses;
 import io.vertx.core.buffer.Buffer;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,16 @@ final class FrameAnswers {
   void ok(Buffer out, int id) {
     text.clear();
     append(out, id, OK);
+  }
+
+  /** Writes the answer to a client that has named its namespace. Older releases ignore the name. */
+  void okIn(Buffer out, int id, String namespace) {
+    byte[] header = ("namespace: " + namespace).getBytes(StandardCharsets.UTF_8);
+    out.appendInt(FrameReader.HEAD_BYTES_COUNTED + header.length)
+        .appendInt(id)
+        .appendUnsignedShort(OK)
+        .appendUnsignedShort(header.length)
+        .appendBytes(header);
   }
 
   /** Writes the reply to a message. */
@@ -53,7 +64,7 @@ final class FrameAnswers {
     out.appendInt(FrameReader.HEAD_BYTES_COUNTED + text.size())
         .appendInt(id)
         .appendUnsignedShort(status)
-        // Answers have no headers.
+        // These answers have no headers.
         .appendUnsignedShort(0)
         .appendBytes(text.array(), 0, text.size());
     if (text.size() > KEPT_BYTES_MAX) {

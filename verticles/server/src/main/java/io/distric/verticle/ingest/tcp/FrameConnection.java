@@ -1,6 +1,7 @@
 package io.distric.verticle.ingest.tcp;
 
 import io.distric.access.Client;
+import io.distric.access.NamespaceInfo;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.verticle.http.InputEnd;
@@ -29,10 +30,11 @@ final class FrameConnection implements FrameReader.Receiver {
 
   private final NetSocket socket;
   private final FramePort port;
-  private final IngestParts parts;
   private final FrameReader reader;
   private final @Nullable String sender;
   private final InputEnd input = new InputEnd(this::closeIfAnswered);
+  private String namespace = NamespaceInfo.DEFAULT;
+  private IngestParts parts;
   private @Nullable String authorization;
   private @Nullable String apiKey;
   private Buffer answers = Buffer.buffer(ANSWER_BYTES);
@@ -53,9 +55,7 @@ final class FrameConnection implements FrameReader.Receiver {
 
   void open() {
     // A client that needs no key, or has a certificate, can send messages without HELLO.
-    if (parts.gate().refusal(client()) == null) {
-      reader.allow(port.bodyBytesMax());
-    }
+    var _ = admit(null);
     input.watch(socket);
     socket.handler(this::read);
     socket.drainHandler(
@@ -132,7 +132,7 @@ final class FrameConnection implements FrameReader.Receiver {
   }
 
   private boolean isFull() {
-    return waitingBytes >= port.waitingBytesMax() || socket.writeQueueFull();
+    return waitingBytes >= port.waitingBytesMax(parts) || socket.writeQueueFull();
   }
 
   private void resume() {
@@ -163,17 +163,40 @@ final class FrameConnection implements FrameReader.Receiver {
   private void identify(int id, MultiMap headers) {
     authorization = headers.get("authorization");
     apiKey = headers.get("x-api-key");
+    String chosen = headers.get("namespace");
+    Problem refusal = admit(chosen);
+    if (refusal != null) {
+      fail(id, refusal);
+    } else if (chosen == null) {
+      port.answers().ok(answer(), id);
+    } else {
+      port.answers().okIn(answer(), id, namespace);
+    }
+  }
+
+  /**
+   * Enters the namespace of the client. Returns why it may not send messages, or null.
+   *
+   * @param chosen the namespace that the client has named, or null
+   */
+  private @Nullable Problem admit(@Nullable String chosen) {
+    try {
+      String selected = port.select(authorization, apiKey, socket, chosen);
+      parts = port.partsOf(selected);
+      namespace = selected;
+    } catch (Refused e) {
+      return e.problem();
+    }
+    reader.use(parts.pending().memory());
     Client client = client();
     Problem refusal =
         client == null
             ? parts.gate().unauthorized(authorization, apiKey)
             : parts.gate().refusal(client);
-    if (refusal != null) {
-      fail(id, refusal);
-    } else {
+    if (refusal == null) {
       reader.allow(port.bodyBytesMax());
-      port.answers().ok(answer(), id);
     }
+    return refusal;
   }
 
   /** Returns the client, or null if its key is missing or wrong, or has expired in the meantime. */
@@ -183,8 +206,11 @@ final class FrameConnection implements FrameReader.Receiver {
 
   private void take(Frame frame, MultiMap headers) throws Refused {
     int id = frame.id();
+    // The namespace can have moved, or opened again.
+    parts = port.partsOf(namespace);
+    reader.use(parts.pending().memory());
     Client client = parts.gate().requireSender(client());
-    MessageBody body = port.read(client, frame.body(), headers);
+    MessageBody body = port.read(parts, client, frame.body(), headers);
     long bytes = PendingTable.OVERHEAD * body.size() + frame.body().length;
     waitingBytes += bytes;
     PendingTable.Answer answer =
@@ -228,7 +254,7 @@ final class FrameConnection implements FrameReader.Receiver {
 
   @Override
   public void overloaded(int id) {
-    refused(id, port.overloaded());
+    refused(id, port.overloaded(parts));
   }
 
   @Override

@@ -48,6 +48,7 @@ public final class FramePort {
 
   private final Vertx vertx;
   private final IngestParts parts;
+  private final Namespaces namespaces;
   private final NodeConfig config;
   private final Context context;
   private final FrameAnswers answers = new FrameAnswers();
@@ -56,8 +57,20 @@ public final class FramePort {
   private volatile @Nullable NetServer server;
   private boolean closing;
 
-  /** Creates a port that is not open yet. */
-  public FramePort(Vertx vertx, IngestParts parts) {
+  /** Finds the parts of the namespaces on this event loop. */
+  @FunctionalInterface
+  public interface Namespaces {
+    /** Returns the parts of a namespace. Throws if this node does not serve it. */
+    IngestParts find(String name) throws Refused;
+  }
+
+  /**
+   * Creates a port that is not open yet.
+   *
+   * @param parts of the namespace {@code default}
+   */
+  public FramePort(Vertx vertx, IngestParts parts, Namespaces namespaces) {
+    this.namespaces = namespaces;
     this.vertx = vertx;
     this.context = vertx.getOrCreateContext();
     this.parts = parts;
@@ -128,12 +141,27 @@ public final class FramePort {
     return connections.stream().noneMatch(FrameConnection::isWaiting);
   }
 
+  /** Returns the name of the namespace that the credentials of a connection select. */
+  String select(
+      @Nullable String authorization,
+      @Nullable String apiKey,
+      NetSocket socket,
+      @Nullable String chosen)
+      throws Refused {
+    return parts.gate().select(authorization, apiKey, socket::sslSession, chosen);
+  }
+
+  IngestParts partsOf(String namespace) throws Refused {
+    return namespaces.find(namespace);
+  }
+
   FrameAnswers answers() {
     return answers;
   }
 
   /** Finds the messages in a frame, and applies the limits of the client and the node. */
-  MessageBody read(Client client, byte[] bytes, MultiMap headers) throws Refused {
+  MessageBody read(IngestParts target, Client client, byte[] bytes, MultiMap headers)
+      throws Refused {
     if (closing) {
       throw new Refused(ProblemCode.NOT_READY.retry("the node is shutting down", RETRY_SECONDS));
     }
@@ -145,15 +173,15 @@ public final class FramePort {
             bytes,
             bytes.length,
             config.ingest());
-    Refused.ifPresent(parts.limits().refusal(client, body.size()));
-    parts.meters().received(body.size(), bytes.length);
+    Refused.ifPresent(target.limits().refusal(client, body.size()));
+    target.meters().received(body.size(), bytes.length);
     return body;
   }
 
   /** Counts a frame for which there is no memory, and returns its error. */
-  Problem overloaded() {
-    parts.meters().shed(MessageLimit.INFLIGHT_BYTES, 1);
-    return parts.pending().memory().refusal();
+  Problem overloaded(IngestParts target) {
+    target.meters().shed(MessageLimit.INFLIGHT_BYTES, 1);
+    return target.pending().memory().refusal();
   }
 
   /** Returns the maximum length of a body. */
@@ -166,10 +194,10 @@ public final class FramePort {
    * stops reading from it. All connections together use at most half of the limits, so that clients
    * are slowed down before messages are refused.
    */
-  long waitingBytesMax() {
+  long waitingBytesMax(IngestParts target) {
     long all =
         Math.min(
-            parts.pending().memory().bytesMax(),
+            target.pending().memory().bytesMax(),
             config.ingest().inflightMax() * PendingTable.OVERHEAD);
     return Math.clamp(all / 2 / Math.max(1, connections.size()), 1, WAITING_BYTES_MAX);
   }

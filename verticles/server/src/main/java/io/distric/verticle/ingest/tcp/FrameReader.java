@@ -35,7 +35,7 @@ final class FrameReader {
   private static final GrowingBytes NO_BODY = new GrowingBytes(0);
 
   private final Receiver receiver;
-  private final MemoryBudget memory;
+  private MemoryBudget memory;
   private final ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);
   private long bodyBytesMax;
   private byte[] headers = NO_HEADERS;
@@ -77,6 +77,11 @@ final class FrameReader {
   /** Sets the maximum length of a body. */
   void allow(long bytesMax) {
     bodyBytesMax = bytesMax;
+  }
+
+  /** Takes the memory for the next frames from another budget. Call it between two frames. */
+  void use(MemoryBudget other) {
+    memory = other;
   }
 
   /** Returns true if a part of a frame has arrived. */

@@ -1,5 +1,6 @@
 package io.distric.verticle.ingest.webhook;
 
+import io.distric.access.EndpointClients;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.CatalogReference;
@@ -22,8 +23,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Handles {@code POST /hooks/NAME}: finds the endpoint of a request. Confined to the context of its
- * HTTP server.
+ * Handles {@code POST /hooks/NAME} and {@code /hooks/NAMESPACE/NAME}: finds the endpoint of a
+ * request. Confined to the context of its HTTP server.
  */
 public final class EndpointResource {
 
@@ -34,6 +35,7 @@ public final class EndpointResource {
   private static final long UNVERIFIED_BYTES_MAX = 16 << 20;
 
   private final CatalogReference catalogs;
+  private final String prefix;
   private final EndpointRequest.Server server;
   private final Map<String, Endpoint> endpoints = new HashMap<>();
   private long catalogVersion = -1;
@@ -45,6 +47,7 @@ public final class EndpointResource {
       Secrets secrets,
       MeterRegistry registry) {
     this.catalogs = catalogs;
+    this.prefix = EndpointClients.path(parts.config().scope().name(), "");
     this.server =
         new EndpointRequest.Server(
             context,
@@ -75,7 +78,7 @@ public final class EndpointResource {
       throw new Refused(
           ProblemCode.METHOD_NOT_ALLOWED.problem("endpoints allow POST, not " + request.method()));
     }
-    String name = HttpResponses.path(request).substring(Sender.ENDPOINT_PREFIX.length());
+    String name = HttpResponses.path(request).substring(prefix.length());
     Endpoint endpoint = current().get(name);
     if (endpoint == null) {
       throw new Refused(unknown(name));

@@ -1,7 +1,9 @@
-package io.distric.verticle.http;
+package io.distric.verticle.entrance;
 
 import io.distric.api.ProblemCode;
-import io.distric.config.NodeConfig;
+import io.distric.verticle.http.ClientPorts;
+import io.distric.verticle.http.HttpPort;
+import io.distric.verticle.http.HttpResponses;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
@@ -16,53 +18,55 @@ import java.util.function.Predicate;
  */
 public final class OperatorVerticle extends VerticleBase {
 
-  private final NodeConfig config;
+  private final Fronts fronts;
   private final ClientPorts ports;
-  private final KeyGate gate;
   private final Function<Vertx, ? extends Handler<HttpServerRequest>> routes;
   private final Predicate<HttpServerRequest> forMessages;
+  private Entrances<Entrance> entrances;
   private HttpPort http;
 
   /**
    * Creates a server that starts when it is deployed.
    *
-   * @param config configuration of the node
    * @param ports shared by the servers of a node
-   * @param gate identifies clients by their keys
-   * @param routes creates the handler of requests on an event loop
+   * @param routes creates the handler of the namespace {@code default} on an event loop
    * @param forMessages selects the requests that send messages, which this server refuses
    */
   @SuppressWarnings("NullAway.Init") // the server comes with start()
   public OperatorVerticle(
-      NodeConfig config,
+      Fronts fronts,
       ClientPorts ports,
-      KeyGate gate,
       Function<Vertx, ? extends Handler<HttpServerRequest>> routes,
       Predicate<HttpServerRequest> forMessages) {
-    this.config = config;
+    this.fronts = fronts;
     this.ports = ports;
-    this.gate = gate;
     this.routes = routes;
     this.forMessages = forMessages;
   }
 
   @Override
   public Future<?> start() {
-    Handler<HttpServerRequest> route = routes.apply(vertx);
+    entrances = new Entrances<>(context, fronts.directory(), routes.apply(vertx)::handle);
+    HttpFront front = fronts.http(vertx, entrances);
     http =
         new HttpPort(
             vertx,
-            config,
-            gate,
+            fronts.config(),
+            fronts.gate(),
             request -> {
               if (forMessages.test(request)) {
                 refuse(request);
               } else {
-                route.handle(request);
+                front.handle(request);
               }
             },
             connection -> {});
     return http.open(ports.host(), ports.admin(), "ports.admin");
+  }
+
+  /** Returns the entrances of the namespaces, after the start. */
+  public Entrances<Entrance> entrances() {
+    return entrances;
   }
 
   /** Returns the ports that are open. */
@@ -72,7 +76,7 @@ public final class OperatorVerticle extends VerticleBase {
 
   @Override
   public Future<?> stop() {
-    return http.shutdown(config.http().drainTimeout().toMillis());
+    return http.shutdown(fronts.config().http().drainTimeout().toMillis());
   }
 
   private static void refuse(HttpServerRequest request) {

@@ -1,0 +1,148 @@
+package io.distric.verticle.entrance;
+
+import io.distric.access.NamespaceInfo;
+import io.distric.api.Problem;
+import io.distric.verticle.http.Refused;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.net.impl.ConnectionBase;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entrances of the namespaces at one server. Confined to the event loop of the server, except
+ * for {@link #context} and {@link #guest}.
+ *
+ * @param <E> what the server needs of a namespace
+ */
+public final class Entrances<E extends Entrance> {
+
+  private final Context context;
+  private final Directory directory;
+  private final E ofDefault;
+
+  /** By the id of the namespace, because a new one can have the name of one that still closes. */
+  private final Map<String, Guest> guests = new HashMap<>();
+
+  /**
+   * Creates the entrances with that of the namespace {@code default}.
+   *
+   * @param context of the server
+   */
+  public Entrances(Context context, Directory directory, E ofDefault) {
+    this.context = context;
+    this.directory = directory;
+    this.ofDefault = ofDefault;
+  }
+
+  /** Returns the context of the server. */
+  public Context context() {
+    return context;
+  }
+
+  public E ofDefault() {
+    return ofDefault;
+  }
+
+  /** Returns whether all requests are for {@code default}, unless they name another namespace. */
+  boolean hasOnlyDefault() {
+    return directory.namespaces().get().isEmpty();
+  }
+
+  /** Returns whether a namespace other than {@code default} has this name. */
+  boolean knows(String name) {
+    return directory.namespaces().get().containsKey(name);
+  }
+
+  /**
+   * Returns the entrance of a namespace, or null if this node does not serve it.
+   *
+   * @param connection is shut down when the namespace closes, so that its streams end; null: the
+   *     caller asks again for each message
+   * @throws Refused if there is no such namespace
+   */
+  public @Nullable E find(String name, @Nullable HttpConnection connection) throws Refused {
+    if (name.equals(NamespaceInfo.DEFAULT)) {
+      return ofDefault;
+    }
+    NamespaceInfo namespace = directory.namespaces().get().get(name);
+    if (namespace == null) {
+      throw new Refused(directory.unknown(name));
+    }
+    Guest guest = guests.get(namespace.id());
+    return guest == null ? null : guest.enter(connection);
+  }
+
+  /** Returns the other coordinators that serve a namespace. */
+  List<Holder> holders(String name) {
+    NamespaceInfo namespace = directory.namespaces().get().get(name);
+    return namespace == null ? List.of() : directory.holders().apply(namespace);
+  }
+
+  /** Returns the error that tells a client at which addresses it finds a namespace. */
+  public Problem elsewhere(String name, Function<Holder, String> address) {
+    return Directory.elsewhere(name, holders(name), address);
+  }
+
+  /**
+   * Returns a verticle that adds the entrance of a namespace while it is deployed. Deploy it on the
+   * event loop of the server.
+   *
+   * @param id of the namespace
+   * @param grace time in which the requests of the namespace can end when it closes
+   * @param create creates the entrance on the event loop
+   */
+  public VerticleBase guest(String id, Duration grace, BiFunction<Vertx, Context, E> create) {
+    return new Guest(id, grace, create);
+  }
+
+  private final class Guest extends VerticleBase {
+    private final String id;
+    private final Duration grace;
+    private final BiFunction<Vertx, Context, E> create;
+    private final Set<HttpConnection> connections = new HashSet<>();
+    private E entrance;
+
+    @SuppressWarnings("NullAway.Init") // the entrance comes with start()
+    Guest(String id, Duration grace, BiFunction<Vertx, Context, E> create) {
+      this.id = id;
+      this.grace = grace;
+      this.create = create;
+    }
+
+    @Override
+    public Future<?> start() {
+      entrance = create.apply(vertx, context);
+      guests.put(id, this);
+      return Future.succeededFuture();
+    }
+
+    E enter(@Nullable HttpConnection connection) {
+      if (connection != null && connections.add(connection)) {
+        ((ConnectionBase) connection).closeFuture().onComplete(_ -> connections.remove(connection));
+      }
+      return entrance;
+    }
+
+    @Override
+    public Future<?> stop() {
+      guests.remove(id);
+      return entrance.drain().transform(_ -> shutDownConnections());
+    }
+
+    private Future<?> shutDownConnections() {
+      return Future.join(List.copyOf(connections).stream().map(it -> it.shutdown(grace)).toList())
+          .otherwiseEmpty();
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.distric.verticle.entrance;
+
+import io.distric.api.ProblemCode;
+import io.distric.config.NodeConfig;
+import io.distric.verticle.http.ClientAddress;
+import io.distric.verticle.http.HttpResponses;
+import io.distric.verticle.http.KeyGate;
+import io.distric.verticle.http.Refused;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.internal.http.HttpServerRequestInternal;
+import io.vertx.core.internal.http.HttpServerRequestWrapper;
+import io.vertx.core.net.HostAndPort;
+import io.vertx.core.net.SocketAddress;
+import io.vertx.core.net.TrustOptions;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes HTTP requests on to a coordinator that serves their namespace. That one checks the key
+ * again. Confined to the event loop of its server.
+ */
+final class Forwarding {
+
+  /** Marks a request that was passed on, and has the address of its client. */
+  private static final String HEADER = "distric-forwarded";
+
+  private static final int CONNECT_MILLIS_MAX = 1000;
+
+  /** Shorter than the time after which a server closes an idle connection. */
+  private static final int KEEP_ALIVE_SECONDS = 3;
+
+  private final Vertx vertx;
+  private final NodeConfig config;
+  private final KeyGate gate;
+  private final SignedAddress addresses;
+  private @Nullable HttpClient client;
+
+  /**
+   * Creates the forwarding of a server.
+   *
+   * @param clusterKey empty if the cluster needs no keys
+   */
+  Forwarding(Vertx vertx, NodeConfig config, KeyGate gate, String clusterKey) {
+    this.vertx = vertx;
+    this.config = config;
+    this.gate = gate;
+    this.addresses = new SignedAddress(clusterKey);
+  }
+
+  /** Returns whether a request comes from another coordinator. It is not passed on again. */
+  static boolean isForwarded(HttpServerRequest request) {
+    return request.headers().contains(HEADER);
+  }
+
+  /** Returns a request of another coordinator with the address of the client that sent it. */
+  HttpServerRequest withClientAddress(HttpServerRequest request) throws Refused {
+    String address = addresses.read(request.getHeader(HEADER), request.uri()).orElse(null);
+    if (address == null) {
+      throw new Refused(
+          ProblemCode.MALFORMED_REQUEST.problem(
+              "only coordinators of this cluster can send the header Distric-Forwarded; remove"
+                  + " it"));
+    }
+    return new HttpServerRequestWrapper((HttpServerRequestInternal) request) {
+      @Override
+      public SocketAddress remoteAddress() {
+        return SocketAddress.inetSocketAddress(
+            new InetSocketAddress(InetAddress.ofLiteral(address), 0));
+      }
+    };
+  }
+
+  /** Sends a request to the first of some coordinators that accepts a connection. */
+  void send(HttpServerRequest request, String namespace, List<Holder> holders) {
+    request.pause();
+    String address = Objects.requireNonNullElse(ClientAddress.of(request), "0.0.0.0");
+    // The requests of a connection take the same way, so that they see each other's changes.
+    int first = System.identityHashCode(request.connection());
+    Future<HttpClientRequest> opened = Future.failedFuture("no coordinator was tried");
+    for (int i = 0; i < holders.size(); i++) {
+      Holder holder = holders.get(Math.floorMod(first + i, holders.size()));
+      opened = opened.recover(_ -> open(holder, request));
+    }
+    opened
+        .onSuccess(
+            onward -> {
+              onward.putHeader(HEADER, addresses.write(address, request.uri()));
+              new ForwardedRequest(request, onward).send();
+            })
+        .onFailure(
+            _ -> {
+              request.resume();
+              HttpResponses.problem(request, Directory.unreachable(namespace));
+            });
+  }
+
+  private Future<HttpClientRequest> open(Holder holder, HttpServerRequest request) {
+    HostAndPort server = HostAndPort.parseAuthority(holder.http(), -1);
+    return client()
+        .request(
+            new RequestOptions()
+                .setHost(server.host().replaceAll("[\\[\\]]", ""))
+                .setPort(server.port())
+                .setMethod(request.method())
+                .setURI(request.uri()));
+  }
+
+  private HttpClient client() {
+    if (client == null) {
+      HttpClientOptions options =
+          new HttpClientOptions()
+              .setConnectTimeout(CONNECT_MILLIS_MAX)
+              .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)
+              .setTcpKeepAlive(true);
+      if (config.http().tls()) {
+        // Without the certificate of this node, so that the request does not get its roles.
+        options.setSsl(true).setTrustOptions(TrustOptions.wrap(gate.tls().trustManager()));
+      }
+      PoolOptions pool =
+          new PoolOptions()
+              .setHttp1MaxSize(config.http().connectionsMax())
+              .setMaxWaitQueueSize(config.http().connectionsMax());
+      client = vertx.createHttpClient(options, pool);
+    }
+    return client;
+  }
+}

@@ -1,0 +1,19 @@
+package io.distric.verticle.entrance;
+
+import io.distric.config.NodeConfig;
+import io.distric.verticle.http.KeyGate;
+import io.vertx.core.Vertx;
+
+/**
+ * What the HTTP servers of a node need to pass requests to their namespaces. Thread-safe.
+ *
+ * @param gate of the namespace {@code default}
+ * @param clusterKey empty if the cluster needs no keys
+ */
+public record Fronts(NodeConfig config, KeyGate gate, Directory directory, String clusterKey) {
+
+  /** Creates the front of a server, on its event loop. */
+  public HttpFront http(Vertx vertx, Entrances<?> entrances) {
+    return new HttpFront(gate, entrances, new Forwarding(vertx, config, gate, clusterKey));
+  }
+}

@@ -1,0 +1,145 @@
+package io.distric.verticle.launch;
+
+import io.distric.config.NodeConfig;
+import io.distric.verticle.console.ConsoleFiles;
+import io.distric.verticle.entrance.Directory;
+import io.distric.verticle.entrance.Entrance;
+import io.distric.verticle.entrance.Entrances;
+import io.distric.verticle.entrance.Fronts;
+import io.distric.verticle.entrance.GrpcFront;
+import io.distric.verticle.entrance.OperatorVerticle;
+import io.distric.verticle.http.ApiRouter;
+import io.distric.verticle.http.ClientPorts;
+import io.distric.verticle.http.Routes;
+import io.distric.verticle.ingest.IngestEntrance;
+import io.distric.verticle.ingest.IngestSetup;
+import io.distric.verticle.ingest.IngestVerticle;
+import io.vertx.core.Context;
+import io.vertx.core.Handler;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.Router;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The servers of a node for its clients. They open with the namespace {@code default}, and the
+ * other namespaces add their entrances. Thread-safe after {@link #open}.
+ */
+final class NodePorts {
+
+  private final NodeAccess access;
+  private final Fronts fronts;
+  private final List<Routes> clusterRoutes;
+  private final List<Entrances<IngestEntrance>> ingest = new ArrayList<>();
+  private @Nullable Entrances<Entrance> operators;
+  private Entrances<Entrance> grpc;
+  private ClientPorts ports;
+
+  /**
+   * Opens nothing yet.
+   *
+   * @param clusterRoutes the routes that concern the whole cluster
+   */
+  @SuppressWarnings("NullAway.Init") // open() sets the last field
+  NodePorts(NodeConfig config, NodeAccess access, Directory directory, List<Routes> clusterRoutes) {
+    this.access = access;
+    this.fronts = new Fronts(config, access.gate(), directory, access.key());
+    this.clusterRoutes = List.copyOf(clusterRoutes);
+    this.ports = ClientPorts.of(config);
+  }
+
+  NodeAccess access() {
+    return access;
+  }
+
+  List<Routes> clusterRoutes() {
+    return clusterRoutes;
+  }
+
+  ClientPorts ports() {
+    return ports;
+  }
+
+  /** Opens the ports for the namespace {@code default}. */
+  void open(NamespaceEngine engine, ServedNamespace served)
+      throws IOException, InterruptedException {
+    IngestSetup setup = served.ingest(withConsole(served.api()));
+    if (engine.config.ports().hasAdmin()) {
+      // The first one to open is the last one to close, so that operators see a shutdown.
+      OperatorVerticle server =
+          new OperatorVerticle(fronts, ports, setup.otherRoutes(), IngestEntrance::takes);
+      engine.resources.add("port for operators", engine.loops.deployAlone(server));
+      ports = server.actualPorts();
+      operators = server.entrances();
+    }
+    for (int i = 0; i < engine.config.ingest().instances(); i++) {
+      IngestVerticle server = new IngestVerticle(fronts, i, ports, setup);
+      engine.resources.add("ingest", engine.loops.deploy(server));
+      // If the first server has picked a free port, the others share it.
+      ports = server.actualPorts();
+      ingest.add(server.entrances());
+    }
+    grpc =
+        engine
+            .cluster
+            .serveClients(
+                access.gate(),
+                vertx ->
+                    new GrpcFront(
+                        access.gate(),
+                        new Entrances<>(
+                            vertx.getOrCreateContext(), fronts.directory(), served.grpc(vertx))))
+            .entrances();
+    engine.resources.add("gRPC services", () -> grpc.ofDefault().drain().await());
+  }
+
+  /** Returns a function that creates the handler of an event loop for the console and the API. */
+  private Function<Vertx, Handler<HttpServerRequest>> withConsole(ApiRouter api)
+      throws IOException {
+    ConsoleFiles files =
+        fronts.config().console().enabled() ? ConsoleFiles.load() : ConsoleFiles.NONE;
+    Consumer<Router> logins = access.authentication().routes(access.gate());
+    return vertx -> {
+      Router router = api.create(vertx);
+      logins.accept(router);
+      return request -> {
+        if (!files.answers(request)) {
+          router.handle(request);
+        }
+      };
+    };
+  }
+
+  /** Lets another namespace serve its clients at all ports, until its resources close. */
+  void add(NamespaceEngine engine, ServedNamespace served)
+      throws IOException, InterruptedException {
+    IngestSetup setup = served.ingest(served.api()::create);
+    if (operators != null) {
+      add(engine, operators, (vertx, _) -> served.api().create(vertx)::handle);
+    }
+    for (int i = 0; i < ingest.size(); i++) {
+      int instance = i;
+      add(
+          engine,
+          ingest.get(i),
+          (vertx, context) -> new IngestEntrance(vertx, context, instance, setup));
+    }
+    add(engine, grpc, (vertx, _) -> served.grpc(vertx));
+  }
+
+  private static <E extends Entrance> void add(
+      NamespaceEngine engine, Entrances<E> server, BiFunction<Vertx, Context, E> create)
+      throws IOException, InterruptedException {
+    Duration grace = engine.config.http().drainTimeout().dividedBy(4);
+    VerticleBase guest = server.guest(engine.config.scope().id(), grace, create);
+    engine.resources.add("entrance", engine.loops.deployBeside(server.context(), guest));
+  }
+}
