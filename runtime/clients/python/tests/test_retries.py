@@ -202,3 +202,40 @@ def test_should_ask_for_the_key_before_each_attempt(serve):
         client.send({})
 
     assert [request[1] for request in requests] == ["old", "new"]
+
+
+def test_should_ask_each_coordinator_once_whether_it_knows_namespaces(serve):
+    echo = answer(200, {}, "Namespace: fraud")
+    first, asked = serve(echo, echo, answer(503, problem(503)), header="Namespace")
+    second, requests = serve(LOST, echo, echo, header="Namespace")
+    client = distric.Client([first, second], namespace="fraud")
+
+    client.request("POST", "/a")
+    with pytest.raises(distric.UnreachableError) as raised:
+        distric.Client(second, namespace="fraud", retry_for=0).request("POST", "/lost")
+    client.request("POST", "/b")
+
+    assert not raised.value.outcome_unknown
+    assert [it[0] for it in asked] == ["/api/v1/identity", "/api/v1/a", "/api/v1/b"]
+    assert [it[0] for it in requests] == ["/api/v1/identity", "/api/v1/identity", "/api/v1/b"]
+    assert {it[1] for it in asked + requests} == {"fraud"}
+
+
+def test_should_send_nothing_to_a_node_that_ignores_the_namespace(serve):
+    url, requests = serve(answer(200, {}), answer(200, {}))
+
+    with pytest.raises(distric.UnreachableError, match="namespace 'fraud'") as raised:
+        distric.Client(url, namespace="fraud").send({})
+    distric.Client(url, namespace="default").send({})
+
+    assert not raised.value.outcome_unknown
+    assert [it[0] for it in requests] == ["/api/v1/identity", "/api/v1/messages"]
+
+
+def test_should_report_a_change_whose_answer_lacks_the_namespace(serve):
+    url, _ = serve(answer(200, {}, "Namespace: fraud"), answer(200, {}))
+
+    with pytest.raises(distric.UnreachableError, match="namespace 'fraud'") as raised:
+        distric.Client(url, namespace="fraud").send({})
+
+    assert raised.value.outcome_unknown

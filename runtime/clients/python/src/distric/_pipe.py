@@ -31,6 +31,7 @@ class Settings(NamedTuple):
     coordinators: list[str]
     name: str
     key: str
+    namespace: str
     slots: int
     labels: dict[str, str]
     zone: str

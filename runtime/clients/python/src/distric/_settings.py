@@ -10,6 +10,9 @@ from ._errors import InvalidRequestError
 File = str | os.PathLike[str]
 Key = str | Callable[[], str]
 
+#: A host and its port, which is the only group.
+ADDRESS = re.compile(r"(?:[\w.-]+|\[[\w:.%]+\]):(\d{1,5})", re.ASCII)
+
 
 def text(argument: File | None, variable: str, default: str = "") -> str:
     """Returns the argument, else the variable, else the default."""
@@ -40,6 +43,22 @@ def key(argument: str | None) -> str:
     if not re.fullmatch("[ -~]*", value):
         raise InvalidRequestError("the key must consist of printable ASCII characters")
     return value
+
+
+def namespace(argument: str | None) -> str:
+    """Returns the name of the namespace, or an empty text if the key decides."""
+    name = text(argument, "DISTRIC_NAMESPACE")
+    if name and not re.fullmatch("[a-z][a-z0-9-]{0,39}", name):
+        raise InvalidRequestError(
+            f"namespace (DISTRIC_NAMESPACE) is {name!r}, but must begin with a lower-case letter,"
+            " and have at most 40 lower-case letters, digits and hyphens"
+        )
+    return name
+
+
+def needs_echo(namespace: str) -> bool:
+    """Returns whether nodes must confirm this name. Releases without namespaces ignore it."""
+    return namespace not in ("", "default")
 
 
 def key_source(argument: Key | None) -> Callable[[], str]:

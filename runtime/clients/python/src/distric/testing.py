@@ -103,7 +103,7 @@ class Node:
             self.url = f"http://{addresses['http']}"
             #: The address for workers.
             self.coordinators = addresses["grpc"]
-            self.client = resources.enter_context(Client(self.url, key=self.key))
+            self.client = resources.enter_context(Client(self.url, key=self.key, namespace=""))
             self._await_ready(addresses["http"])
             self._resources = resources.pop_all()
 
@@ -120,11 +120,12 @@ class Node:
     @contextlib.contextmanager
     def running(self, worker: Worker) -> Iterator[Worker]:
         """Runs the tasks of a worker for this node during a `with` statement, on another thread."""
-        own = Worker(self.coordinators, key=self.key)
+        own = Worker(self.coordinators, key=self.key, namespace="")
         own._functions = worker._functions
         own._settings = worker._settings._replace(
             coordinators=[self.coordinators],
             key=self.key,
+            namespace="",
             grace=0,
             authorities="",
             certificate="",

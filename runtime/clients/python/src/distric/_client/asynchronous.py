@@ -218,13 +218,20 @@ class AsyncClient:
         url: str | Sequence[str] | None = None,
         *,
         key: Key | None = None,
+        namespace: str | None = None,
         authorities: File | None = None,
         tls: SSLContext | None = None,
         timeout: float = 60,
         retry_for: float = 30,
     ) -> None:
         self._client = client = Client(
-            url, key=key, authorities=authorities, tls=tls, timeout=timeout, retry_for=retry_for
+            url,
+            key=key,
+            namespace=namespace,
+            authorities=authorities,
+            tls=tls,
+            timeout=timeout,
+            retry_for=retry_for,
         )
         threads = Threads("distric-client")
         self._calls = calls = _Calls(threads)

@@ -28,8 +28,9 @@ if TYPE_CHECKING:
 class Client:
     """Calls the HTTP API. Create one client, and share it between threads.
 
-    `url` names the coordinators. Without arguments, the client reads DISTRIC_URL, DISTRIC_KEY and
-    DISTRIC_AUTHORITIES. `tls` replaces `authorities`, for example to add a client certificate.
+    `url` names the coordinators. Without arguments, the client reads DISTRIC_URL, DISTRIC_KEY,
+    DISTRIC_NAMESPACE and DISTRIC_AUTHORITIES. Without a `namespace`, the key decides it.
+    `tls` replaces `authorities`, for example to add a client certificate.
     `timeout` limits one attempt, and `retry_for` the retries of a call, both in seconds. If `key`
     is a function, it is called before each attempt, so that it can renew an access token.
     """
@@ -39,6 +40,7 @@ class Client:
         url: str | Sequence[str] | None = None,
         *,
         key: _settings.Key | None = None,
+        namespace: str | None = None,
         authorities: _settings.File | None = None,
         tls: ssl.SSLContext | None = None,
         timeout: float = 60,
@@ -49,7 +51,8 @@ class Client:
         file = _settings.text(authorities, "DISTRIC_AUTHORITIES")
         context = functools.cache(lambda: tls or trusting(file))
         urls = _settings.items(url, "DISTRIC_URL", "http://127.0.0.1:8080") or [""]
-        servers = [Server(each, _settings.key_source(key), context) for each in urls]
+        name = _settings.namespace(namespace)
+        servers = [Server(each, _settings.key_source(key), name, context) for each in urls]
         self._transport = Transport(servers, timeout, retry_for)
         self.instances = Instances(self._transport)
         self.dead_letters = DeadLetters(self._transport)

@@ -38,7 +38,9 @@ class Answer(NamedTuple):
 class Server:
     """Keeps idle connections for the next requests. Any thread can use it."""
 
-    def __init__(self, url: str, key: Callable[[], str], tls: Callable[[], ssl.SSLContext]) -> None:
+    def __init__(
+        self, url: str, key: Callable[[], str], namespace: str, tls: Callable[[], ssl.SSLContext]
+    ) -> None:
         try:
             parts = urlsplit(url)
             self._port = parts.port or (443 if parts.scheme == "https" else 80)
@@ -48,6 +50,9 @@ class Server:
         if not valid or not parts.hostname or not url.isascii() or " " in url:
             raise InvalidRequestError(f"the URL '{url}' must look like http://127.0.0.1:8080")
         self.url = url
+        self.namespace = namespace
+        #: Whether the last successful answer has named the namespace.
+        self.confirmed = False
         self._host = parts.hostname
         self._prefix = parts.path.rstrip("/")
         self._key = key
@@ -61,6 +66,8 @@ class Server:
         headers = request.all_headers()
         if key := self._key():
             headers["X-API-Key"] = key
+        if self.namespace:
+            headers["Namespace"] = self.namespace
         deadline = time.monotonic() + seconds
         connection = self._take_idle() or self._connect(seconds)
         opened = connection.sock

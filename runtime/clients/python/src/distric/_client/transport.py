@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 from typing import Any, TypeVar
 
-from .. import _json
+from .. import _json, _settings
 from .._errors import DistricError, ProblemError, UnreachableError
 from .request import Request
 from .server import Answer, Server
@@ -18,6 +18,7 @@ T = TypeVar("T")
 
 _PAUSE_SECONDS_MIN, _PAUSE_SECONDS_MAX = 0.05, 2.0
 _TOO_MANY_REQUESTS = 429
+_IDENTITY = Request("GET", "/identity")
 
 
 class Transport:
@@ -49,14 +50,21 @@ class Transport:
         unknown = False
         while True:
             server, retry_after = self.servers[index], 0.0
+            # A node without namespaces would apply the request to `default`, so ask it first.
+            probing = _settings.needs_echo(server.namespace) and not server.confirmed
+            sent = _IDENTITY if probing else request
             try:
-                answer = server.open(request, self.timeout + (request.wait or 0))
+                answer = server.open(sent, self.timeout + (sent.wait or 0))
                 if answer.response.status < 300:
-                    return read(answer)
+                    _check_namespace(answer)
+                    if not probing:
+                        return read(answer)
+                    server.read(answer)
+                    continue
                 retry_after = _retry_after(answer.response.getheader("Retry-After", ""))
                 raise _refusal(answer)
             except (ProblemError, UnreachableError) as error:
-                unknown |= error.outcome_unknown and request.method != "GET"
+                unknown |= error.outcome_unknown and sent.method != "GET"
                 error.outcome_unknown = unknown
                 overloaded = error.status == _TOO_MANY_REQUESTS
                 if not is_temporary(error):
@@ -120,6 +128,20 @@ def not_a_node(answer: Answer) -> UnreachableError:
     # A proxy may have passed the request on before it lost the node.
     error.outcome_unknown = not 300 <= status < 500
     return error
+
+
+def _check_namespace(answer: Answer) -> None:
+    server = answer.server
+    server.confirmed = answer.response.getheader("Namespace") == server.namespace
+    if _settings.needs_echo(server.namespace) and not server.confirmed:
+        answer.close()
+        error = UnreachableError(
+            f"{server.url} has not confirmed the namespace '{server.namespace}'; upgrade the node,"
+            " or let the proxy pass the header Namespace in both directions",
+            answer.response.status,
+        )
+        error.outcome_unknown = True
+        raise error
 
 
 def _parse(answer: Answer, decimals: bool) -> Any:

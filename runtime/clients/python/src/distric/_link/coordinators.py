@@ -1,4 +1,4 @@
-"""The coordinators of the cluster, and the leaders among them."""
+"""The coordinators of the namespace, and the leaders among them."""
 
 import time
 from collections.abc import Callable
@@ -53,9 +53,7 @@ class Coordinators:
     def check(self, now: float) -> None:
         """Breaks silent streams, connects to new members, and disconnects from former ones."""
         self._learn()
-        seeded = {self.streams[it].coordinator for it in self._seeds if self.streams[it].welcome}
-        named = {address for member, address in self._members.items() if member not in seeded}
-        wanted = {*self._seeds, *named} - {""}
+        wanted = self._wanted_addresses()
         for address in self.streams.keys() - wanted:
             self.streams.pop(address).close()
         for address in wanted - self.streams.keys():
@@ -71,7 +69,8 @@ class Coordinators:
             if stream.denial and now - stream.denial[0] > _DENIAL_SECONDS_MIN:
                 return (
                     f"the coordinator at {stream.address} refuses the worker: {stream.denial[1]}."
-                    " The worker takes its key from the argument 'key' or from DISTRIC_KEY"
+                    " The worker takes its key from the argument 'key' or from DISTRIC_KEY, and its"
+                    " namespace from 'namespace' or DISTRIC_NAMESPACE"
                 )
         return None
 
@@ -99,6 +98,14 @@ class Coordinators:
                 named[member] = address or named.get(member) or self._members.get(member, "")
         if 0 < len(named) <= _MEMBERS_MAX:
             self._members = named
+
+    def _wanted_addresses(self) -> set[str]:
+        """A seed can have another address for a member than the cluster, and has priority."""
+        seeded = {self.streams[it].coordinator for it in self._seeds if self.streams[it].welcome}
+        reached = {address for member, address in self._members.items() if member in seeded}
+        holders = sorted({it for stream in self.streams.values() for it in stream.holders})
+        named = {*self._members.values(), *holders[:_MEMBERS_MAX]}
+        return {*self._seeds, *(named - reached)} - {""}
 
     def _leader_may_be_elsewhere(self) -> bool:
         streams = list(self.streams.values())

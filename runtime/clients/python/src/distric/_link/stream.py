@@ -10,11 +10,14 @@ from typing import Any, Protocol
 
 import grpc
 
+from .. import _settings
 from .._pipe import Settings
 from . import protocol
 
 _SILENCE_SECONDS_MAX = 3
 _QUEUED_MAX = 10_000
+_HOLDERS_MAX = 64
+_ELSEWHERE_PAUSE_SECONDS = 1
 _OPTIONS = (
     ("grpc.max_receive_message_length", -1),
     ("grpc.enable_http_proxy", 0),
@@ -48,8 +51,10 @@ class Stream:
         self.welcome: protocol.Welcome | None = None
         #: Whether the machine answers that nothing listens at the address.
         self.refused = False
-        #: Since when, and why, the coordinator rejects the key or the certificate.
+        #: Since when, and why, the coordinator rejects the key, the certificate or the namespace.
         self.denial: tuple[float, str] | None = None
+        #: The addresses to which the coordinator refers, if it does not hold the namespace.
+        self.holders: list[str] = []
         #: Counts the connections. Messages that were sent over an earlier one may be lost.
         self.generation = 0
         self.heard_at = time.monotonic()
@@ -83,31 +88,33 @@ class Stream:
 
     async def _keep_open(self) -> None:
         while True:
-            problem = await self._connect()
+            problem, self.holders = await self._connect()
             self.welcome = self._call = None
             self.generation += 1
             if problem != self._problem:
                 self._problem = problem
                 text = f"No connection to the coordinator at {self.address}: {problem}"
-                self._listener.notice(logging.WARNING, text)
-            await asyncio.sleep(random.uniform(0.2, 0.5))
+                self._listener.notice(logging.INFO if self.holders else logging.WARNING, text)
+            pause = _ELSEWHERE_PAUSE_SECONDS if self.holders else 0
+            await asyncio.sleep(pause + random.uniform(0.2, 0.5))
 
-    async def _connect(self) -> str:
-        """Reads the stream until it ends, and returns the reason."""
+    async def _connect(self) -> tuple[str, list[str]]:
+        """Reads the stream until it ends. Returns the reason, and the holders that it names."""
         try:
             async with self._channel() as channel:
-                await self._read(channel)
+                return await self._read(channel), []
         except grpc.aio.AioRpcError as error:
-            return self._explain(error.code(), error.details() or error.code().name)
+            return self._explain(error.code(), error.details() or error.code().name), _holders(
+                error
+            )
         except OSError as error:
-            return f"cannot read '{error.filename}': {error.strerror}"
+            return f"cannot read '{error.filename}': {error.strerror}", []
         except asyncio.CancelledError:
             # gRPC raises this error also if only the call was cancelled.
             if self._call is None:
                 raise
             self.refused = False
-            return f"it has not answered for {_SILENCE_SECONDS_MAX} s"
-        return "it has closed the stream"
+            return f"it has not answered for {_SILENCE_SECONDS_MAX} s", []
 
     def _channel(self) -> Any:
         settings = self._settings
@@ -119,27 +126,34 @@ class Stream:
         credentials = grpc.ssl_channel_credentials(*contents)
         return grpc.aio.secure_channel(self.address, credentials, _OPTIONS)
 
-    async def _read(self, channel: Any) -> None:
+    async def _read(self, channel: Any) -> str:
         connect = channel.stream_stream(
             "/distric.v1.Workers/Connect",
             request_serializer=protocol.WorkerMessage.SerializeToString,
             response_deserializer=protocol.CoordinatorMessage.FromString,
         )
-        key = self._settings.key
+        key, namespace = self._settings.key, self._settings.namespace
+        metadata = {"authorization": key and f"Bearer {key}", "namespace": namespace}
         self.heard_at = time.monotonic()
         self._queue = asyncio.Queue()
-        self._call = call = connect(metadata=[("authorization", f"Bearer {key}")] if key else [])
+        self._call = call = connect(metadata=[it for it in metadata.items() if it[1]])
         writing = asyncio.create_task(self._write(call))
         try:
             while (message := await call.read()) is not grpc.aio.EOF:
+                if self.welcome is None and not await _confirms(call, namespace):
+                    return self._deny(
+                        f"it has not confirmed the namespace '{namespace}'; upgrade the node"
+                    )
                 self._received(message)
         finally:
             writing.cancel()
+        return "it has closed the stream"
 
     def _received(self, message: protocol.CoordinatorMessage) -> None:
         self.heard_at = time.monotonic()
         if self.welcome is None and message.HasField("welcome"):
             self.refused, self.denial, self._problem = False, None, ""
+            self.holders = []
             self.coordinator = message.welcome.coordinator
             text = f"Connected to the coordinator '{self.coordinator}' at {self.address}"
             self._listener.notice(logging.INFO, text)
@@ -152,10 +166,14 @@ class Stream:
             while True:
                 await call.write(await self._queue.get())
 
+    def _deny(self, reason: str) -> str:
+        self.denial = (self.denial[0] if self.denial else time.monotonic(), reason)
+        return reason
+
     def _explain(self, code: Any, details: str) -> str:
         self.refused = "connection refused" in details.lower()
         if code in _DENIALS:
-            self.denial = (self.denial[0] if self.denial else time.monotonic(), details)
+            self._deny(details)
         elif code == grpc.StatusCode.UNAVAILABLE:
             self.denial = None
         if self.refused:
@@ -163,3 +181,16 @@ class Stream:
         if details.startswith("failed to connect"):
             return f"{details}; check that this is its gRPC port, and that both or neither use TLS"
         return details
+
+
+async def _confirms(call: Any, namespace: str) -> bool:
+    """A node without namespaces would assign the tasks of `default`."""
+    return not _settings.needs_echo(namespace) or (
+        ("namespace", namespace) in list(await call.initial_metadata())
+    )
+
+
+def _holders(error: Any) -> list[str]:
+    named = dict(list(error.trailing_metadata() or ())).get("namespace-coordinators", "")
+    addresses = [address.strip() for address in named.split(",")]
+    return [it for it in addresses if _settings.ADDRESS.fullmatch(it)][:_HOLDERS_MAX]

@@ -36,6 +36,7 @@ class Worker:
         *,
         name: str | None = None,
         key: str | None = None,
+        namespace: str | None = None,
         slots: int | None = None,
         labels: Mapping[str, str] | None = None,
         zone: str | None = None,
@@ -50,6 +51,7 @@ class Worker:
             coordinators=_addresses(coordinators),
             name=_settings.text(name, "DISTRIC_WORKER_NAME"),
             key=_settings.key(key),
+            namespace=_settings.namespace(namespace),
             slots=_slots(_number(slots, "DISTRIC_WORKER_SLOTS", 100, _SLOTS_MAX)),
             labels=_labels(labels),
             zone=_settings.text(zone, "DISTRIC_WORKER_ZONE"),
@@ -96,7 +98,7 @@ class Worker:
     def run(self) -> None:
         """Runs tasks until `stop()`, or on the main thread until SIGTERM or SIGINT.
 
-        Raises WorkerError if the coordinators refuse the key.
+        Raises WorkerError if the coordinators refuse the key or the namespace.
         """
         runner = self._begin(None)
         with runner.link.taking_signals():
@@ -159,7 +161,7 @@ def _show_log() -> None:
 def _addresses(argument: str | Sequence[str] | None) -> list[str]:
     addresses = _settings.items(argument, "DISTRIC_COORDINATORS", "127.0.0.1:9090")
     for address in addresses or [""]:
-        parts = re.fullmatch(r"(?:[\w.-]+|\[[\w:.%]+\]):(\d{1,5})", address, re.ASCII)
+        parts = _settings.ADDRESS.fullmatch(address)
         if not parts or not 0 < int(parts[1]) < 2**16:
             raise InvalidRequestError(
                 f"the coordinator '{address}' must be a host with its gRPC port, such as"
