@@ -1752,6 +1752,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/hooks/{namespace}/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Takes a message for an endpoint of a namespace other than default */
+        post: operations["sendToNamespaceEndpoint"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/health/live": {
         parameters: {
             query?: never;
@@ -3295,6 +3312,8 @@ export interface components {
             roles: string[];
             /** @description name of a person who uses single sign-on */
             name?: string;
+            /** @description namespace of the request, in which the roles apply */
+            namespace?: string;
             /** @description says which groups the provider has sent for this person */
             groups_note?: string;
             scope?: components["schemas"]["KeyScope"];
@@ -3686,10 +3705,36 @@ export interface components {
             engine_level: components["schemas"]["EngineLevel"];
             /** @description whether the cluster was restored from a backup, and starts nothing until it is released */
             held?: boolean;
+            /** @description the placement of all namespaces; only for administrators of the cluster, in the namespace default */
+            namespaces?: components["schemas"]["Namespace"][];
             /** @description workers that are connected to other coordinators only, by the node id of each coordinator that misses some */
             missing_workers?: {
                 [key: string]: string[];
             };
+        };
+        Namespace: {
+            name: string;
+            /** @enum {string} */
+            state: "creating" | "ready" | "moving";
+            /** @description node ids of the coordinators on which it is placed */
+            coordinators: string[];
+            /** @description node ids of coordinators that hold it until a placement ends */
+            leaving: string[];
+            /**
+             * Format: int32
+             * @description its part of the memory of each of its coordinators
+             */
+            memory_percent: number;
+            /**
+             * Format: int32
+             * @description messages a second at each of its coordinators; 0: no limit
+             */
+            rate_per_second: number;
+            /**
+             * Format: date-time
+             * @description null or absent for default
+             */
+            created_at?: string | null;
         };
         EngineLevel: {
             /** @description engine level of the data */
@@ -3911,6 +3956,8 @@ export interface components {
         };
         Token: {
             token_id: string;
+            /** @description namespace to which the key belongs */
+            namespace?: string;
             client: string;
             roles: components["schemas"]["Role"][];
             scope?: components["schemas"]["KeyScope"];
@@ -3954,6 +4001,8 @@ export interface components {
             created_at: string;
             /** @enum {string} */
             kind?: "catalog" | "keys" | "action";
+            /** @description namespace that the change concerns; absent: default */
+            namespace?: string;
             who: string;
             what: string;
             from: string;
@@ -7582,6 +7631,38 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description name of the endpoint */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": {
+                    [key: string]: unknown;
+                };
+            };
+        };
+        responses: {
+            /** @description The receipt */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Receipt"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    sendToNamespaceEndpoint: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description name of the namespace */
+                namespace: string;
                 /** @description name of the endpoint */
                 name: string;
             };

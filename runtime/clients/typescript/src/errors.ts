@@ -86,7 +86,7 @@ export class WaitTimeoutError extends DistricError {
   }
 }
 
-/** The coordinators do not accept the key or the certificate of the worker. */
+/** The coordinators do not accept the key, the certificate or the namespace of the worker. */
 export class WorkerRefusedError extends DistricError {
   override name = "WorkerRefusedError";
 }

@@ -29,6 +29,25 @@ export function printable<T extends string | undefined>(what: string, text: T): 
   return text;
 }
 
+/** The option, else the variable. Without a name, the key decides the namespace. */
+export function namespaceOf(option: string | undefined): string | undefined {
+  const name = option ?? variable("DISTRIC_NAMESPACE") ?? "";
+  if (name === "") return undefined;
+  if (/^[a-z][a-z0-9-]{0,39}$/.test(name)) return name;
+  const rule = "begin with a lower-case letter, and have at most 40 lower-case letters, digits and hyphens";
+  throw new InvalidRequestError(`namespace (DISTRIC_NAMESPACE) is '${name}', but must ${rule}`);
+}
+
+/** Whether nodes must confirm this name. Releases without namespaces ignore it, and would use `default`. */
+export function needsEcho(namespace: string | undefined): namespace is string {
+  return namespace !== undefined && namespace !== "default";
+}
+
+/** Whether a text is a host with a port. */
+export function isAddress(text: string): boolean {
+  return /^(\[[\da-f:.]+\]|[\w.-]+):\d{1,5}$/i.test(text);
+}
+
 /** Checks that a setting is a whole number within limits. */
 export function wholeNumber(setting: string, value: number | string, min: number, max: number): number {
   const number = Number(value);

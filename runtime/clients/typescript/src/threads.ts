@@ -18,6 +18,7 @@ export interface WorkerSettings {
   coordinators: string[];
   name: string;
   key: string | undefined;
+  namespace: string | undefined;
   /** Texts in PEM. */
   tls: { authorities: string; certificate: string | undefined; key: string | undefined } | undefined;
   slots: number;

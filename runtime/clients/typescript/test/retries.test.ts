@@ -194,3 +194,39 @@ test("unusable arguments are refused before anything is sent", async (t) => {
   assert.throws(() => new Client({ url: "localhost:8080" }), invalid);
   assert.equal(node.requests.length, 0);
 });
+
+const ECHO = json(200, {}, { Namespace: "fraud" });
+const pathsOf = ({ requests }: { requests: { request: IncomingMessage }[] }) => requests.map((it) => it.request.url);
+
+test("a client with a namespace asks each coordinator once whether it knows namespaces", async (t) => {
+  const first = await scripted(t, ECHO, ECHO, problem(503));
+  const second = await scripted(t, hangUp, ECHO, ECHO);
+  const client = new Client({ url: [first.url, second.url], namespace: "fraud" });
+
+  await client.request("POST", "/a");
+  const lost = new Client({ url: second.url, namespace: "fraud", retryFor: 0 }).request("POST", "/lost");
+  await assert.rejects(lost, { name: "UnreachableError", outcomeUnknown: false });
+  await client.request("POST", "/b");
+
+  assert.deepEqual(pathsOf(first), ["/api/v1/identity", "/api/v1/a", "/api/v1/b"]);
+  assert.deepEqual(pathsOf(second), ["/api/v1/identity", "/api/v1/identity", "/api/v1/b"]);
+  assert.ok([...first.requests, ...second.requests].every((it) => it.request.headers.namespace === "fraud"));
+});
+
+test("a node that ignores the namespace gets no message, except for default", async (t) => {
+  const released = await scripted(t, json(200, {}), json(202, RECEIPT));
+
+  const refused = new Client({ url: released.url, namespace: "fraud" }).send({});
+  await assert.rejects(refused, { message: /has not confirmed the namespace 'fraud'/, outcomeUnknown: false });
+  await new Client({ url: released.url, namespace: "default" }).send({});
+
+  assert.deepEqual(pathsOf(released), ["/api/v1/identity", "/api/v1/messages"]);
+});
+
+test("a change whose answer lacks the namespace is an error", async (t) => {
+  const replaced = await scripted(t, ECHO, json(202, RECEIPT));
+
+  const sent = new Client({ url: replaced.url, namespace: "fraud" }).send({});
+
+  await assert.rejects(sent, { message: /has not confirmed the namespace 'fraud'/, outcomeUnknown: true });
+});

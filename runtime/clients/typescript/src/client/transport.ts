@@ -2,7 +2,7 @@ import http from "node:http";
 import https from "node:https";
 import { InvalidRequestError, messageOf, ProblemError, UnreachableError } from "../errors.js";
 import { parse, stringify } from "../json.js";
-import { fileOf, printable, variable, wholeNumber } from "../settings.js";
+import { fileOf, namespaceOf, needsEcho, printable, variable, wholeNumber } from "../settings.js";
 import { Coordinators, isTemporary, Retries } from "./retries.js";
 import type { Problem } from "./types.js";
 
@@ -13,6 +13,8 @@ export interface ClientOptions {
   url?: string | readonly string[] | undefined;
   /** Access key. A function is called before each attempt, so that it can renew a token. Default: `DISTRIC_KEY`. */
   key?: string | KeySource | undefined;
+  /** The namespace of all calls and streams. Default: `DISTRIC_NAMESPACE`, else that of the key. */
+  namespace?: string | undefined;
   /** PEM file with the authorities that signed the certificates of the nodes. Default: `DISTRIC_AUTHORITIES`. */
   authorities?: string | undefined;
   /** More options for HTTPS, for example a client certificate. */
@@ -76,6 +78,9 @@ export class Transport {
   readonly retryFor: number;
   readonly #coordinators: Coordinators;
   readonly #key: string | KeySource | undefined;
+  readonly #namespace: string | undefined;
+  /** The URLs whose last successful answer has named the namespace. */
+  readonly #confirmed = new Set<string>();
   readonly #plain = new http.Agent(AGENT);
   readonly #secure: https.Agent;
 
@@ -85,6 +90,7 @@ export class Transport {
     this.#coordinators = new Coordinators(options.url ?? variable("DISTRIC_URL") ?? "http://127.0.0.1:8080");
     const key = options.key ?? variable("DISTRIC_KEY");
     this.#key = typeof key === "function" ? key : usableKey(key);
+    this.#namespace = namespaceOf(options.namespace);
     const ca = fileOf("authorities (DISTRIC_AUTHORITIES)", options.authorities ?? variable("DISTRIC_AUTHORITIES"));
     this.#secure = new https.Agent({ ...AGENT, ca, ...options.tls });
   }
@@ -107,16 +113,22 @@ export class Transport {
     for (;;) {
       request.signal?.throwIfAborted();
       const key = typeof this.#key === "function" ? await askForKey(this.#key, request.signal) : this.#key;
-      const exchange = this.#begin(request, retries.url, key);
+      // A node without namespaces would apply the request to `default`, so ask it first.
+      const probing = needsEcho(this.#namespace) && !this.#confirmed.has(retries.url);
+      const sent: Request = probing ? { method: "GET", path: "/identity", signal: request.signal } : request;
+      const exchange = this.#begin(sent, retries.url, key);
       try {
         const response = await exchange.response;
-        if ((response.statusCode ?? 0) < 300) return await read(response, retries.url);
-        throw refusal(retries.url, response.statusCode ?? 0, await textOf(response));
+        const status = response.statusCode ?? 0;
+        if (status >= 300) throw refusal(retries.url, status, await textOf(response));
+        this.#checkNamespace(response, retries.url);
+        if (!probing) return await read(response, retries.url);
+        await textOf(response);
       } catch (thrown) {
         exchange.end();
         request.signal?.throwIfAborted();
         const failure = exchange.failure(thrown);
-        outcomeUnknown ||= request.method !== "GET" && exchange.connected && mayBeAccepted(failure);
+        outcomeUnknown ||= sent.method !== "GET" && exchange.connected && mayBeAccepted(failure);
         failure.outcomeUnknown = outcomeUnknown;
         const safe = request.repeatable === true || !outcomeUnknown;
         const again = safe && isTemporary(failure);
@@ -132,11 +144,29 @@ export class Transport {
     this.#coordinators.current = (this.#coordinators.current + 1) % this.#coordinators.urls.length;
   }
 
+  #checkNamespace(response: http.IncomingMessage, url: string): void {
+    if (!needsEcho(this.#namespace)) return;
+    if (response.headers.namespace === this.#namespace) {
+      this.#confirmed.add(url);
+      return;
+    }
+    this.#confirmed.delete(url);
+    response.destroy();
+    const advice = "upgrade the node, or let the proxy pass the header Namespace in both directions";
+    const message = `${url} has not confirmed the namespace '${this.#namespace}'; ${advice}`;
+    throw new UnreachableError(message, response.statusCode);
+  }
+
   #begin({ method, path, query = {}, headers, body, wait = 0, signal }: Request, url: string, key?: string): Exchange {
     const search = defined(query).flatMap(([name, value]) =>
       [value].flat().map((each) => `${name}=${encodeURIComponent(each)}`),
     );
-    const all = { "X-API-Key": key, "Content-Type": body && "application/json", ...headers };
+    const all = {
+      "X-API-Key": key,
+      Namespace: this.#namespace,
+      "Content-Type": body && "application/json",
+      ...headers,
+    };
     const secure = url.startsWith("https:");
     const request = (secure ? https : http).request(
       `${url}/api/v1${path}${search.length ? "?" : ""}${search.join("&")}`,

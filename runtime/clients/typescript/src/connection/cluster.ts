@@ -6,7 +6,7 @@ const MEMBERS_MAX = 64;
 /** A coordinator can learn of a new key a little later than the worker. */
 const DENIAL_MILLIS_MAX = 2000;
 
-/** The connections to the configured coordinators, and to the other members of the cluster that those name. */
+/** The connections to the configured coordinators, and to the coordinators of the namespace that those name. */
 export class Cluster {
   readonly #settings: WorkerSettings;
   readonly #listener: Listener;
@@ -61,7 +61,9 @@ export class Cluster {
     const all = this.connections;
     const denied = all.find(({ denial }) => denial && denial.last - denial.since > DENIAL_MILLIS_MAX);
     if (!denied?.denial || all.some(({ welcome }) => welcome)) return undefined;
-    const advice = "The worker takes its key from the option key, DISTRIC_KEY or DISTRIC_HTTP_KEY_FILE";
+    const advice =
+      "The worker takes its key from the option key, DISTRIC_KEY or DISTRIC_HTTP_KEY_FILE, " +
+      "and its namespace from the option namespace or DISTRIC_NAMESPACE";
     return `the coordinator at ${denied.address} refuses the worker: ${denied.denial.reason}. ${advice}`;
   }
 
@@ -97,7 +99,10 @@ export class Cluster {
   #wantedAddresses(): Set<string> {
     const configured = this.#settings.coordinators;
     const reached = configured.map((address) => this.#connections.get(address)?.welcome?.coordinator);
-    const others = [...this.#members].filter(([member, address]) => address !== "" && !reached.includes(member));
-    return new Set([...configured, ...others.map(([, address]) => address)]);
+    const holders = [...new Set(this.connections.flatMap((each) => each.holders))].slice(0, MEMBERS_MAX);
+    const named = new Set([...this.#members.values(), ...holders]);
+    named.delete("");
+    for (const [member, address] of this.#members) if (reached.includes(member)) named.delete(address);
+    return new Set([...configured, ...named]);
   }
 }

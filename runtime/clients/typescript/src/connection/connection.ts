@@ -1,10 +1,13 @@
 import grpc from "@grpc/grpc-js";
 import protobuf from "protobufjs";
+import { isAddress, listOf, needsEcho } from "../settings.js";
 import { now, type WorkerSettings } from "../threads.js";
 import { descriptor } from "./descriptor.js";
 import type { CoordinatorMessage, Hello, Welcome, WorkerMessage } from "./protocol.js";
 
 const RETRY_MILLIS = 250;
+/** For a coordinator that does not hold the namespace. */
+const ELSEWHERE_RETRY_MILLIS = 1250;
 /** Coordinators send a message at least once a second. */
 const SILENCE_MILLIS_MAX = 3000;
 const CHANNEL = {
@@ -41,9 +44,12 @@ export class Connection {
   coordinator = "";
   /** Whether the machine has refused the last connection: the coordinator is stopped. */
   stopped = false;
-  /** Set while the coordinator does not accept the key or the certificate of the worker. */
+  /** Set while the coordinator does not accept the key, the certificate or the namespace of the worker. */
   denial: { since: number; last: number; reason: string } | undefined;
+  /** The addresses to which the coordinator refers, if it does not hold the namespace. */
+  holders: string[] = [];
 
+  readonly #namespace: string | undefined;
   readonly #credentials: grpc.ChannelCredentials;
   readonly #metadata = new grpc.Metadata();
   readonly #listener: Listener;
@@ -54,14 +60,16 @@ export class Connection {
   /** The kind of the last failure that was logged. A lasting failure is logged once. */
   #logged: string | undefined;
 
-  constructor(address: string, { key, tls }: WorkerSettings, listener: Listener) {
+  constructor(address: string, { key, namespace, tls }: WorkerSettings, listener: Listener) {
     const pem = (text: string | undefined) => (text === undefined ? null : Buffer.from(text));
     this.address = address;
+    this.#namespace = namespace;
     this.#listener = listener;
     this.#credentials = tls
       ? grpc.credentials.createSsl(pem(tls.authorities), pem(tls.key), pem(tls.certificate))
       : grpc.credentials.createInsecure();
     if (key !== undefined) this.#metadata.set("authorization", `Bearer ${key}`);
+    if (namespace !== undefined) this.#metadata.set("namespace", namespace);
   }
 
   open(): void {
@@ -70,12 +78,18 @@ export class Connection {
     const stream = this.#client.makeBidiStreamRequest("/distric.v1.Workers/Connect", encode, decode, this.#metadata);
     this.#stream = stream;
     this.#heardAt = now();
+    let confirmed = !needsEcho(this.#namespace);
+    stream.on("metadata", (headers: grpc.Metadata) => (confirmed ||= headers.get("namespace")[0] === this.#namespace));
     stream.on("data", (message: CoordinatorMessage) => {
-      if (stream === this.#stream) this.#received(message);
+      if (stream !== this.#stream) return;
+      if (confirmed) this.#received(message);
+      else this.#unconfirmed();
     });
     stream.on("error", () => undefined); // The event "status" follows.
-    stream.on("status", ({ code, details }: grpc.StatusObject) => {
-      if (stream === this.#stream) this.#broken(code, details || "the coordinator has closed the stream");
+    stream.on("status", ({ code, details, metadata }: grpc.StatusObject) => {
+      if (stream !== this.#stream) return;
+      const holders = listOf(metadata.get("namespace-coordinators").join(",")).filter(isAddress);
+      this.#broken(code, details || "the coordinator has closed the stream", holders);
     });
     stream.write({ hello: this.#listener.greeting() });
   }
@@ -109,6 +123,7 @@ export class Connection {
     this.#heardAt = now();
     if (message.welcome && !this.welcome) {
       this.stopped = false;
+      this.holders = [];
       this.denial = this.#logged = undefined;
       this.coordinator = message.welcome.coordinator;
       this.#listener.log("info", `Connected to the coordinator '${this.coordinator}' at ${this.address}`);
@@ -116,18 +131,27 @@ export class Connection {
     this.#listener.received(this, message);
   }
 
-  #broken(code: grpc.status, reason: string): void {
+  /** A node without namespaces would assign the tasks of `default`. */
+  #unconfirmed(): void {
+    const reason = `it has not confirmed the namespace '${this.#namespace ?? ""}'; upgrade the node`;
+    this.#broken(grpc.status.PERMISSION_DENIED, reason);
+  }
+
+  #broken(code: grpc.status, reason: string, holders: string[] = []): void {
+    const elsewhere = holders.length > 0;
+    this.holders = holders;
     // grpc-js has the cause of a failed connection only in this text.
     this.stopped = reason.includes("ECONNREFUSED");
     const denied = code === grpc.status.UNAUTHENTICATED || code === grpc.status.PERMISSION_DENIED;
     this.denial = denied ? { since: this.denial?.since ?? now(), last: now(), reason } : undefined;
-    const kind = `${code} ${this.stopped}`;
+    const kind = `${code} ${this.stopped} ${elsewhere}`;
     if (this.#logged !== kind) {
       this.#logged = kind;
       const why = this.stopped ? "nothing listens there; check that it runs, and that this is its gRPC port" : reason;
-      this.#listener.log("warn", `No connection to the coordinator at ${this.address}: ${why}. Trying again`);
+      const text = `No connection to the coordinator at ${this.address}: ${why}. Trying again`;
+      this.#listener.log(elsewhere ? "info" : "warn", text);
     }
     this.close();
-    this.#retry = setTimeout(this.open.bind(this), RETRY_MILLIS);
+    this.#retry = setTimeout(this.open.bind(this), elsewhere ? ELSEWHERE_RETRY_MILLIS : RETRY_MILLIS);
   }
 }

@@ -73,13 +73,14 @@ async function connect(program: NodeProcess): Promise<TestNode> {
   const key = (await readFile(join(program.folder, "key"), "utf8")).trim();
   const workers: Worker[] = [];
   return {
-    client: new Client({ url, key }),
+    client: new Client({ url, key, namespace: "" }),
     url,
     coordinators,
     key,
     worker(options = {}) {
       const logger = { info: () => undefined, warn: console.warn };
-      const worker = new Worker({ coordinators, key, grace: 0, handleSignals: false, logger, ...options });
+      const own = { coordinators, key, namespace: "", grace: 0, handleSignals: false, logger };
+      const worker = new Worker({ ...own, ...options });
       workers.push(worker);
       return worker;
     },

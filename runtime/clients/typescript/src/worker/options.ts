@@ -1,7 +1,7 @@
 import { hostname } from "node:os";
 import { createSecureContext } from "node:tls";
 import { InvalidRequestError, messageOf } from "../errors.js";
-import { fileOf, listOf, printable, variable, wholeNumber } from "../settings.js";
+import { fileOf, isAddress, listOf, namespaceOf, printable, variable, wholeNumber } from "../settings.js";
 import type { WorkerSettings } from "../threads.js";
 import { SLOTS_MAX } from "./task.js";
 
@@ -18,6 +18,8 @@ export interface WorkerOptions {
   name?: string | undefined;
   /** Access key with the role `worker`. Default: `DISTRIC_KEY`, else the file in `DISTRIC_HTTP_KEY_FILE`. */
   key?: string | undefined;
+  /** The namespace that the worker serves. Default: `DISTRIC_NAMESPACE`, else that of the key. */
+  namespace?: string | undefined;
   /** PEM file with the authorities of the cluster. It turns TLS on. Default: `DISTRIC_AUTHORITIES`. */
   authorities?: string | undefined;
   /** PEM file with the certificate of the worker. Default: `DISTRIC_TLS_CERTIFICATE_FILE`. */
@@ -55,6 +57,7 @@ export function settingsOf(options: WorkerOptions): WorkerSettings {
     coordinators: addresses(options.coordinators ?? variable("DISTRIC_COORDINATORS") ?? "127.0.0.1:9090"),
     name: options.name ?? variable("DISTRIC_WORKER_NAME") ?? uniqueName(),
     key: printable("the key", key === "" ? undefined : key),
+    namespace: namespaceOf(options.namespace),
     tls: tlsOf(options),
     slots: wholeNumber("slots (DISTRIC_WORKER_SLOTS)", slots, 1, SLOTS_MAX),
     labels: checkedLabels(options.labels ?? labelsOf(variable("DISTRIC_WORKER_LABELS"))),
@@ -72,7 +75,7 @@ function uniqueName(): string {
 
 function addresses(given: string | readonly string[]): string[] {
   const all = listOf(given);
-  const wrong = all.length === 0 ? "" : all.find((address) => !/^(\[[\da-f:.]+\]|[\w.-]+):\d{1,5}$/i.test(address));
+  const wrong = all.length === 0 ? "" : all.find((address) => !isAddress(address));
   if (wrong === undefined) return all;
   const advice = "give the host and the gRPC port of a coordinator, such as 127.0.0.1:9090";
   throw new InvalidRequestError(`coordinators (DISTRIC_COORDINATORS) has '${wrong}'; ${advice}`);
