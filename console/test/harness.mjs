@@ -37,6 +37,26 @@ export async function until(what, check) {
   assert.fail(`timed out waiting until ${what}`);
 }
 
+function requestsTo(url, sender) {
+  /** Sends a request to `/api/v1/PATH` as administrator, and returns the text of the answer. */
+  async function text(method, path, body, type = 'application/json') {
+    const headers = { ...sender, 'Content-Type': type };
+    const content = typeof body === 'object' ? JSON.stringify(body) : body;
+    const response = await fetch(`${url}api/v1/${path}`, { method, headers, body: content });
+    const answer = await response.text();
+    assert.ok(response.ok, `${method} ${path}: ${answer}`);
+    return answer;
+  }
+  const call = async (...request) => JSON.parse(await text(...request));
+  return {
+    text,
+    call,
+    /** Adds the items of a rule file to the catalog. */
+    apply: (source) => call('POST', 'catalog', source, 'text/x-distric'),
+    newKey: async (client, ...roles) => (await call('POST', 'tokens', { client, roles })).key,
+  };
+}
+
 /** Starts `distric dev` with further flags, or with `demo: true` the living demo. */
 export async function startNode({ flags = [], demo = false, port = 0 } = {}) {
   const folder = await mkdtemp(join(tmpdir(), 'distric-console-'));
@@ -60,30 +80,19 @@ export async function startNode({ flags = [], demo = false, port = 0 } = {}) {
     child.kill('SIGKILL');
     throw error;
   });
-  const node = {
+  return {
     /** Ends with a slash. */
     url: new URL(url).href,
     key,
-    /** Sends a request to `/api/v1/PATH` as administrator, and returns the text of the answer. */
-    async text(method, path, body, type = 'application/json') {
-      const headers = { 'X-API-Key': key, 'Content-Type': type };
-      const content = typeof body === 'object' ? JSON.stringify(body) : body;
-      const response = await fetch(`${node.url}api/v1/${path}`, { method, headers, body: content });
-      const text = await response.text();
-      assert.ok(response.ok, `${method} ${path}: ${text}`);
-      return text;
-    },
-    call: async (...request) => JSON.parse(await node.text(...request)),
-    /** Adds the items of a rule file to the catalog. */
-    apply: (source) => node.call('POST', 'catalog', source, 'text/x-distric'),
-    newKey: async (client, ...roles) => (await node.call('POST', 'tokens', { client, roles })).key,
+    ...requestsTo(new URL(url).href, { 'X-API-Key': key }),
+    /** Returns the same functions for requests to a namespace. */
+    in: (namespace) => requestsTo(new URL(url).href, { 'X-API-Key': key, Namespace: namespace }),
     async stop() {
       child.kill(demo ? 'SIGTERM' : 'SIGKILL');
       await exited;
       await rm(folder, { recursive: true, force: true });
     },
   };
-  return node;
 }
 
 /** Compiles the task plugin in test/NAME.java, and returns the flags with which a node loads it. */

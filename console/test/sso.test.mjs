@@ -1,4 +1,5 @@
 // Tests single sign-on in the browser, with a real OpenID provider.
+import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cp } from 'node:fs/promises';
@@ -39,7 +40,8 @@ async function startProvider(t, consoleUrl) {
   return until('the provider is ready', () => /ready (\S+)\n/.exec(output)?.[1]);
 }
 
-test('shows why a sign-on has failed, and returns to the page after a successful one', async (t) => {
+/** Starts a node with a provider, and opens the inbox. `roles` is the value of `oidc.roles`. */
+async function openInbox(t, roles) {
   const port = await freePort();
   const url = `http://127.0.0.1:${port}/`;
   const settings = [
@@ -47,14 +49,30 @@ test('shows why a sign-on has failed, and returns to the page after a successful
     `oidc.issuer=${await startProvider(t, url)}`,
     'oidc.clientId=console',
     'oidc.clientSecret=secret-of-the-console',
-    'oidc.roles=viewer=staff,client=accounting,finance=accounting',
+    `oidc.roles=${roles}`,
   ];
   const node = await startNode({ port, flags: settings.flatMap((it) => ['--set', it]) });
   t.after(() => node.stop());
   const browser = await startBrowser();
   t.after(() => browser.close());
   const page = await openConsole(t, browser, `${url}#/inbox`);
-  const signOn = page.getByRole('link', { name: /^Log in with/ });
+  return { node, url, page, signOn: page.getByRole('link', { name: /^Log in with/ }) };
+}
+
+test('logs in a person who has roles only outside default', async (t) => {
+  const { node, url, page, signOn } = await openInbox(t, 'fraud/viewer=staff,pay/viewer=staff');
+  for (const name of ['fraud', 'pay', 'other']) await node.call('POST', 'namespaces', { name });
+
+  await signOn.click();
+  await button(page, 'maria').click();
+
+  await page.waitForURL(`${url}#/@fraud/inbox`);
+  await see(page.getByRole('banner'), 'Maria López');
+  assert.deepEqual(await page.getByLabel('Namespace').getByRole('option').allInnerTexts(), ['fraud', 'pay']);
+});
+
+test('shows why a sign-on has failed, and returns to the page after a successful one', async (t) => {
+  const { node, url, page, signOn } = await openInbox(t, 'viewer=staff,client=accounting,finance=accounting');
 
   await signOn.click();
   await button(page, 'cancel').click();

@@ -2,8 +2,9 @@
 import { api, url } from '../shell/api.ts';
 import { useReloadOnEvents } from '../shell/events.ts';
 import { useLoad } from '../shell/load.ts';
+import { DEFAULT_NAMESPACE, namespace } from '../shell/namespace.ts';
 import { href } from '../shell/router.ts';
-import { login, may } from '../shell/session.ts';
+import { login, may, showsNamespaces } from '../shell/session.ts';
 import { Code } from '../ui/json.tsx';
 import { Card } from '../ui/page.tsx';
 
@@ -30,10 +31,12 @@ export function FirstSteps() {
   useReloadOnEvents(empty.data ? { type: 'catalog.changed' } : null, empty.reload);
   if (!empty.data) return null;
   const key = login.value?.method === 'none' ? '' : "  -H 'X-API-Key: dk_…' \\\n";
+  const headers = key + (namespace === DEFAULT_NAMESPACE ? '' : `  -H 'Namespace: ${namespace}' \\\n`);
   return (
     <Card title="First steps">
       <p>
-        This node has no rules yet. To see a living system instead, run <code>distric demo --stay</code>.
+        This {showsNamespaces.value ? 'namespace' : 'node'} has no rules yet. To see a living system instead, run{' '}
+        <code>distric demo --stay</code>.
       </p>
       <div class="columns">
         <div class="stack">
@@ -47,7 +50,7 @@ export function FirstSteps() {
         </div>
         <div class="stack">
           <h3>2. Send a message</h3>
-          <Code label="Command" text={`curl -d '{"amount": 1500}' \\\n${key}  ${url('/api/v1/messages')}`} />
+          <Code label="Command" text={`curl -d '{"amount": 1500}' \\\n${headers}  ${url('/api/v1/messages')}`} />
           <p class="muted">The answer names the rules that matched.</p>
         </div>
         <div class="stack">

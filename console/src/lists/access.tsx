@@ -2,6 +2,8 @@
 import { useState } from 'preact/hooks';
 import { api, type Schema } from '../shell/api.ts';
 import { ROWS_MAX, useLoad } from '../shell/load.ts';
+import { DEFAULT_NAMESPACE, namespace } from '../shell/namespace.ts';
+import { showsNamespaces } from '../shell/session.ts';
 import { Button, Field } from '../ui/controls.tsx';
 import { Empty, Loaded } from '../ui/feedback.tsx';
 import { parseTime, Time } from '../ui/format.tsx';
@@ -50,6 +52,12 @@ function ScopeFields() {
   );
 }
 
+/** A cluster that has only `default` does not need this column. */
+function namespaceColumn<T extends { namespace?: string }>(): Column<T>[] {
+  if (!showsNamespaces.value) return [];
+  return [{ title: 'Namespace', width: 110, cell: (it) => it.namespace ?? DEFAULT_NAMESPACE }];
+}
+
 const KEY_COLUMNS: Column<Key>[] = [
   { title: 'Client', cell: (it) => it.client },
   { title: 'Id', width: 120, cell: (it) => <code>{it.token_id}</code> },
@@ -80,8 +88,9 @@ export function KeysPage() {
     'The key stops working at all coordinators.',
     (it) => api('delete', '/api/v1/tokens/{id}', { path: { id: it.token_id } }).then(load.reload),
   );
+  const title = showsNamespaces.value ? `New key for the namespace ${namespace}` : 'New key';
   const form = (
-    <FormButton text="New key" title="New key" action="Create" onSubmit={create}>
+    <FormButton text="New key" title={title} action="Create" onSubmit={create}>
       <Field label="Client" hint="The name of the application or the person.">
         <input name="client" required />
       </Field>
@@ -109,7 +118,7 @@ export function KeysPage() {
         {({ tokens }) => (
           <Table
             label="Keys"
-            columns={[...KEY_COLUMNS, revoke]}
+            columns={[...namespaceColumn<Key>(), ...KEY_COLUMNS, revoke]}
             rows={tokens}
             rowKey={(it) => it.token_id}
             empty={empty}
@@ -180,7 +189,7 @@ export function AuditPage() {
         {(records) => (
           <Table
             label="Audit log"
-            columns={AUDIT_COLUMNS}
+            columns={[...AUDIT_COLUMNS, ...namespaceColumn<AuditRecord>()]}
             rows={records.filter(matches)}
             rowKey={(it) => it.number}
             empty={<Empty title="No records" />}

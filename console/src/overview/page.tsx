@@ -8,6 +8,7 @@ import { formatCount, formatTimesIn } from '../ui/format.tsx';
 import { Card, Page } from '../ui/page.tsx';
 import { Badge } from '../ui/status.tsx';
 import { Chart, SHOWN_MILLIS, type Series } from './chart.tsx';
+import { Namespaces } from './namespaces.tsx';
 import { Coordinators, Workers } from './nodes.tsx';
 import './overview.css';
 import { ratesBetween, type Rates } from './rates.ts';
@@ -82,6 +83,7 @@ export function OverviewPage() {
         {([status, { nodes }]) => (
           <>
             <Coordinators status={status} nodes={nodes} />
+            <Namespaces />
             <Workers nodes={nodes} />
           </>
         )}

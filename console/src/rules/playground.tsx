@@ -4,6 +4,7 @@ import { Explanation } from '../decisions/explanation.tsx';
 import { api, type Schema } from '../shell/api.ts';
 import { formatJson, readJson, stringify } from '../shell/json.ts';
 import { useAction } from '../shell/load.ts';
+import { DEFAULT_NAMESPACE, namespace } from '../shell/namespace.ts';
 import { Button, Field } from '../ui/controls.tsx';
 import { Problem } from '../ui/feedback.tsx';
 import { Json } from '../ui/json.tsx';
@@ -18,11 +19,12 @@ const SEARCHED_MILLIS = [10_000, 10 * 60_000, 24 * 3600_000];
 const SEARCHED_PAGES_MAX = 10;
 const OTHER_RULES_MAX = 30;
 const ENDPOINT_PREFIX = '/hooks/';
+const ENDPOINT_PATH = `${ENDPOINT_PREFIX}${namespace === DEFAULT_NAMESPACE ? '' : `${namespace}/`}NAME`;
 const WORKFLOWS = '/workflows';
 
 /** Converts the text of the field "Sender" to the fields of a trial. */
 function senderFields(sender: string): Pick<Schema<'TrialRequest'>, 'endpoint' | 'roles' | 'from_workflow'> {
-  if (sender.startsWith(ENDPOINT_PREFIX)) return { endpoint: sender.slice(ENDPOINT_PREFIX.length) };
+  if (sender.startsWith(ENDPOINT_PREFIX)) return { endpoint: sender.slice(sender.lastIndexOf('/') + 1) };
   return sender === WORKFLOWS ? { from_workflow: true } : { roles: sender.split(/[\s,]+/).filter(Boolean) };
 }
 
@@ -74,7 +76,7 @@ export function Playground({ draft, rules }: { draft: Draft | undefined; rules: 
           onInput={(event) => (sample.value = { type, sender, text: event.currentTarget.value })}
         />
       </Field>
-      <Field label="Sender" hint="Roles such as billing, sales; an endpoint as /hooks/NAME; or /workflows.">
+      <Field label="Sender" hint={`Roles such as billing, sales; an endpoint as ${ENDPOINT_PATH}; or /workflows.`}>
         <input
           spellcheck={false}
           value={sender}

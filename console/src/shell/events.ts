@@ -3,6 +3,7 @@ import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { api, url, type Schema } from './api.ts';
 import { parseJson } from './json.ts';
+import { namespace } from './namespace.ts';
 import { queryText } from './query.ts';
 import { identity, login, may } from './session.ts';
 
@@ -59,7 +60,8 @@ async function connect(): Promise<void> {
   try {
     // A refused WebSocket does not tell why. This request shows the login if the session has expired.
     if (interrupted.peek()) await api('get', '/api/v1/identity');
-    socket = new WebSocket(url(`/api/v1/stream${queryText({ ticket: login.peek()?.token })}`).replace(/^http/, 'ws'));
+    const query = queryText({ namespace, ticket: login.peek()?.token });
+    socket = new WebSocket(url(`/api/v1/stream${query}`).replace(/^http/, 'ws'));
   } catch {
     connectLater();
     return;

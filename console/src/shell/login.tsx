@@ -2,8 +2,9 @@ import { Button, Field } from '../ui/controls.tsx';
 import { Dialog, formValues } from '../ui/dialog.tsx';
 import { Problem } from '../ui/feedback.tsx';
 import { useAction } from './load.ts';
+import { addressIn, namespace } from './namespace.ts';
 import { Brand } from './navigation.tsx';
-import { logIn, login, loginNeeded, sessionError, singleSignOnUrl } from './session.ts';
+import { logIn, login, loginNeeded, namespaceRefused, namespaces, sessionError, singleSignOnUrl } from './session.ts';
 
 export function Login() {
   if (!loginNeeded.value && !sessionError.value) return null;
@@ -28,6 +29,21 @@ export function LoginAgain() {
   );
 }
 
+function OtherNamespaces() {
+  return (
+    <div class="callout warn stack" role="alert">
+      <p>
+        The namespace <strong>{namespace}</strong> does not exist, or your login has no role in it.
+      </p>
+      {namespaces.value.map(({ name }) => (
+        <a key={name} href={addressIn(name, '/')}>
+          Open {name}
+        </a>
+      ))}
+    </div>
+  );
+}
+
 function LoginForm({ newTab }: { newTab?: boolean }) {
   const { methods = [], sso_name: provider, error } = login.value ?? {};
   const submit = useAction(logIn);
@@ -41,6 +57,7 @@ function LoginForm({ newTab }: { newTab?: boolean }) {
       }}
     >
       <Problem error={error ? new Error(error) : undefined} />
+      {namespaceRefused.value && <OtherNamespaces />}
       {sso && (
         <a class="button primary" href={singleSignOnUrl()} target={newTab ? '_blank' : undefined}>
           Log in with {provider ?? 'single sign-on'}

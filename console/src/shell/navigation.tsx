@@ -10,6 +10,7 @@ import { useAction } from './load.ts';
 import { SECTIONS, type PageEntry } from './pages.ts';
 import { theme, timeZone } from './preferences.ts';
 import { href, mayDiscard } from './router.ts';
+import { NamespaceSelector } from './selector.tsx';
 import { identity, login, logOut, may } from './session.ts';
 import { WORK_SECTIONS } from './work-pages.ts';
 
@@ -44,6 +45,7 @@ export function Navigation({ current }: { current: PageEntry | undefined }) {
           Menu {count}
         </button>
       </div>
+      <NamespaceSelector />
       <nav aria-label="Pages">
         {sections.map(({ title, pages }) => (
           <div key={title}>

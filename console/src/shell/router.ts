@@ -1,8 +1,9 @@
 // The address of a page is in the fragment of the URL, so that it works under any path prefix.
 import { signal } from '@preact/signals';
 import { confirm } from '../ui/dialog.tsx';
+import { addressIn, namespace, namespaceOf, placeOf } from './namespace.ts';
 import { queryText, type Query } from './query.ts';
-import { hasUnsavedChanges } from './unsaved.ts';
+import { discardUnsavedChanges, hasUnsavedChanges } from './unsaved.ts';
 
 export interface Route {
   readonly path: readonly string[];
@@ -22,13 +23,13 @@ function decode(segment: string): string {
 }
 
 function parse(hash: string): Route {
-  const [path = '', ...query] = hash.slice(1).split('?');
+  const [path = '', ...query] = placeOf(hash).split('?');
   return { path: path.split('/').filter(Boolean).map(decode), query: new URLSearchParams(query.join('?')) };
 }
 
 /** Returns the link to a page. The segments of the path can contain any character. */
 export function href(path: readonly string[], query: Query = {}): string {
-  return `#/${path.map(encodeURIComponent).join('/')}${queryText(query)}`;
+  return addressIn(namespace, `/${path.map(encodeURIComponent).join('/')}${queryText(query)}`);
 }
 
 export function navigate(path: readonly string[], query: Query = {}): void {
@@ -59,13 +60,23 @@ function show(hash: string): void {
   route.value = parse(hash);
 }
 
+function loadAgainAt(hash: string): void {
+  history.replaceState(null, '', hash || '#/');
+  discardUnsavedChanges();
+  // The browser shows this document until the next one arrives.
+  document.body.hidden = true;
+  location.reload();
+}
+
 async function followHash(): Promise<void> {
   const wanted = location.hash;
-  if (hasUnsavedChanges() && href(parse(wanted).path) !== href(route.peek().path)) {
+  const elsewhere = namespaceOf(wanted) !== namespace;
+  if (hasUnsavedChanges() && (elsewhere || href(parse(wanted).path) !== href(route.peek().path))) {
     history.pushState(null, '', shownHash);
     if (!(await mayDiscard('Leave this page?'))) return;
   }
-  show(wanted);
+  if (elsewhere) loadAgainAt(wanted);
+  else show(wanted);
 }
 
 addEventListener('hashchange', () => void followHash());

@@ -1,6 +1,7 @@
 // Who is logged in, and which operations their roles allow.
 import { computed, signal } from '@preact/signals';
-import { sendWith, url, type Method, type Operation, type RequestOptions, type Schema } from './request.ts';
+import { addressIn, DEFAULT_NAMESPACE, namespace, placeOf } from './namespace.ts';
+import { ApiError, sendWith, url, type Method, type Operation, type RequestOptions, type Schema } from './request.ts';
 
 interface LoginState {
   logged_in: boolean;
@@ -21,7 +22,14 @@ export const login = signal<LoginState | undefined>(undefined);
 export const identity = signal<Schema<'Identity'> | undefined>(undefined);
 /** Why the state of the login is unknown. */
 export const sessionError = signal<unknown>(undefined);
-export const loginNeeded = computed(() => login.value?.logged_in === false);
+/** The namespaces that the user may use. */
+export const namespaces = signal<readonly Schema<'Namespace'>[]>([]);
+/** Whether the user is logged in, but may not use the namespace of this tab. */
+export const namespaceRefused = signal(false);
+export const loginNeeded = computed(() => login.value?.logged_in === false || namespaceRefused.value);
+export const showsNamespaces = computed(
+  () => namespace !== DEFAULT_NAMESPACE || namespaces.value.some((it) => it.name !== DEFAULT_NAMESPACE),
+);
 
 let restoring: Promise<void> | undefined;
 
@@ -30,22 +38,53 @@ export function may(operation: Operation): boolean {
   return identity.value?.operations.includes(operation) ?? false;
 }
 
-/** Sends a request with the login of the user. Throws an `ApiError` if it is refused. */
+/** Sends a request to the namespace of this tab, with the login of the user. Throws an `ApiError` if it is refused. */
 export function send(method: Method, path: string, options: RequestOptions = {}): Promise<unknown> {
+  return sendToCluster(method, path, { ...options, headers: { ...options.headers, Namespace: namespace } });
+}
+
+/** Logins and the list of namespaces belong to no namespace. */
+function sendToCluster(method: Method, path: string, options: RequestOptions = {}): Promise<unknown> {
   return sendWith(login.peek()?.token, method, path, options);
+}
+
+export async function loadNamespaces(): Promise<void> {
+  try {
+    const answer = (await sendToCluster('get', '/api/v1/namespaces')) as { namespaces: Schema<'Namespace'>[] };
+    namespaces.value = answer.namespaces;
+  } catch (error) {
+    // During an upgrade, a proxy can pass the request to a node that has no namespaces.
+    if (!(error instanceof ApiError && error.status === 404)) throw error;
+  }
+}
+
+/** Loads the roles of the user in the namespace of this tab. A user who has none in `default` goes to another one. */
+async function enterNamespace(): Promise<void> {
+  await loadNamespaces();
+  const names = namespaces.peek().map((it) => it.name);
+  const [first = DEFAULT_NAMESPACE] = names;
+  if (namespace === first || names.includes(namespace)) {
+    identity.value = (await send('get', '/api/v1/identity')) as Schema<'Identity'>;
+    namespaceRefused.value = false;
+  } else if (namespace === DEFAULT_NAMESPACE && !identity.peek()) {
+    location.replace(addressIn(first, placeOf(location.hash)));
+  } else {
+    namespaceRefused.value = true;
+  }
 }
 
 async function accept(answer: unknown): Promise<void> {
   const state = answer as LoginState;
-  const changed = !identity.peek() || state.token !== login.peek()?.token;
+  const changed = !identity.peek() || namespaceRefused.peek() || state.token !== login.peek()?.token;
   login.value = state;
-  if (state.logged_in && changed) identity.value = (await send('get', '/api/v1/identity')) as Schema<'Identity'>;
+  if (!state.logged_in) namespaceRefused.value = false;
+  else if (changed) await enterNamespace();
   sessionError.value = undefined;
 }
 
 /** Asks the node about the login of this browser. */
 export function restoreSession(): Promise<void> {
-  restoring ??= send('get', '/login')
+  restoring ??= sendToCluster('get', '/login')
     .then(accept)
     .catch((error: unknown) => {
       sessionError.value = error;
@@ -56,7 +95,7 @@ export function restoreSession(): Promise<void> {
 }
 
 export async function logIn(key: string): Promise<void> {
-  await accept(await send('post', '/login', { body: { key } }));
+  await accept(await sendToCluster('post', '/login', { body: { key } }));
 }
 
 export function singleSignOnUrl(): string {
@@ -64,7 +103,7 @@ export function singleSignOnUrl(): string {
 }
 
 export async function logOut(): Promise<void> {
-  await send('post', '/logout');
+  await sendToCluster('post', '/logout');
   identity.value = undefined;
   await restoreSession();
 }

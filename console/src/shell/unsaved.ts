@@ -7,6 +7,11 @@ export function hasUnsavedChanges(): boolean {
   return unsavedForms > 0;
 }
 
+/** Lets the browser leave the console without a question of its own. */
+export function discardUnsavedChanges(): void {
+  unsavedForms = 0;
+}
+
 /** Asks before the user leaves the path of the page or logs out, while `unsaved` is true. */
 export function useUnsavedChanges(unsaved: boolean): void {
   useLayoutEffect(() => {

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
+import { DEFAULT_NAMESPACE, namespace } from '../shell/namespace.ts';
 
 interface PageProps {
   title: string;
@@ -16,7 +17,7 @@ interface PageProps {
 
 export function Page({ title, parent, badges, description, actions, fill, children }: PageProps) {
   useEffect(() => {
-    document.title = `${title} · DistriC`;
+    document.title = `${title} · ${namespace === DEFAULT_NAMESPACE ? '' : `${namespace} · `}DistriC`;
   }, [title]);
   return (
     <div class={fill ? 'page fill' : 'page'}>

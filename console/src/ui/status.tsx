@@ -22,6 +22,9 @@ const LOOKS: Record<string, readonly [Tone, IconName]> = {
   refused: ['bad', 'cross'],
   open: ['info', 'clock'],
   approved: ['good', 'check'],
+  creating: ['info', 'clock'],
+  ready: ['good', 'check'],
+  moving: ['warn', 'clock'],
   rejected: ['bad', 'cross'],
 };
 
