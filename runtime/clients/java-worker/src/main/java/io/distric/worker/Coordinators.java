@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The links to the configured coordinators, and to those that they name. Confined to the loop. */
 final class Coordinators {
@@ -21,6 +22,9 @@ final class Coordinators {
 
   /** The address of each member by its node id; an empty text if it is unknown. */
   private Map<String, String> members = Map.of();
+
+  /** Addresses of the namespace's coordinators, which other coordinators have named. */
+  private final Set<String> referred = new HashSet<>();
 
   Coordinators(List<String> configured, Function<String, Link> connect) {
     this.configured = configured;
@@ -35,6 +39,7 @@ final class Coordinators {
   /** Adds links to new members of the cluster, and closes those to former ones. */
   void follow() {
     learnMembers();
+    followReferrals();
     Map<String, String> others = new HashMap<>(members);
     // The configuration can have another address for a coordinator, and that one has priority.
     links().stream()
@@ -43,6 +48,7 @@ final class Coordinators {
     Set<String> wanted = new HashSet<>(others.values());
     wanted.remove("");
     wanted.addAll(configured);
+    wanted.addAll(referred);
     links().stream().filter(link -> !wanted.contains(link.address())).forEach(Link::close);
     links.keySet().retainAll(wanted);
     wanted.forEach(address -> links.computeIfAbsent(address, connect));
@@ -61,6 +67,30 @@ final class Coordinators {
     }
     if (!named.isEmpty() && named.size() <= MEMBERS_MAX) {
       members = named;
+      referred.removeIf(address -> !isOnlyWayToMember(links.get(address)));
+    }
+  }
+
+  private boolean isOnlyWayToMember(@Nullable Link link) {
+    return link != null && link.isConnected() && "".equals(members.get(link.coordinator()));
+  }
+
+  /** Uses referrals only without a connection, because a member knows the others best. */
+  private void followReferrals() {
+    boolean connected = links().stream().anyMatch(Link::isConnected);
+    links().forEach(link -> link.setNeeded(!connected || members.containsValue(link.address())));
+    if (connected) {
+      return;
+    }
+    List<String> named =
+        links().stream()
+            .flatMap(link -> link.referrals().stream())
+            .distinct()
+            .limit(MEMBERS_MAX)
+            .toList();
+    if (!named.isEmpty()) {
+      referred.clear();
+      referred.addAll(named);
     }
   }
 

@@ -8,19 +8,27 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The access key and the TLS files of a worker. Immutable. */
+/** The access key, the namespace and the TLS files of a worker. Immutable. */
 final class Credentials {
 
   private static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
+  private static final Metadata.Key<String> NAMESPACE =
+      Metadata.Key.of("namespace", Metadata.ASCII_STRING_MARSHALLER);
+
   private final String key;
+
+  /** Empty if the key or the certificate decides. */
+  private final String namespace;
+
   private final @Nullable Path authorities;
   private final @Nullable Path certificate;
   private final @Nullable Path privateKey;
 
   Credentials(
       String key,
+      String namespace,
       @Nullable Path authorities,
       @Nullable Path certificate,
       @Nullable Path privateKey) {
@@ -33,6 +41,7 @@ final class Credentials {
           "set both DISTRIC_TLS_CERTIFICATE_FILE and DISTRIC_TLS_KEY_FILE, or neither");
     }
     this.key = key;
+    this.namespace = namespace;
     this.authorities = authorities;
     this.certificate = certificate;
     this.privateKey = privateKey;
@@ -43,7 +52,24 @@ final class Credentials {
     if (!key.isEmpty()) {
       headers.put(AUTHORIZATION, "Bearer " + key);
     }
+    if (!namespace.isEmpty()) {
+      headers.put(NAMESPACE, namespace);
+    }
     return headers;
+  }
+
+  String namespace() {
+    return namespace;
+  }
+
+  /**
+   * Whether the headers of an answer show that the coordinator serves the namespace. A release
+   * without namespaces ignores the name, and would assign the tasks of {@code default}.
+   */
+  boolean isConfirmedBy(Metadata answer) {
+    return namespace.isEmpty()
+        || namespace.equals("default")
+        || namespace.equals(answer.get(NAMESPACE));
   }
 
   /** Reads the files. Each new connection does this, so that it uses a renewed certificate. */

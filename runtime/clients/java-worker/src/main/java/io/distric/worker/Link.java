@@ -19,6 +19,8 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.net.ConnectException;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +39,12 @@ final class Link {
   private static final int MESSAGE_BYTES_MAX = 64 << 20;
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
   private static final long REOPEN_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+
+  /** Pause before a coordinator is asked again that the worker does not need for its namespace. */
+  private static final long SPARE_REOPEN_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private static final Metadata.Key<String> HOLDERS =
+      Metadata.Key.of("namespace-coordinators", Metadata.ASCII_STRING_MARSHALLER);
 
   /** A coordinator can learn of a new key a moment after the others. */
   private static final long DENIAL_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -60,6 +68,9 @@ final class Link {
   private boolean stopped;
   private String problem = "";
   private @Nullable Long deniedSince;
+  private boolean ignoresNamespace;
+  private List<String> referrals = List.of();
+  private boolean needed = true;
 
   Link(
       String address,
@@ -109,21 +120,36 @@ final class Link {
     return stopped;
   }
 
-  /** Returns the reason if the coordinator keeps refusing the key or the certificate. */
+  /** The addresses of the namespace's coordinators, if this one has said that it is none. */
+  List<String> referrals() {
+    return referrals;
+  }
+
+  /** Says whether the coordinator is worth asking often although it has referred to others. */
+  void setNeeded(boolean needed) {
+    this.needed = needed;
+  }
+
+  /** Returns the reason if the coordinator keeps refusing the worker, or ignoring its namespace. */
   Optional<String> denial() {
-    return deniedSince != null && activeAt - deniedSince >= DENIAL_NANOS && stream == null
-        ? Optional.of(
-            "the coordinator at %s refuses the key or the certificate of the worker: %s"
-                .formatted(address, problem))
-        : Optional.empty();
+    if (deniedSince == null || activeAt - deniedSince < DENIAL_NANOS || stream != null) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ignoresNamespace
+            ? "the worker cannot use the coordinator at %s: %s".formatted(address, problem)
+            : ("the coordinator at %s refuses the key or the certificate of the worker: %s; the"
+                    + " worker reads its key from DISTRIC_KEY")
+                .formatted(address, problem));
   }
 
   /** Opens the stream if it is time, and closes a silent one. Call it several times a second. */
   void check(Supplier<Hello> greeting) {
     long idle = System.nanoTime() - activeAt;
+    long pause = needed || referrals.isEmpty() ? REOPEN_NANOS : SPARE_REOPEN_NANOS;
     if (stream != null && idle > SILENCE_NANOS) {
       broken(Status.UNAVAILABLE.withDescription("no message for 3 s"));
-    } else if (stream == null && idle >= REOPEN_NANOS) {
+    } else if (stream == null && idle >= pause) {
       try {
         stream = new Stream();
       } catch (RuntimeException e) {
@@ -161,13 +187,49 @@ final class Link {
       coordinator = welcome.getCoordinator();
       stopped = false;
       problem = "";
+      referrals = List.of();
       deniedSince = null;
     }
     receiver.accept(this, message);
   }
 
+  private void ended(Status status, Metadata trailers) {
+    String named = trailers.get(HOLDERS);
+    List<String> holders =
+        named == null || status.getCode() != Status.Code.UNAVAILABLE
+            ? List.of()
+            : Arrays.stream(named.split(",", -1))
+                .map(String::strip)
+                .filter(Link::isAddress)
+                .toList();
+    if (holders.isEmpty()) {
+      broken(status);
+      return;
+    }
+    close();
+    if (!holders.equals(referrals)) {
+      LOG.log(
+          Level.INFO,
+          "The coordinator at %s does not hold the namespace of the worker; it is at %s"
+              .formatted(address, String.join(", ", holders)));
+    }
+    referrals = holders;
+    stopped = false;
+    problem = "";
+    deniedSince = null;
+  }
+
+  private void namespaceIgnored() {
+    broken(
+        Status.PERMISSION_DENIED.withDescription(
+            "it does not confirm the namespace '%s'; upgrade it, or leave out DISTRIC_NAMESPACE"
+                .formatted(credentials.namespace())));
+    ignoresNamespace = true;
+  }
+
   private void broken(Status status) {
     close();
+    ignoresNamespace = false;
     Throwable cause = status.getCause();
     stopped =
         cause instanceof ConnectException && String.valueOf(cause.getMessage()).contains("refused");
@@ -202,23 +264,35 @@ final class Link {
     private final ClientCall<WorkerMessage, CoordinatorMessage> call =
         channel.newCall(CONNECT, CallOptions.DEFAULT);
 
+    private boolean confirmed;
+
     Stream() {
       call.start(this, credentials.headers());
       call.request(1);
     }
 
     @Override
+    public void onHeaders(Metadata headers) {
+      confirmed = credentials.isConfirmedBy(headers);
+    }
+
+    @Override
     public void onMessage(CoordinatorMessage message) {
-      if (equals(stream)) {
+      if (!equals(stream)) {
+        return;
+      }
+      if (confirmed) {
         call.request(1);
         received(message);
+      } else {
+        namespaceIgnored();
       }
     }
 
     @Override
     public void onClose(Status status, Metadata trailers) {
       if (equals(stream)) {
-        broken(status);
+        ended(status, trailers);
       }
     }
   }

@@ -115,13 +115,7 @@ final class Session {
       partition.flush();
     }
     continueStop();
-    coordinators
-        .denial()
-        .ifPresent(
-            reason ->
-                fail(
-                    new WorkerException(
-                        reason + "; the worker reads its key from DISTRIC_KEY", null)));
+    coordinators.denial().ifPresent(reason -> fail(new WorkerException(reason, null)));
   }
 
   private void protectExclusive(Partition partition) {

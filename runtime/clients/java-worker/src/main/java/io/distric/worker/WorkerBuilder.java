@@ -48,6 +48,14 @@ public final class WorkerBuilder {
     return set("DISTRIC_KEY", key);
   }
 
+  /**
+   * Sets {@code DISTRIC_NAMESPACE}: the namespace whose tasks the worker runs. Default: that of its
+   * key or certificate.
+   */
+  public WorkerBuilder namespace(String name) {
+    return set("DISTRIC_NAMESPACE", name);
+  }
+
   /** Sets {@code DISTRIC_WORKER_NAME}, which must be unique. Default: host and process id. */
   public WorkerBuilder name(String name) {
     return set("DISTRIC_WORKER_NAME", name);
@@ -124,6 +132,7 @@ public final class WorkerBuilder {
     Credentials credentials =
         new Credentials(
             text("DISTRIC_KEY").orElseGet(this::keyInFile),
+            namespaceName(),
             path("DISTRIC_AUTHORITIES"),
             path("DISTRIC_TLS_CERTIFICATE_FILE"),
             path("DISTRIC_TLS_KEY_FILE"));
@@ -151,6 +160,16 @@ public final class WorkerBuilder {
           "DISTRIC_COORDINATORS", "gRPC addresses such as 127.0.0.1:9090, separated by commas");
     }
     return addresses;
+  }
+
+  private String namespaceName() {
+    String name = text("DISTRIC_NAMESPACE").orElse("");
+    if (!name.matches("([a-z][a-z0-9-]{0,39})?")) {
+      throw unusable(
+          "DISTRIC_NAMESPACE",
+          "up to 40 lower-case letters, digits and hyphens that begin with a letter");
+    }
+    return name;
   }
 
   private String keyInFile() {

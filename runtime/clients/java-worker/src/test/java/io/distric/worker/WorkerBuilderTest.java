@@ -15,6 +15,7 @@ final class WorkerBuilderTest {
   @ParameterizedTest
   @CsvSource({
     "DISTRIC_COORDINATORS, http://127.0.0.1:8080",
+    "DISTRIC_NAMESPACE, Fraud",
     "DISTRIC_WORKER_SLOTS, 0",
     "DISTRIC_WORKER_GRACE, soon",
     "DISTRIC_WORKER_LABELS, gpu",

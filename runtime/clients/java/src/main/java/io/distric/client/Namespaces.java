@@ -68,7 +68,7 @@ public final class Namespaces {
 
   /**
    * Begins to move a namespace to other coordinators. It works meanwhile. The placement has ended
-   * when {@link #list} shows that the namespace {@linkplain Namespace#isReady is ready}.
+   * when {@link #list} shows the state {@code ready}.
    *
    * @param coordinators node ids
    */

@@ -24,11 +24,6 @@ public record Namespace(JsonMap json) implements View {
     return json.text("state");
   }
 
-  /** Whether its creation and its last placement have ended. */
-  public boolean isReady() {
-    return state().equals("ready");
-  }
-
   /** The node ids of the coordinators on which it is placed. */
   public List<String> coordinators() {
     return json.texts("coordinators");
