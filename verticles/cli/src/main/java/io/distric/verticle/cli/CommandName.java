@@ -22,6 +22,7 @@ import io.distric.verticle.cli.client.DeadLetterCommand;
 import io.distric.verticle.cli.client.EventCommand;
 import io.distric.verticle.cli.client.LimitCommand;
 import io.distric.verticle.cli.client.MessageCommand;
+import io.distric.verticle.cli.client.NamespaceCommand;
 import io.distric.verticle.cli.client.PauseCommand;
 import io.distric.verticle.cli.client.ResumeCommand;
 import io.distric.verticle.cli.client.ScheduleCommand;
@@ -103,6 +104,7 @@ enum CommandName {
   DEAD_LETTER("Work", "retry or discard failed workflow instances", DeadLetterCommand::new),
   DOCTOR("Cluster", "find problems of a node or cluster", DoctorCommand::new),
   CLUSTER("Cluster", "show the cluster's state and nodes", ClusterCommand::new),
+  NAMESPACE("Cluster", "create, place and delete namespaces", NamespaceCommand::new),
   EVENT("Cluster", "print events of the cluster as they happen", EventCommand::new),
   WEBHOOK("Cluster", "create, list and delete webhooks for events", WebhookCommand::new),
   BACKUP("Cluster", "write, check and restore backups", BackupCommand::new),

@@ -174,6 +174,11 @@ public final class ClusterCommand implements CliCommand {
     }
     new ItemList("id", "leader", "term", "commit", "applied", "members")
         .print(terminal, output, logs);
+    // A cluster without further namespaces has nothing to add, and -o name lists only the logs.
+    if (status.namespaces().size() > 1 && !output.names()) {
+      terminal.print("");
+      NamespaceCommand.print(terminal, output, status.namespaces());
+    }
     if (status.isHeld()) {
       terminal.print("Held: " + Hold.REASON + ".");
     }

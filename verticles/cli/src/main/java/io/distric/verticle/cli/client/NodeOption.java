@@ -12,9 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
-/** Address and key of the node that a command uses. */
+/** Address, key and namespace that a command uses. */
 public final class NodeOption {
 
   private static final char DELETE = 0x7f;
@@ -36,6 +38,13 @@ public final class NodeOption {
   private @Nullable String key;
 
   @Option(
+      names = "--namespace",
+      paramLabel = "NAME",
+      defaultValue = "${env:DISTRIC_NAMESPACE}",
+      description = "Namespace, for a key that may use several; default: that of the key.")
+  private @Nullable String namespace;
+
+  @Option(
       names = "--data",
       paramLabel = "DIR",
       description = "Data folder of the node; default: data.")
@@ -49,6 +58,20 @@ public final class NodeOption {
           "PEM file with the authorities that signed the certificate of the node; default: those of"
               + " the JVM.")
   private @Nullable Path authorities;
+
+  @Spec(Spec.Target.MIXEE)
+  private @Nullable CommandSpec command;
+
+  /** The name in {@code --namespace} or {@code DISTRIC_NAMESPACE}; null if the key decides. */
+  public @Nullable String namespace() {
+    return namespace == null || namespace.isBlank() ? null : namespace.strip();
+  }
+
+  /** Whether the arguments name a namespace, and not only the variable. */
+  public boolean hasNamespaceOption() {
+    return command != null
+        && command.commandLine().getParseResult().hasMatchedOption("--namespace");
+  }
 
   /** The folder in {@code --data}. */
   public Path data() {
@@ -75,6 +98,7 @@ public final class NodeOption {
         Client.builder()
             .url(url == null || url.isBlank() ? localUrl(protocol) : url)
             .key(key())
+            .namespace(namespace)
             .retryFor(Duration.ZERO);
     if (authorities == null || authorities.toString().isBlank()) {
       return builder;

@@ -25,7 +25,10 @@ import picocli.CommandLine.Parameters;
     description = {
       "Manages the access keys of clients.",
       "create CLIENT --role ROLE: prints a new key. list: shows all keys without their secrets."
-          + " revoke ID: makes a key invalid. whoami: shows the client and the roles of your key.",
+          + " revoke ID: makes a key invalid. whoami: shows the client, the roles and the namespace"
+          + " of your key.",
+      "A key belongs to one namespace. An administrator of the cluster chooses it with"
+          + " --namespace.",
       "To replace a key, create another one for the same client, and revoke the old one when"
           + " nothing uses it: list shows the last use of each key, to the hour."
     })
@@ -102,11 +105,18 @@ public final class TokenCommand implements CliCommand {
       case create -> create(terminal);
       case list ->
           new ItemList(
-                  "token_id", "client", "roles", "created_at", "expires_at", "used_at", "scope")
+                  "token_id",
+                  "client",
+                  "roles",
+                  "created_at",
+                  "expires_at",
+                  "used_at",
+                  "scope",
+                  "namespace")
               .print(terminal, output, node.client().access().keys());
       case revoke -> revoke(terminal);
       case whoami ->
-          new ItemList("client", "roles", "scope")
+          new ItemList("client", "roles", "scope", "namespace")
               .print(terminal, output, List.of(node.client().access().identity()));
     }
     return ExitCode.OK;

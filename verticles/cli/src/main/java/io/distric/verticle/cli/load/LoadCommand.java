@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.load;
 
 import io.distric.catalog.folder.TableFiles;
+import io.distric.client.Client;
 import io.distric.config.ValueParser;
 import io.distric.dsl.value.Times;
 import io.distric.verticle.cli.client.NodeOption;
@@ -129,7 +130,7 @@ public final class LoadCommand implements CliCommand {
       return print(terminal, new LoadRun(nodePlan(requests)).run(), null);
     }
     try (EchoProcess process = EchoProcess.start(protocol, loops)) {
-      LoadPlan minimal = plan(List.of(URI.create(process.url())), null, requests);
+      LoadPlan minimal = plan(List.of(URI.create(process.url())), Sender.ANONYMOUS, requests);
       LoadPlan measured = echo ? minimal : nodePlan(requests);
       if (!compare) {
         return print(terminal, new LoadRun(measured).run(), null);
@@ -155,22 +156,28 @@ public final class LoadCommand implements CliCommand {
   }
 
   private LoadPlan nodePlan(LoadRequests requests) throws CliException {
-    List<URI> targets = node.builder(protocol).build().urls();
+    Client client = node.builder(protocol).build();
+    List<URI> targets = client.urls();
     require(
         targets.stream().allMatch(target -> "http".equals(target.getScheme())),
         "load does not support https; give the http URL of a node in --url");
     require(
         targets.stream().map(URI::getPath).distinct().count() == 1,
         "all URLs in --url must have the same path");
-    return plan(targets, node.key(), requests);
+    Sender sender = new Sender(node.key(), node.namespace());
+    if (protocol.equals("http") && sender.needsConfirmation()) {
+      // The connections of the test read no headers, so the Java client checks the namespace.
+      targets.forEach(target -> client.at(target).access().identity());
+    }
+    return plan(targets, sender, requests);
   }
 
-  private LoadPlan plan(List<URI> targets, @Nullable String key, LoadRequests requests)
+  private LoadPlan plan(List<URI> targets, Sender sender, LoadRequests requests)
       throws CliException {
     LoadPlan plan =
         new LoadPlan(
             targets,
-            encode(targets.getFirst(), key, requests),
+            encode(targets.getFirst(), sender, requests),
             batch,
             connections,
             pipelined,
@@ -185,11 +192,11 @@ public final class LoadCommand implements CliCommand {
     return plan;
   }
 
-  private LoadProtocol encode(URI target, @Nullable String key, LoadRequests requests) {
+  private LoadProtocol encode(URI target, Sender sender, LoadRequests requests) {
     return switch (protocol) {
-      case "tcp" -> TcpFrames.of(requests, key);
-      case "grpc" -> GrpcRequests.of(requests, key);
-      default -> requests.encode(target, key, wait);
+      case "tcp" -> TcpFrames.of(requests, sender);
+      case "grpc" -> GrpcRequests.of(requests, sender);
+      default -> requests.encodeFor(target, sender, wait);
     };
   }
 

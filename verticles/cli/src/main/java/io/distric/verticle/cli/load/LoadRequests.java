@@ -65,15 +65,22 @@ public record LoadRequests(List<String> bodies, int batch) {
 
   /** Returns HTTP requests with these bodies. */
   public HttpRequests encode(URI target, @Nullable String key, boolean wait) {
+    return encodeFor(target, new Sender(key, null), wait);
+  }
+
+  HttpRequests encodeFor(URI target, Sender sender, boolean wait) {
+    String key = sender.key();
+    String namespace = sender.namespace();
     String type = batch > 1 ? "application/x-ndjson" : "application/json";
     String head =
-        "POST %s%s HTTP/1.1\r\nHost: %s\r\nContent-Type: %s%s\r\nContent-Length: "
+        "POST %s%s HTTP/1.1\r\nHost: %s\r\nContent-Type: %s%s%s\r\nContent-Length: "
             .formatted(
                 target.getRawPath() + Messages.PATH,
                 wait ? "?wait=result" : "",
                 target.getRawAuthority(),
                 type,
-                key == null ? "" : "\r\nX-API-Key: " + key);
+                key == null ? "" : "\r\nX-API-Key: " + key,
+                namespace == null ? "" : "\r\nNamespace: " + namespace);
     List<Buffer> requests = new ArrayList<>();
     for (String body : bodies) {
       Buffer bytes = Buffer.buffer(body);

@@ -16,6 +16,7 @@ final class TcpConnection implements LoadConnection {
   private static final int HEAD_BYTES = 12;
   private static final int ID_AT = 4;
   private static final int STATUS_AT = 8;
+  private static final int HEADERS_LENGTH_AT = 10;
   private static final int STATUS_MIN = 100;
   private static final int OK = 200;
   private static final int REFUSED_FROM = 400;
@@ -23,6 +24,7 @@ final class TcpConnection implements LoadConnection {
   private final NetSocket socket;
   private final LoadLoop loop;
   private final List<Buffer> requests;
+  private final Sender sender;
   private final Promise<TcpConnection> identified = Promise.promise();
 
   /** Planned times of requests, by their id. */
@@ -32,7 +34,8 @@ final class TcpConnection implements LoadConnection {
   private int lastId;
   private @Nullable Buffer partial;
 
-  TcpConnection(NetSocket socket, LoadLoop loop, List<Buffer> requests) {
+  TcpConnection(NetSocket socket, LoadLoop loop, List<Buffer> requests, Sender sender) {
+    this.sender = sender;
     this.socket = socket;
     this.loop = loop;
     this.requests = requests;
@@ -94,12 +97,23 @@ final class TcpConnection implements LoadConnection {
     if (id > 0) {
       freeIds.push(id);
       loop.answered(this, status, loop.refused(bytes, at, end), dueAt[id]);
-    } else if (status < REFUSED_FROM) {
-      // The first frame has the id 0.
+      return;
+    }
+    // The first frame has the id 0.
+    int body = Math.min(end, at + HEAD_BYTES + number(bytes, at + HEADERS_LENGTH_AT, 2));
+    Buffer frame = Buffer.buffer(bytes);
+    if (status >= REFUSED_FROM) {
+      identified.tryFail(new IOException(frame.getString(body, end)));
+    } else if (isConfirmed(frame.getString(at + HEAD_BYTES, body))) {
       identified.tryComplete(this);
     } else {
-      identified.tryFail(new IOException(Buffer.buffer(bytes).getString(at + HEAD_BYTES, end)));
+      identified.tryFail(sender.notConfirmed());
     }
+  }
+
+  private boolean isConfirmed(String headers) {
+    String expected = Sender.NAMESPACE + ": " + sender.namespace();
+    return !sender.needsConfirmation() || headers.lines().anyMatch(expected::equalsIgnoreCase);
   }
 
   /** Returns the end of a frame, or -1 if it is not complete. */

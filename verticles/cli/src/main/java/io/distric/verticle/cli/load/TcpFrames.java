@@ -5,15 +5,16 @@ import io.vertx.core.buffer.Buffer;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.StringJoiner;
 
 /**
  * Frames over TCP, as {@code docs/tcp.md} describes them.
  *
+ * @param sender names the key and the namespace
  * @param hello first frame of each connection
  * @param requests frames with messages, whose id is still 0
  */
-record TcpFrames(Buffer hello, List<Buffer> requests) implements LoadProtocol {
+record TcpFrames(Sender sender, Buffer hello, List<Buffer> requests) implements LoadProtocol {
 
   private static final int HELLO = 1;
   private static final int MESSAGES = 2;
@@ -22,10 +23,13 @@ record TcpFrames(Buffer hello, List<Buffer> requests) implements LoadProtocol {
   private static final int HEAD_BYTES_COUNTED = 8;
 
   /** Encodes requests. */
-  static TcpFrames of(LoadRequests requests, @Nullable String key) {
+  static TcpFrames of(LoadRequests requests, Sender sender) {
+    StringJoiner headers = new StringJoiner("\n");
+    sender.headers().forEach((name, value) -> headers.add(name + ": " + value));
     String type = requests.batch() > 1 ? "content-type: application/x-ndjson" : "";
     return new TcpFrames(
-        frame(HELLO, key == null ? "" : "x-api-key: " + key, ""),
+        sender,
+        frame(HELLO, headers.toString(), ""),
         requests.bodies().stream().map(body -> frame(MESSAGES, type, body)).toList());
   }
 
@@ -42,6 +46,6 @@ record TcpFrames(Buffer hello, List<Buffer> requests) implements LoadProtocol {
   @Override
   public Future<? extends LoadConnection> connect(LoadLoop loop, URI target) {
     return loop.open(target)
-        .compose(socket -> new TcpConnection(socket, loop, requests).identify(hello));
+        .compose(socket -> new TcpConnection(socket, loop, requests, sender).identify(hello));
   }
 }

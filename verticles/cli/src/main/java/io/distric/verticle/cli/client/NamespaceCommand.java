@@ -1,0 +1,236 @@
+package io.distric.verticle.cli.client;
+
+import io.distric.client.Client;
+import io.distric.client.Namespaces;
+import io.distric.client.model.Namespace;
+import io.distric.config.ValueParser;
+import io.distric.verticle.cli.session.AnswerJson;
+import io.distric.verticle.cli.session.CliCommand;
+import io.distric.verticle.cli.session.CliException;
+import io.distric.verticle.cli.session.ExitCode;
+import io.distric.verticle.cli.session.ItemList;
+import io.distric.verticle.cli.session.OutputOption;
+import io.distric.verticle.cli.session.Session;
+import io.distric.verticle.cli.session.Terminal;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code distric namespace create|list|place|limit|delete}. */
+@Command(
+    description = {
+      "Manages namespaces. Each has its own rules, instances, workers and keys. Changes need an"
+          + " administrator of the namespace default.",
+      "create NAME: creates a namespace. list: shows the namespaces that your key may use. place"
+          + " NAME --on NODES: moves a namespace to other coordinators while it works, and waits"
+          + " for the end. limit NAME: changes its memory or rate. delete NAME --confirm NAME:"
+          + " deletes it with all its data and keys."
+    })
+public final class NamespaceCommand implements CliCommand {
+
+  private static final Duration RETRY_TIME = Duration.ofSeconds(30);
+  private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(5);
+
+  enum Verb {
+    create,
+    list,
+    place,
+    limit,
+    delete
+  }
+
+  @Mixin private final NodeOption node = new NodeOption();
+  @Mixin private final OutputOption output = new OutputOption();
+
+  @Parameters(index = "0", description = "${COMPLETION-CANDIDATES}")
+  private Verb verb = Verb.list;
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "NAME",
+      description = "Name of the namespace: up to 40 lower-case letters, digits and hyphens.")
+  private @Nullable String name;
+
+  @Option(
+      names = "--on",
+      paramLabel = "NODES",
+      description =
+          "create, place: node ids of its coordinators, separated by commas. Default for create:"
+              + " the cluster chooses up to three.")
+  private @Nullable String on;
+
+  @Option(
+      names = "--memory",
+      paramLabel = "PERCENT",
+      description =
+          "create, limit: its part of the memory of each of its coordinators. Default for create:"
+              + " 4.")
+  private @Nullable String memory;
+
+  @Option(
+      names = "--rate",
+      paramLabel = "N",
+      description =
+          "create, limit: messages a second at each of its coordinators. Default for create: 0,"
+              + " which means no limit.")
+  private @Nullable Integer rate;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      description =
+          "place: how long to wait for the end; 0s: do not wait. The placement continues in any"
+              + " case. Default: 30m.")
+  private @Nullable String timeout;
+
+  @Option(
+      names = "--confirm",
+      paramLabel = "NAME",
+      description = "delete: the name again, to accept the loss of its data and keys.")
+  private @Nullable String confirm;
+
+  @Override
+  public int run(Session session) throws Exception {
+    checkOptions();
+    Terminal terminal = session.terminal();
+    switch (verb) {
+      case list -> print(terminal, output, namespaces().list());
+      case create -> create(terminal);
+      case place -> place(terminal);
+      case limit -> limit(terminal);
+      case delete -> delete(terminal);
+    }
+    return ExitCode.OK;
+  }
+
+  private void checkOptions() throws CliException {
+    if (node.hasNamespaceOption()) {
+      throw CliException.usage(
+          "this command takes no --namespace; write the name after the verb: distric namespace"
+              + " create fraud");
+    }
+    allow("a name", name, Verb.create, Verb.place, Verb.limit, Verb.delete);
+    allow("--on", on, Verb.create, Verb.place);
+    allow("--memory", memory, Verb.create, Verb.limit);
+    allow("--rate", rate, Verb.create, Verb.limit);
+    allow("--timeout", timeout, Verb.place);
+    allow("--confirm", confirm, Verb.delete);
+  }
+
+  private void allow(String option, @Nullable Object value, Verb... verbs) throws CliException {
+    if (value != null && !List.of(verbs).contains(verb)) {
+      throw CliException.usage(
+          "'distric namespace %s' does not take %s; leave it out".formatted(verb, option));
+    }
+  }
+
+  private void create(Terminal terminal) throws CliException {
+    String created = name();
+    List<String> coordinators = on == null ? List.of() : nodeIds(on);
+    Namespaces.Limits limits = limits();
+    print(terminal, output, List.of(namespaces().create(created, coordinators, limits)));
+  }
+
+  private void place(Terminal terminal) throws CliException, InterruptedException {
+    String placed = name();
+    List<String> coordinators =
+        nodeIds(
+            CliException.required(
+                on, "place needs the node ids of coordinators, for example --on n4,n5,n6"));
+    Duration wait = duration(timeout == null ? "30m" : timeout);
+    Namespace state = namespaces().place(placed, coordinators);
+    if (wait.isPositive()) {
+      Client patient = node.builder("http").retryFor(RETRY_TIME).build();
+      Client inside = node.builder("http").namespace(placed).timeout(PROGRESS_TIMEOUT).build();
+      state = new PlacementWatch(patient, inside, terminal).await(state, wait);
+    }
+    print(terminal, output, List.of(state));
+  }
+
+  private void limit(Terminal terminal) throws CliException {
+    String limited = name();
+    Namespaces.Limits limits = limits();
+    if (limits.equals(Namespaces.Limits.NONE)) {
+      throw CliException.usage("limit needs --memory or --rate, for example --rate 1000");
+    }
+    print(terminal, output, List.of(namespaces().limit(limited, limits)));
+  }
+
+  private void delete(Terminal terminal) throws CliException {
+    String deleted = name();
+    if (confirm == null || !confirm.equals(deleted)) {
+      throw CliException.usage(
+          ("nothing was changed. This command deletes the namespace '%s' for good, with its rules,"
+                  + " instances, history and keys. To do so, add --confirm %s")
+              .formatted(deleted, deleted));
+    }
+    namespaces().delete(deleted, confirm);
+    terminal.print(
+        output.json()
+            ? new JsonObject().put("name", deleted).put("deleted", true).encode()
+            : "namespace '%s' is deleted".formatted(deleted));
+  }
+
+  private Namespaces namespaces() throws CliException {
+    return node.client().namespaces();
+  }
+
+  private String name() throws CliException {
+    return CliException.required(
+        name, "%s needs the name of a namespace: distric namespace %s fraud".formatted(verb, verb));
+  }
+
+  private Namespaces.Limits limits() throws CliException {
+    if (memory != null && !memory.matches("[0-9]{1,3}%?")) {
+      throw CliException.usage(
+          "--memory must be a whole percentage such as 10, not '" + memory + "'");
+    }
+    return new Namespaces.Limits(
+        memory == null ? null : Integer.valueOf(memory.replace("%", "")), rate);
+  }
+
+  private static List<String> nodeIds(String text) throws CliException {
+    List<String> ids = Stream.of(text.split(",", -1)).map(String::strip).toList();
+    if (ids.contains("")) {
+      throw CliException.usage(
+          "--on must be node ids such as n4,n5,n6, not '" + text + "'; see distric cluster nodes");
+    }
+    return ids;
+  }
+
+  private static Duration duration(String text) throws CliException {
+    try {
+      return ValueParser.duration(text);
+    } catch (IllegalArgumentException e) {
+      throw CliException.usage("--timeout '" + text + "' is not valid: it " + e.getMessage());
+    }
+  }
+
+  /** Prints namespaces with their placement and limits. */
+  static void print(Terminal terminal, OutputOption output, List<Namespace> namespaces) {
+    JsonArray rows = new JsonArray();
+    for (Namespace namespace : namespaces) {
+      JsonObject row = AnswerJson.of(namespace);
+      if (!output.json()) {
+        row.put("coordinators", oneWord(namespace.coordinators()))
+            .put("leaving", oneWord(namespace.leaving()));
+      }
+      rows.add(row);
+    }
+    new ItemList("name", "state", "coordinators", "leaving", "memory_percent", "rate_per_second")
+        .print(terminal, output, rows);
+  }
+
+  /** Joins without spaces, so that tools such as awk see one column. */
+  private static String oneWord(List<String> nodes) {
+    return nodes.isEmpty() ? "-" : String.join(",", nodes);
+  }
+}
