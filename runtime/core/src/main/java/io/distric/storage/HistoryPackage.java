@@ -1,6 +1,7 @@
 package io.distric.storage;
 
 import io.distric.config.HistoryConfig;
+import io.distric.config.NodeConfig;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -34,12 +35,44 @@ public final class HistoryPackage {
    */
   public static HistoryBackend open(HistoryConfig config, HistoryProvider.NodeContext context)
       throws IOException {
+    return use(config, provider -> provider.open(config, context));
+  }
+
+  /**
+   * Removes the instances of a deleted namespace from a database server. Call it after the
+   * namespace is closed.
+   *
+   * @param config configuration of the namespace
+   * @throws IOException if the database does not answer; the message is for the operator
+   */
+  public static void drop(NodeConfig config) throws IOException {
+    if (config.history().enabled() && !config.scope().isDefault()) {
+      HistoryProvider.NodeContext context =
+          new HistoryProvider.NodeContext(
+                  Path.of(config.node().data(), "history"), config.scope().id(), 1)
+              .in(config.scope());
+      var _ =
+          use(
+              config.history(),
+              provider -> {
+                provider.drop(config.history(), context);
+                return provider;
+              });
+    }
+  }
+
+  /** Does something with the provider of a package. */
+  private interface Use<T> {
+    T of(HistoryProvider provider) throws IOException;
+  }
+
+  private static <T> T use(HistoryConfig config, Use<T> use) throws IOException {
     ClassLoader loader = loader(config.packageDir(), "history.packageDir");
     TreeSet<String> known = new TreeSet<>();
     try {
       for (HistoryProvider provider : ServiceLoader.load(HistoryProvider.class, loader)) {
         if (provider.name().equals(config.store())) {
-          return provider.open(config, context);
+          return use.of(provider);
         }
         known.add(provider.name());
       }

@@ -1,5 +1,6 @@
 package io.distric.storage.postgresql;
 
+import io.distric.config.Scope;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -19,7 +20,19 @@ import java.util.concurrent.TimeoutException;
 /** Runs SQL statements with a time limit. The methods block and are thread-safe. */
 final class Database implements AutoCloseable {
 
+  /** Beginning of the names of all tables and indexes in statements. */
+  private static final String PREFIX = "distric_";
+
+  /** With these, the longest name has 61 of the 63 characters that PostgreSQL allows. */
+  private static final int NAME_CHARS_MAX = 20;
+
+  private static final int ID_CHARS = 12;
+
   private static final int CONNECTIONS_MAX = 5;
+
+  /** Fewer, because a node can have many namespaces, and a server has few connections. */
+  private static final int NAMESPACE_CONNECTIONS_MAX = 2;
+
   private static final int CONNECT_SECONDS = 5;
 
   /** The server ends a statement after this time. */
@@ -35,12 +48,18 @@ final class Database implements AutoCloseable {
       Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(1));
   private final Pool pool;
   private final String server;
+  private final String prefix;
 
   Database(PgConnectOptions address) {
+    this(address, Scope.NODE);
+  }
+
+  Database(PgConnectOptions address, Scope scope) {
+    prefix = prefix(scope);
     server = "%s:%d".formatted(address.getHost(), address.getPort());
     PoolOptions limits =
         new PoolOptions()
-            .setMaxSize(CONNECTIONS_MAX)
+            .setMaxSize(scope.isDefault() ? CONNECTIONS_MAX : NAMESPACE_CONNECTIONS_MAX)
             .setConnectionTimeout(CONNECT_SECONDS)
             .setConnectionTimeoutUnit(TimeUnit.SECONDS);
     NetClientOptions network =
@@ -58,6 +77,28 @@ final class Database implements AutoCloseable {
             .build();
   }
 
+  /**
+   * Each namespace has tables of its own. A schema would need a further privilege, and a setting of
+   * the session, which connection pools such as PgBouncer do not keep.
+   */
+  private static String prefix(Scope scope) {
+    if (scope.isDefault()) {
+      return PREFIX;
+    }
+    String name = scope.name().replaceAll("[^a-z0-9]", "_");
+    String id = scope.id().replaceAll("[^a-z0-9]", "");
+    return "%s%s_%s_"
+        .formatted(
+            PREFIX,
+            name.substring(0, Math.min(name.length(), NAME_CHARS_MAX)),
+            id.substring(0, Math.min(id.length(), ID_CHARS)));
+  }
+
+  /** Replaces the names of tables and indexes in a text by those of the namespace. */
+  String named(String text) {
+    return text.replace(PREFIX, prefix);
+  }
+
   /** Connection pools such as PgBouncer refuse these settings as part of the login. */
   private static void configure(SqlConnection connection) {
     String settings =
@@ -69,12 +110,12 @@ final class Database implements AutoCloseable {
 
   /** Runs a statement that is prepared once for each connection. */
   RowSet<Row> run(String statement, Tuple parameters) throws IOException {
-    return await(pool.preparedQuery(statement).execute(parameters));
+    return await(pool.preparedQuery(named(statement)).execute(parameters));
   }
 
   /** Runs several statements without parameters in one transaction. */
   void runAll(String statements) throws IOException {
-    await(pool.withConnection(connection -> connection.query(statements).execute()));
+    await(pool.withConnection(connection -> connection.query(named(statements)).execute()));
   }
 
   private <T> T await(Future<T> answer) throws IOException {

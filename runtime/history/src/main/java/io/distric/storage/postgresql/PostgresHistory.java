@@ -93,6 +93,13 @@ final class PostgresHistory implements HistoryBackend {
           .map(it -> it.group(1))
           .toList();
 
+  /** Removes the tables. Takes the same lock as their creation. */
+  static final String DROP =
+      """
+      select pg_advisory_xact_lock(4919371603);
+      drop table if exists distric_instances, distric_labels, distric_history, distric_history_gaps
+      """;
+
   private static final String INSPECT =
       """
       select current_setting('server_encoding'), count(*)
@@ -219,7 +226,9 @@ final class PostgresHistory implements HistoryBackend {
     if (known != null) {
       return known;
     }
-    Tuple names = Tuple.tuple().addArrayOfString(RELATIONS.toArray(String[]::new));
+    Tuple names =
+        Tuple.tuple()
+            .addArrayOfString(RELATIONS.stream().map(database::named).toArray(String[]::new));
     Row found = database.run(INSPECT, names).iterator().next();
     // Also for an index that exists, the statement waits for a lock, and blocks all writers.
     if (found.getLong(1) < RELATIONS.size()) {

@@ -15,7 +15,15 @@ public final class PostgresProvider implements HistoryProvider {
 
   @Override
   public HistoryBackend open(HistoryConfig config, NodeContext context) throws IOException {
-    Database database = new Database(DatabaseAddress.of(config, context.warnings()));
+    Database database =
+        new Database(DatabaseAddress.of(config, context.warnings()), context.scope());
     return new PostgresHistory(database, context.cluster(), context.warnings());
+  }
+
+  @Override
+  public void drop(HistoryConfig config, NodeContext context) throws IOException {
+    try (Database database = new Database(DatabaseAddress.of(config, _ -> {}), context.scope())) {
+      database.runAll(PostgresHistory.DROP);
+    }
   }
 }

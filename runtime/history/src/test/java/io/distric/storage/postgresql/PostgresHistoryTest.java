@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
+import io.distric.config.MessageRate;
+import io.distric.config.Scope;
 import io.distric.storage.HistoryBackend;
 import io.distric.storage.HistoryBackend.Batch;
 import io.distric.storage.HistoryProvider.NodeContext;
@@ -79,6 +81,43 @@ final class PostgresHistoryTest implements DatabaseContract {
   @Override
   public HistoryBackend backend() throws IOException {
     return new PostgresProvider().open(server.config(), new NodeContext(dir, "c1", 100));
+  }
+
+  @Test
+  void shouldKeepNamespacesApartAndDropOnlyTheDeletedOne() throws Exception {
+    // given: names that are equal in the first 20 characters
+    NodeContext pay = context("pay-" + "x".repeat(35) + "1");
+    NodeContext pay2 = context("pay-" + "x".repeat(35) + "2");
+    InstanceRecord instance = TestInstances.completed(1, 1);
+    PostgresProvider provider = new PostgresProvider();
+    try (HistoryBackend plain = backend();
+        HistoryBackend first = provider.open(server.config(), pay);
+        HistoryBackend second = provider.open(server.config(), pay2)) {
+      for (HistoryBackend each : List.of(plain, first, second)) {
+        assertEquals(0, each.position(0));
+      }
+      first.store(new Batch(0, 0, 5, false, List.of(instance)));
+      plain.store(new Batch(0, 0, 6, false, List.of()));
+      second.store(new Batch(0, 0, 7, false, List.of()));
+      assertTrue(first.find(instance.id()).isPresent());
+      assertTrue(second.find(instance.id()).isEmpty());
+      assertTrue(plain.find(instance.id()).isEmpty());
+
+      // when
+      provider.drop(server.config(), pay);
+
+      // then
+      assertEquals(List.of(6L, 7L), List.of(plain.position(0), second.position(0)));
+    }
+    try (HistoryBackend again = provider.open(server.config(), pay)) {
+      assertEquals(0, again.position(0));
+      assertTrue(again.find(instance.id()).isEmpty());
+    }
+  }
+
+  private NodeContext context(String namespace) {
+    String id = UUID.randomUUID().toString();
+    return new NodeContext(dir, id, 100).in(new Scope(namespace, id, () -> 1, MessageRate.NONE));
   }
 
   @Test

@@ -19,7 +19,8 @@ public final class MqttProvider implements SourceProvider {
   @Override
   public Source open(NodeConfig config, SourceNode node) throws IOException {
     MqttSource source =
-        new MqttSource(MqttSettings.of(config.mqtt()), node, InstantSource.system());
+        new MqttSource(
+            MqttSettings.of(config.mqtt()).in(config.scope()), node, InstantSource.system());
     source.start();
     return source;
   }

@@ -1,6 +1,8 @@
 package io.distric.source.mqtt;
 
+import io.distric.access.Sha256;
 import io.distric.config.MqttConfig;
+import io.distric.config.Scope;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.mqtt.MqttClientOptions;
 import java.io.IOException;
@@ -17,8 +19,10 @@ import java.nio.file.Path;
  * @param tls whether connections are encrypted
  * @param queueBytesMax memory of a connection for messages that wait for the node. Messages with
  *     QoS 0 have the same amount again
+ * @param scope the namespace that reads
  */
-record MqttSettings(MqttConfig config, String host, int port, boolean tls, long queueBytesMax) {
+record MqttSettings(
+    MqttConfig config, String host, int port, boolean tls, long queueBytesMax, Scope scope) {
 
   /**
    * Maximum length of a packet. {@link LongMessages} cuts longer ones to it. It is more than a node
@@ -30,6 +34,8 @@ record MqttSettings(MqttConfig config, String host, int port, boolean tls, long 
   private static final int FIXED_HEADER_BYTES_MAX = 5;
 
   private static final long QUEUE_BYTES_MAX = 64L << 20;
+  private static final long QUEUE_BYTES_MIN = 4L << 20;
+  private static final int ID_DIGITS = 8;
   private static final int CONNECT_MILLIS = 5000;
   private static final int KEEP_ALIVE_SECONDS = 30;
 
@@ -52,7 +58,27 @@ record MqttSettings(MqttConfig config, String host, int port, boolean tls, long 
         url.getHost().replaceAll("[\\[\\]]", ""),
         url.getPort() < 0 ? port : url.getPort(),
         tls,
-        QUEUE_BYTES_MAX);
+        QUEUE_BYTES_MAX,
+        Scope.NODE);
+  }
+
+  /** Returns these settings for a namespace. */
+  MqttSettings in(Scope namespace) {
+    long bytes =
+        namespace.isDefault()
+            ? queueBytesMax
+            : Math.max(QUEUE_BYTES_MIN, namespace.memory(queueBytesMax));
+    return new MqttSettings(config, host, port, tls, bytes, namespace);
+  }
+
+  /**
+   * Returns the beginning of the client ids. A namespace has sessions of its own, and does not
+   * continue those of a deleted one with its name.
+   */
+  String clientName() {
+    return scope.isDefault()
+        ? config.name()
+        : config.name() + "-" + Sha256.hex(scope.id()).substring(0, ID_DIGITS);
   }
 
   /** Returns the options for a client whose session the broker keeps. */

@@ -66,7 +66,7 @@ final class MqttSubscription {
     String name = settings.config().name();
     // SourceOffset.name removes the last # and the text after it. A filter can end with a #.
     this.part = name + "/" + filter + "#";
-    this.clientId = name + "-" + Sha256.hex(filter).substring(0, HASH_DIGITS);
+    this.clientId = settings.clientName() + "-" + Sha256.hex(filter).substring(0, HASH_DIGITS);
     this.dropped = new DroppedMessages(filter);
     this.thread = Thread.ofVirtual().name("mqtt " + filter).unstarted(this::run);
   }

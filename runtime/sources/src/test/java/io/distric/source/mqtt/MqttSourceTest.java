@@ -396,7 +396,9 @@ final class MqttSourceTest {
       throws IOException {
     MqttSettings usual = settings(url, topics);
     return source(
-        node, new MqttSettings(usual.config(), usual.host(), usual.port(), false, queueBytes));
+        node,
+        new MqttSettings(
+            usual.config(), usual.host(), usual.port(), false, queueBytes, usual.scope()));
   }
 
   private static MqttSettings settings(String url, String topics) throws IOException {

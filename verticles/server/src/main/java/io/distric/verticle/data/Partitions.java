@@ -343,7 +343,7 @@ public final class Partitions implements AutoCloseable {
     HistoryProvider.NodeContext context =
         new HistoryProvider.NodeContext(
             folder.dir().resolve("history"), folder.identity().clusterId(), listScanMax);
-    HistoryBackend backend = HistoryPackage.open(config.history(), context);
+    HistoryBackend backend = HistoryPackage.open(config.history(), context.in(config.scope()));
     InstantSource clock = () -> Instant.ofEpochMilli(machines.getFirst().gauges().now());
     DatabaseHistory opened =
         new DatabaseHistory(
