@@ -257,6 +257,15 @@ public record Client(
     return equals(UNCHECKED) || equals(UNCHECKED_TOKEN);
   }
 
+  /**
+   * Returns whether an open stream may continue.
+   *
+   * @param client its client after another check of the key; null if the key is invalid
+   */
+  public static boolean isStillValid(@Nullable Client client) {
+    return client != null && !client.isOutside();
+  }
+
   /** Returns the client as the audit log shows it. */
   public String who() {
     if (namedRoles.contains(SenderRoles.UNIDENTIFIED)) {

@@ -21,8 +21,13 @@ public record GrantedRole(String namespace, String role) {
     return NamespaceInfo.isName(namespace) && RoleNames.isValid(role);
   }
 
+  /** Returns whether the role counts in {@code default}. */
+  public boolean isOfDefault() {
+    return namespace.equals(NamespaceInfo.DEFAULT);
+  }
+
   /** Returns the role as the settings have it. */
   public String word() {
-    return namespace.equals(NamespaceInfo.DEFAULT) ? role : namespace + "/" + role;
+    return isOfDefault() ? role : namespace + "/" + role;
   }
 }

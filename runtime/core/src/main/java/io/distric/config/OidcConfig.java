@@ -3,8 +3,11 @@ package io.distric.config;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  *     realm_access.roles}
  * @param roles roles of the groups, as {@code ROLE=GROUP} separated by commas: {@code
  *     admin=platform, viewer=staff, finance=accounting}. The group {@code *} has every person and
- *     program that the provider knows
+ *     program that the provider knows. A role in another namespace than {@code default} is written
+ *     as {@code NAMESPACE/ROLE}
  * @param authoritiesFile PEM file with the authorities that sign the certificate of the provider;
  *     empty: those of the JDK
  */
@@ -50,14 +54,19 @@ public record OidcConfig(
     @Default("") String authoritiesFile) {
 
   private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
-  private static final Pattern GRANT = Pattern.compile("[a-z][a-z0-9._-]{0,63}\\s*=.+");
+  private static final Pattern GRANT =
+      Pattern.compile("([a-z][a-z0-9-]{0,39}/)?[a-z][a-z0-9._-]{0,63}\\s*=.+");
   private static final int ROLES_MAX = 32;
+
+  /** A cookie has room for this number of characters of roles, with quotes and commas. */
+  private static final int ROLE_CHARS_MAX = ROLES_MAX * (64 + 3);
+
   private static final String NEEDS_AUDIENCE = "has no effect without oidc.audience";
 
   /**
    * A role that the members of a group have.
    *
-   * @param role a built-in role, or one that users have named
+   * @param role a built-in role, or one that users have named, possibly after {@code NAMESPACE/}
    * @param group name of the group; {@code *}: everyone
    */
   public record Grant(String role, String group) {}
@@ -91,9 +100,15 @@ public record OidcConfig(
             "roles",
             "must list ROLE=GROUP, such as admin=platform, viewer=staff, with roles in lower case")
         .require(
-            !readable || grants(roles).stream().map(Grant::role).distinct().count() <= ROLES_MAX,
+            !readable || rolesOfNamespaceMax(roles) <= ROLES_MAX,
             "roles",
-            "can have at most " + ROLES_MAX + " different roles")
+            "can have at most " + ROLES_MAX + " different roles in a namespace")
+        .require(
+            !readable
+                || differentRoles(roles).mapToInt(role -> role.length() + 3).sum()
+                    <= ROLE_CHARS_MAX,
+            "roles",
+            "has more roles than fit into the cookie of a login; use fewer or shorter names")
         .verify();
   }
 
@@ -121,6 +136,19 @@ public record OidcConfig(
     } catch (URISyntaxException e) {
       return null;
     }
+  }
+
+  private static long rolesOfNamespaceMax(String roles) {
+    Map<String, Long> counts =
+        differentRoles(roles)
+            .collect(
+                Collectors.groupingBy(
+                    role -> role.substring(0, role.indexOf('/') + 1), Collectors.counting()));
+    return counts.values().stream().max(Long::compare).orElse(0L);
+  }
+
+  private static Stream<String> differentRoles(String roles) {
+    return grants(roles).stream().map(Grant::role).distinct();
   }
 
   private static List<Grant> grants(String roles) {

@@ -19,7 +19,8 @@ import java.util.List;
  *     connect
  * @param clients roles of clients without an API key, by the names in their certificates: {@code
  *     client=*.apps.example.com, viewer=*.apps.example.com, operator=ops.example.com}. Other names,
- *     such as {@code finance}, allow to answer waits with this role
+ *     such as {@code finance}, allow to answer waits with this role. A role in another namespace
+ *     than {@code default} is written as {@code NAMESPACE/ROLE}
  */
 public record TlsConfig(
     @Default("") String certificateFile,

@@ -1,10 +1,10 @@
 package io.distric.security;
 
 import io.distric.access.Client;
+import io.distric.access.GrantedRole;
 import io.distric.access.Role;
 import io.distric.config.NodeConfig;
 import io.distric.config.TlsConfig;
-import io.distric.dsl.ast.RoleNames;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -15,11 +15,8 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -45,7 +42,7 @@ public final class NodeTls {
   private final List<ClientRole> clients;
 
   /** Clients with a name that matches the pattern have the role. */
-  private record ClientRole(String role, String pattern) {}
+  private record ClientRole(GrantedRole role, String pattern) {}
 
   private NodeTls(TlsConfig config, CertificateFiles files, List<ClientRole> clients) {
     this.config = config;
@@ -80,17 +77,18 @@ public final class NodeTls {
     List<ClientRole> clients = new ArrayList<>();
     for (String part : parts) {
       int equals = part.indexOf('=');
-      String role = part.substring(0, Math.max(0, equals)).strip();
-      if (!RoleNames.isValid(role)) {
+      GrantedRole role = GrantedRole.of(part.substring(0, Math.max(0, equals)).strip());
+      if (!role.isValid()) {
         throw withoutRole(part);
       }
       clients.add(new ClientRole(role, part.substring(equals + 1).strip()));
     }
-    if (!parts.isEmpty() && clients.stream().allMatch(each -> Role.find(each.role()).isEmpty())) {
+    if (!parts.isEmpty()
+        && clients.stream().allMatch(each -> Role.find(each.role().role()).isEmpty())) {
       throw withoutRole(parts.getFirst());
     }
     for (ClientRole each : clients) {
-      Role.confusion(each.role()).ifPresent(warning -> LOG.warn("tls.clients: {}", warning));
+      Role.confusion(each.role().role()).ifPresent(warning -> LOG.warn("tls.clients: {}", warning));
     }
     return clients;
   }
@@ -101,7 +99,7 @@ public final class NodeTls {
                 .formatted(part)
             + " are "
             + Role.words(Role.all())
-            + ", and besides these your own names in lower case");
+            + ", and besides these your own names in lower case, each also as NAMESPACE/ROLE");
   }
 
   /**
@@ -176,10 +174,10 @@ public final class NodeTls {
    */
   public @Nullable Client client(@Nullable SSLSession session) {
     List<String> names = names(session);
-    Set<Role> roles = EnumSet.noneOf(Role.class);
-    Set<String> named = new TreeSet<>();
+    List<String> roles = new ArrayList<>();
     // Sorted, because a renewed certificate can have the same names in another order.
     SortedSet<String> matching = new TreeSet<>();
+    SortedSet<String> matchingInDefault = new TreeSet<>();
     for (ClientRole each : clients) {
       for (String name : names) {
         // A common name can be any text, also a reserved name. Stored signals separate
@@ -187,17 +185,16 @@ public final class NodeTls {
         if (!Client.isReserved(name)
             && name.indexOf('\n') < 0
             && CertificateNames.match(List.of(each.pattern()), List.of(name))) {
-          Optional<Role> role = Role.find(each.role());
-          if (role.isPresent()) {
-            roles.add(role.get());
-            matching.add(name);
-          } else {
-            named.add(each.role());
+          roles.add(each.role().word());
+          if (Role.find(each.role().role()).isPresent()) {
+            (each.role().isOfDefault() ? matchingInDefault : matching).add(name);
           }
         }
       }
     }
-    return roles.isEmpty() ? null : new Client(matching.getFirst(), roles, Map.of(), named);
+    // A further role in another namespace does not change the name of a client of default.
+    SortedSet<String> chosen = matchingInDefault.isEmpty() ? matching : matchingInDefault;
+    return chosen.isEmpty() ? null : Client.person(chosen.getFirst(), chosen.getFirst(), roles, "");
   }
 
   /** The names in the certificate of the other side. */

@@ -137,6 +137,25 @@ public final class AccessService {
     return write(new Review(clock.millis(), author.who(), author.from(), step));
   }
 
+  /**
+   * Blocks until this node has all changes that were acknowledged before the call.
+   *
+   * @return false if the log has no leader
+   */
+  public boolean catchUp() throws InterruptedException {
+    try {
+      proposer.awaitEarlierEntries();
+      return true;
+    } catch (ReplicaGroup.NotLeadingException e) {
+      return false;
+    }
+  }
+
+  /** Returns whether this node leads the log. */
+  boolean leads() {
+    return group.status().leads();
+  }
+
   /** Returns whether all coordinators know logouts and people. */
   public boolean allowsLogins() {
     return !state().logins().equals(Logins.NONE) || upgrade.allowsLogins();

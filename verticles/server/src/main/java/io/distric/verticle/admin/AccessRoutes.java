@@ -1,7 +1,5 @@
 package io.distric.verticle.admin;
 
-import io.distric.access.AccessState;
-import io.distric.access.AuditRecord;
 import io.distric.access.Client;
 import io.distric.access.KeyScope;
 import io.distric.access.People;
@@ -11,6 +9,7 @@ import io.distric.access.Token;
 import io.distric.access.TokenChange;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.keys.AccessService;
+import io.distric.catalog.keys.NamespaceAccess;
 import io.distric.catalog.log.Author;
 import io.distric.codec.JsonText;
 import io.distric.dsl.ast.RoleNames;
@@ -30,13 +29,11 @@ import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Routes for access keys and the audit log. */
 public final class AccessRoutes implements Routes {
@@ -51,8 +48,8 @@ public final class AccessRoutes implements Routes {
   private static final int INFLIGHT_MAX = 8;
   private static final Pattern CLIENT = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._@-]{0,63}");
 
-  private final AccessService access;
-  private final PendingRecords pending;
+  private final NamespaceAccess access;
+  private final AuditRoute audit;
   private final BlockingReads threads = new BlockingReads(INFLIGHT_MAX);
   private final SecureRandom random = new SecureRandom();
   private final InstantSource clock = InstantSource.system();
@@ -64,8 +61,14 @@ public final class AccessRoutes implements Routes {
     void await() throws InterruptedException;
   }
 
+  /** Creates the routes of {@code default}. */
   public AccessRoutes(AccessService access, PendingRecords pending) {
-    this.pending = pending;
+    this(NamespaceAccess.ofDefault(access), pending);
+  }
+
+  /** Creates the routes of a namespace. */
+  public AccessRoutes(NamespaceAccess access, PendingRecords pending) {
+    this.audit = new AuditRoute(access.own(), pending, threads);
     this.access = access;
   }
 
@@ -74,13 +77,14 @@ public final class AccessRoutes implements Routes {
     handlers.on("listTokens", call -> threads.json(call, this::tokens));
     handlers.on("createToken", this::create);
     handlers.on("revokeToken", this::revoke);
-    handlers.on("listAudit", this::audit);
+    handlers.on("listAudit", audit::list);
     handlers.on("getIdentity", AccessRoutes::identity);
   }
 
   private static void identity(Call call) {
     Client client = call.client();
     JsonText out = new JsonText(2048).object().name("client").text(client.name());
+    out.name("namespace").text(client.namespace());
     out.name("roles").texts(client.shownRoles());
     if (People.isPerson(client.name())) {
       out.name("name").text(client.displayName()).name("groups_note").text(client.groupsNote());
@@ -94,7 +98,7 @@ public final class AccessRoutes implements Routes {
 
   private JsonText tokens() {
     JsonText out = new JsonText(1024).object().name("tokens").list();
-    access.state().tokens().values().forEach(token -> write(out, token).endObject());
+    access.administeredKeys().forEach(token -> write(out, token, namespaceOf(token)).endObject());
     return out.endList().endObject();
   }
 
@@ -111,11 +115,11 @@ public final class AccessRoutes implements Routes {
       throw RefusedException.badParameter(
           "'client' must have 1 to 64 letters, digits, '.', '_', '@' or '-'", "client");
     }
-    if (access.state().tokens().size() >= TOKENS_MAX) {
+    if (access.keys().size() >= TOKENS_MAX) {
       throw RefusedException.badParameter(
           "there are already " + TOKENS_MAX + " access keys; revoke unused ones", "client");
     }
-    String id = hex(ID_BYTES);
+    String id = unusedId();
     String key = "dk_" + id + "_" + hex(SECRET_BYTES);
     long now = clock.millis();
     Set<Role> builtIn = EnumSet.noneOf(Role.class);
@@ -127,16 +131,36 @@ public final class AccessRoutes implements Routes {
     KeyScope scope = ScopeJson.read(body.fields().fields().get(ScopeJson.FIELD), builtIn);
     Token token =
         new Token(
-            id, client, builtIn, Sha256.hex(key), now, author.who(), expiry(body), 0, named, scope);
+            id,
+            client,
+            builtIn,
+            Sha256.hex(key),
+            now,
+            author.who(),
+            expiry(body),
+            0,
+            named,
+            scope,
+            access.id());
     if (token.expired(now)) {
       throw RefusedException.badParameter("'expires_at' is in the past", "expires_at");
     }
     String roles =
         String.join(", ", token.roleWords()) + (scope.isLimited() ? " (" + scope + ")" : "");
     String what = "create key %s for client '%s' with the roles %s".formatted(id, client, roles);
-    RefusedException.ifPresent(access.change(author, what, new TokenChange.Create(token)));
+    RefusedException.ifPresent(
+        access.changeKey(author, access.name(), what, new TokenChange.Create(token)));
     JsonText out = new JsonText(512);
-    return write(out, token).name("key").text(key).endObject();
+    return write(out, token, access.name()).name("key").text(key).endObject();
+  }
+
+  /** The ids of all namespaces must differ, because a revocation names only the id. */
+  private String unusedId() {
+    String id = hex(ID_BYTES);
+    while (access.cluster().state().token(id).isPresent()) {
+      id = hex(ID_BYTES);
+    }
+    return id;
   }
 
   /** Returns the built-in and the named roles of a request. */
@@ -183,57 +207,37 @@ public final class AccessRoutes implements Routes {
   private void revoke(Call call) {
     Author author = call.author();
     String id = call.pathParam("id");
-    threads.json(
-        call,
-        () -> {
-          Token token =
-              access
-                  .state()
-                  .token(id)
-                  .orElseThrow(
-                      () ->
-                          new RefusedException(
-                              ProblemCode.TOKEN_NOT_FOUND.problem(
-                                  "there is no access key with the id '" + id + "'")));
-          String what = "revoke key %s of client '%s'".formatted(id, token.client());
-          RefusedException.ifPresent(access.change(author, what, new TokenChange.Revoke(id)));
-          return write(new JsonText(512), token).endObject();
-        });
+    threads.json(call, () -> revoke(author, id));
   }
 
-  private void audit(Call call) {
-    int limit = CatalogRequest.limit(call.request());
-    String number = call.request().getParam("after");
-    long first =
-        number == null ? 0 : CatalogRequest.number(number, "'after' is the number of a record");
-    long after = CatalogRequest.after(call.request(), first);
-    Set<AuditRecord.Kind> kinds = kinds(call.request().getParam("kind"));
-    // Clients that send neither parameter can rely on a chain of hashes without gaps.
-    boolean archived = number != null || kinds.size() == 1;
-    Predicate<AuditRecord> wanted =
-        record -> record.number() > after && kinds.contains(record.kind());
-    threads.json(call, () -> audit(archived, wanted, limit));
-  }
-
-  private static Set<AuditRecord.Kind> kinds(@Nullable String word) {
-    Set<AuditRecord.Kind> kinds = EnumSet.allOf(AuditRecord.Kind.class);
-    kinds.removeIf(kind -> word != null && !kind.word().equals(word));
-    if (kinds.isEmpty()) {
-      throw RefusedException.badParameter(
-          "'kind' must be catalog, keys or action, not '" + word + "'", "kind");
+  private JsonText revoke(Author author, String id) throws InterruptedException {
+    // The gate of the catalog confirms only the namespace's own log, which has no keys.
+    if (find(id).isEmpty() && !access.isDefault() && !access.cluster().catchUp()) {
+      throw new RefusedException(
+          ProblemCode.CATALOG_UNAVAILABLE.retry(
+              "this node may not know the newest keys; try again, or ask another coordinator", 1));
     }
-    return kinds;
+    Token token =
+        find(id)
+            .orElseThrow(
+                () ->
+                    new RefusedException(
+                        ProblemCode.TOKEN_NOT_FOUND.problem(
+                            "there is no access key with the id '" + id + "'")));
+    String namespace = namespaceOf(token);
+    String what = "revoke key %s of client '%s'".formatted(id, token.client());
+    RefusedException.ifPresent(
+        access.changeKey(author, namespace, what, new TokenChange.Revoke(id)));
+    return write(new JsonText(512), token, namespace).endObject();
   }
 
-  private JsonText audit(boolean archived, Predicate<AuditRecord> wanted, int limit)
-      throws InterruptedException {
-    pending.await();
-    JsonText out = new JsonText(4096).object();
-    AccessState state = access.state();
-    Stream<AuditRecord> records =
-        (archived ? state.auditWithArchive() : state.audit().stream()).filter(wanted);
-    return PageJson.end(
-        out, "records", records, limit, record -> write(out, record), AuditRecord::number);
+  private Optional<Token> find(String id) {
+    return access.administeredKeys().stream().filter(token -> token.id().equals(id)).findFirst();
+  }
+
+  /** Returns the id in place of the name if the namespace is being deleted. */
+  private String namespaceOf(Token token) {
+    return access.cluster().state().namespaceName(token.namespaceId()).orElse(token.namespaceId());
   }
 
   private String hex(int bytes) {
@@ -243,28 +247,15 @@ public final class AccessRoutes implements Routes {
   }
 
   /** Writes an access key without the end of its object. */
-  private static JsonText write(JsonText out, Token token) {
+  private static JsonText write(JsonText out, Token token, String namespace) {
     out.object().name("token_id").text(token.id());
     out.name("client").text(token.client());
+    out.name("namespace").text(namespace);
     out.name("roles").texts(token.roleWords());
     ScopeJson.write(out, token.scope());
     out.name("created_at").time(token.createdAt());
     out.name("created_by").text(token.createdBy());
     out.name("expires_at").timeOrNothing(token.expiresAt());
     return out.name("used_at").timeOrNothing(token.usedAt());
-  }
-
-  private static void write(JsonText out, AuditRecord record) {
-    out.object().name("number").number(record.number());
-    out.name("created_at").time(record.when());
-    out.name("kind").text(record.kind().word());
-    out.name("who").text(record.who());
-    out.name("what").text(record.what());
-    out.name("from").text(record.from());
-    out.name("catalog_version").number(record.version());
-    out.name("root").text(record.root());
-    out.name("audit_previous").text(record.previous());
-    out.name("audit_hash").text(record.hash());
-    out.endObject();
   }
 }

@@ -2,7 +2,7 @@ package io.distric.verticle.admin;
 
 import io.distric.access.Token;
 import io.distric.catalog.CatalogReference;
-import io.distric.catalog.keys.AccessService;
+import io.distric.catalog.keys.NamespaceAccess;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Endpoint;
 import io.distric.dsl.expand.EndpointSettings;
@@ -19,7 +19,7 @@ import java.util.List;
 public record ChecklistRoute(
     String nodeId,
     NodeConfig config,
-    AccessService access,
+    NamespaceAccess access,
     CatalogReference catalogs,
     BlockingReads reads,
     InstantSource clock)
@@ -32,14 +32,13 @@ public record ChecklistRoute(
 
   private List<Finding> openPoints() {
     long now = clock.millis();
-    List<Token> keys =
-        access.state().tokens().values().stream().filter(key -> !key.expired(now)).toList();
+    List<Token> keys = access.keys().stream().filter(key -> !key.expired(now)).toList();
     List<Finding> open = new ArrayList<>(Checklist.ofSettings(nodeId, config));
     List<Endpoint> endpoints =
         catalogs.get().model().endpoints().stream().map(EndpointSettings::of).toList();
     open.addAll(Checklist.ofEndpoints(nodeId, config, endpoints));
     open.addAll(Checklist.ofKeys(keys));
-    open.addAll(Checklist.ofApproval(access.state().approvals().required()));
+    open.addAll(Checklist.ofApproval(access.own().state().approvals().required()));
     return open;
   }
 }

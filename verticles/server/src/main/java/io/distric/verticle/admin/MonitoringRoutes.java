@@ -12,6 +12,7 @@ import io.distric.verticle.http.BlockingReads;
 import io.distric.verticle.http.Call;
 import io.distric.verticle.http.ClientAddress;
 import io.distric.verticle.http.Clients;
+import io.distric.verticle.http.ClusterOperations;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.Routes;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -57,11 +58,22 @@ public final class MonitoringRoutes {
       handlers.on(
           "getMetrics",
           call -> {
-            RefusedException.ifPresent(
-                local(call) ? null : refusal(clients.identify(call.request())));
+            Client client = clients.identify(call.request());
+            RefusedException.ifPresent(refusalOfNamespace(client));
+            RefusedException.ifPresent(local(call) ? null : refusal(client));
             metrics(call);
           });
     };
+  }
+
+  /** The metrics of a node show all of its namespaces. */
+  private static @Nullable Problem refusalOfNamespace(@Nullable Client client) {
+    if (client == null) {
+      return null;
+    }
+    return client.isOutside()
+        ? client.refusal(Role.CLIENTS)
+        : ClusterOperations.refusal(client, "getMetrics");
   }
 
   private static boolean local(Call call) {

@@ -7,6 +7,7 @@ import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.http.Refused;
 import io.vertx.core.Handler;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.regex.Pattern;
 
@@ -63,9 +64,19 @@ public final class HttpFront implements Handler<HttpServerRequest> {
     if (path.startsWith("/api/") && !OF_CLUSTER.matcher(path).matches()) {
       return gate.select(request);
     }
+    if (request.headers().contains(HEADER) && isChecked(path, request)) {
+      // Refuses a header that contradicts the key.
+      var _ = gate.select(request);
+    }
     // Otherwise an administrator who has chosen a namespace could not use these paths.
     request.headers().remove(HEADER);
     return NamespaceInfo.DEFAULT;
+  }
+
+  /** Each client may list its namespaces, whichever one it names. */
+  private static boolean isChecked(String path, HttpServerRequest request) {
+    boolean lists = path.equals("/api/v1/namespaces") && !HttpMethod.POST.equals(request.method());
+    return path.startsWith("/api/") && !lists;
   }
 
   /** The senders of endpoints have no key, so the path names the namespace. */

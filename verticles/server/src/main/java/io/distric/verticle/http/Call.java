@@ -53,6 +53,7 @@ public final class Call {
         .filter(operation -> client.has(operation.roles()))
         .map(Operations.Operation::id)
         .filter(id -> OperationScope.of(id).isOpenTo(client))
+        .filter(id -> ClusterOperations.refusal(client, id) == null)
         .sorted()
         .toList();
   }

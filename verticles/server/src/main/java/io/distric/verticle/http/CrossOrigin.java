@@ -22,7 +22,7 @@ final class CrossOrigin {
   /** Headers of responses that pages can read, in addition to the usual ones. */
   private static final String EXPOSED =
       "Retry-After, RateLimit, RateLimit-Policy, ETag, Location, Allow, WWW-Authenticate,"
-          + " Distric-Warning";
+          + " Distric-Warning, Namespace";
 
   private final Set<String> origins;
 

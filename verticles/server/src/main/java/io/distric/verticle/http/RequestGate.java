@@ -7,6 +7,7 @@ import io.distric.verticle.http.Operations.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
+import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -14,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Decides whether a request may continue: checks the key, the roles and the names of parameters,
- * waits for the position of a read, and writes the audit log.
+ * Decides whether a request may continue: checks the key, the namespace, the roles and the names of
+ * parameters, waits for the position of a read, and writes the audit log.
  */
 public final class RequestGate {
 
@@ -59,10 +60,15 @@ public final class RequestGate {
       return;
     }
     Call call = new Call(context, identify(context.request()), operations);
+    if (operation.id().equals(ClusterOperations.LIST_NAMESPACES) && !call.client().isUnchecked()) {
+      handle(call, handler);
+      return;
+    }
     RefusedException.ifPresent(call.client().refusal(operation.roles()));
+    RefusedException.ifPresent(ClusterOperations.refusal(call.client(), operation.id()));
     String named = context.pathParams().getOrDefault("id", "");
     RefusedException.ifPresent(OperationScope.refusal(call.client(), operation.id(), named));
-    Set<String> parameters = context.queryParams().names();
+    Set<String> parameters = parameters(context);
     if (!operation.reads()) {
       RefusedException.ifPresent(QueryNames.refusal(parameters, operation.parameters()));
     }
@@ -77,6 +83,17 @@ public final class RequestGate {
     } else {
       handle.run();
     }
+  }
+
+  /** Returns the names of the query parameters, without the one that stands for a header. */
+  private static Set<String> parameters(RoutingContext context) {
+    Set<String> names = context.queryParams().names();
+    if (!NamespaceHeader.isInUrl(context.request())) {
+      return names;
+    }
+    Set<String> others = new LinkedHashSet<>(names);
+    others.remove(NamespaceHeader.NAME);
+    return others;
   }
 
   /** Continues when this node has the position that a read names. Occupies no thread meanwhile. */

@@ -8,6 +8,8 @@ import io.distric.catalog.CatalogDrafts;
 import io.distric.catalog.CatalogReference;
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.MessageExplainer;
+import io.distric.catalog.keys.AuditCopier;
+import io.distric.catalog.keys.NamespaceAccess;
 import io.distric.command.Entry;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
@@ -153,6 +155,9 @@ record ClientServers(
     routes.add(
         new MemberRoutes(engine.cluster.commands(engine.replicas), engine.upgrade, reported));
     routes.addAll(clusterRoutes);
+    if (!config.scope().isDefault()) {
+      engine.resources.add("copy of the audit log", new AuditCopier(access()));
+    }
     RequestGate requests =
         new RequestGate(
             gate::identify,
@@ -163,6 +168,13 @@ record ClientServers(
     CatalogGate known =
         new CatalogGate(new CatalogState(catalog, engine.replicas.group("catalog")));
     return new ServedNamespace(engine, gate, new ApiRouter(requests, known, routes), streams);
+  }
+
+  private NamespaceAccess access() {
+    return config.scope().isDefault()
+        ? NamespaceAccess.ofDefault(keys.service())
+        : new NamespaceAccess(
+            keys.service(), config.scope().name(), config.scope().id(), catalog.access());
   }
 
   /** Returns the status with the reports of the other coordinators. */
@@ -226,8 +238,7 @@ record ClientServers(
   }
 
   private AnswerRecorder startAnswerRecorder() {
-    AnswerRecorder answers =
-        new AnswerRecorder(partitions, engine.replicas, gateway, catalog.access());
+    AnswerRecorder answers = new AnswerRecorder(partitions, engine.replicas, gateway, access());
     engine.resources.add("audit of answers", answers::close);
     return answers;
   }
@@ -250,8 +261,7 @@ record ClientServers(
         () -> new Reasons(queries, new WorkerSupply(workers, status.get(), queries));
     engine.resources.add(
         "bulk actions",
-        new BulkRunner(gateway, table, commands, catalog.access(), reasons, BulkBody::parse)
-            ::close);
+        new BulkRunner(gateway, table, commands, access(), reasons, BulkBody::parse)::close);
     return new BulkRoutes(
         new BulkActions(
             gateway,
@@ -309,7 +319,7 @@ record ClientServers(
         new ChecklistRoute(
             engine.identity.nodeId(),
             config,
-            catalog.access(),
+            access(),
             catalog.reference(),
             reads,
             InstantSource.system()),
@@ -407,7 +417,7 @@ record ClientServers(
             config),
         new BackupRoutes(
             new NodeBackup(engine.identity, engine.replicas, partitions, engine.facts)),
-        new AccessRoutes(catalog.access(), startAnswerRecorder()::awaitRecords),
+        new AccessRoutes(access(), startAnswerRecorder()::awaitRecords),
         new WebhookRoutes(
             new Webhooks(
                 gateway,

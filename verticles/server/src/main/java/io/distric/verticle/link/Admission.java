@@ -8,6 +8,7 @@ import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.WorkerMessage;
 import io.distric.security.NodeTls;
 import io.distric.verticle.GrpcResponses;
+import io.distric.verticle.http.NamespaceHeader;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.nio.charset.StandardCharsets;
@@ -69,7 +70,7 @@ final class Admission {
     if (!acceptsCertificate(request)) {
       return;
     }
-    Client client = hasClusterKey(request) ? WITH_CLUSTER_KEY : clients.apply(request);
+    Client client = worker(request);
     Problem refusal = refusal(client);
     if (refusal == null) {
       streams.accept(
@@ -89,6 +90,17 @@ final class Admission {
     return accepted;
   }
 
+  private @Nullable Client worker(GrpcServerRequest<?, ?> request) {
+    if (request.headers().contains(NamespaceStreams.ID) && hasClusterKey(request)) {
+      return WITH_CLUSTER_KEY;
+    }
+    Client client = clients.apply(request);
+    // Only the gate knows which namespace this is, and which one a key belongs to.
+    boolean forGate =
+        NamespaceHeader.of(request.headers()) != null || (client != null && client.isOutside());
+    return hasClusterKey(request) && !forGate ? WITH_CLUSTER_KEY : client;
+  }
+
   private static @Nullable Problem refusal(@Nullable Client client) {
     return client == null
         ? ProblemCode.UNAUTHORIZED.problem(
@@ -100,7 +112,7 @@ final class Admission {
 
   /** Returns whether the key of an open stream has expired or was revoked. */
   private boolean isRevoked(GrpcServerRequest<?, ?> request) {
-    return !hasClusterKey(request) && clients.apply(request) == null;
+    return !Client.isStillValid(worker(request));
   }
 
   private static void refuse(

@@ -104,7 +104,7 @@ final class AccessTokens {
       return Client.UNCHECKED_TOKEN;
     }
     Client client = content.client(access.state().logins().names());
-    if (!client.roles().isEmpty()) {
+    if (!client.namespaces().isEmpty()) {
       access.noteName(client);
     }
     if (checked.size() >= CHECKED_MAX) {

@@ -1,6 +1,7 @@
 package io.distric.verticle.login;
 
 import io.distric.access.Client;
+import io.distric.access.GrantedRole;
 import io.distric.access.NamespaceInfo;
 import io.distric.access.Role;
 import io.distric.catalog.keys.AccessService;
@@ -73,7 +74,7 @@ public final class Authentication implements Keys, AutoCloseable {
       return;
     }
     oidc.grants().stream()
-        .flatMap(grant -> Role.confusion(grant.role()).stream())
+        .flatMap(grant -> Role.confusion(GrantedRole.of(grant.role()).role()).stream())
         .forEach(warning -> LOG.warn("oidc.roles: {}", warning));
     warnOfOpenSettings(oidc);
     ProviderHttp http = new ProviderHttp(oidc);

@@ -74,7 +74,8 @@ final class LoginCookies implements Clients {
 
   void beginAsPerson(HttpServerRequest request, Client person, boolean secure) {
     JsonObject content =
-        JsonObject.of(PERSON, person.name(), NAME, person.displayName(), ROLES, person.roleWords())
+        JsonObject.of(
+                PERSON, person.name(), NAME, person.displayName(), ROLES, person.grantedRoles())
             .put(GROUPS_NOTE, person.groupsNote());
     access.noteName(person);
     var _ = begin(request, content, person, secure);

@@ -55,7 +55,7 @@ final class LoginRoutes {
     Optional<Login> login = gate.asksForKey() ? logins.find(request) : Optional.empty();
     Client other = gate.identify(null, null, request.connection()::sslSession);
     if (login.isPresent()) {
-      RefusedException.ifPresent(login.get().client().refusal(Role.CLIENTS));
+      requireConsoleRole(login.get().client());
       write(out, login.get());
     } else if (other != null) {
       out.name("logged_in").bool(true).name("name").text(other.displayName());
@@ -102,7 +102,7 @@ final class LoginRoutes {
     Client client = access.client(key);
     Login login = null;
     if (client != null) {
-      RefusedException.ifPresent(client.refusal(Role.CLIENTS));
+      requireConsoleRole(client);
       login = logins.beginWithKey(request, key, client);
     }
     if (login == null) {
@@ -112,6 +112,13 @@ final class LoginRoutes {
                   + " from distric token create"));
     }
     return login;
+  }
+
+  /** A login is not bound to a namespace, so a role in any of them is enough. */
+  private static void requireConsoleRole(Client client) {
+    if (!client.hasAnywhere(Role.CLIENTS)) {
+      RefusedException.ifPresent(client.refusal(Role.CLIENTS));
+    }
   }
 
   void logOut(Call call) {

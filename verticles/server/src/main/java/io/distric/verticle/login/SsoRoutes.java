@@ -144,7 +144,7 @@ final class SsoRoutes {
     failures.begin(sender);
     Client person = flow.redeem(code, attempt, access.state().logins().names());
     failures.succeeded(sender);
-    if (!person.has(Role.CLIENTS)) {
+    if (!person.hasAnywhere(Role.CLIENTS)) {
       throw new SsoException(
           "%s is in no group that may use the console (oidc.roles); %s"
               .formatted(person.displayName(), person.groupsNote()));

@@ -4,6 +4,7 @@ import io.distric.access.AuditRecord;
 import io.distric.access.VisibleText;
 import io.distric.api.Problem;
 import io.distric.catalog.keys.AccessService;
+import io.distric.catalog.keys.NamespaceAccess;
 import io.distric.catalog.log.Author;
 import io.distric.replica.Replicas;
 import io.distric.verticle.data.Partitions;
@@ -35,17 +36,19 @@ public final class AnswerRecorder {
   private final Replicas replicas;
   private final PartitionGateway gateway;
   private final AccessService access;
+  private final AccessService cluster;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("answer-audit").daemon().factory());
 
   /** Starts the thread. */
   public AnswerRecorder(
-      Partitions partitions, Replicas replicas, PartitionGateway gateway, AccessService access) {
+      Partitions partitions, Replicas replicas, PartitionGateway gateway, NamespaceAccess access) {
     this.partitions = partitions;
     this.replicas = replicas;
     this.gateway = gateway;
-    this.access = access;
+    this.access = access.own();
+    this.cluster = access.cluster();
     var _ =
         thread.scheduleWithFixedDelay(
             this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
@@ -83,7 +86,7 @@ public final class AnswerRecorder {
       Optional<Problem> problem =
           known.contains(what)
               ? Optional.empty()
-              : access.record(new Author(access.state().logins().who(answer.who()), ""), what);
+              : access.record(new Author(cluster.state().logins().who(answer.who()), ""), what);
       if (problem.isPresent()) {
         LOG.debug("an answer is not in the audit log yet: {}", problem.get().detail());
         break;

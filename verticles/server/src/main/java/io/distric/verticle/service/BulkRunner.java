@@ -2,6 +2,7 @@ package io.distric.verticle.service;
 
 import io.distric.access.VisibleText;
 import io.distric.catalog.keys.AccessService;
+import io.distric.catalog.keys.NamespaceAccess;
 import io.distric.catalog.log.Author;
 import io.distric.command.Command;
 import io.distric.command.Hold;
@@ -45,6 +46,7 @@ public final class BulkRunner {
   private final ClusterTable table;
   private final BulkCommands commands;
   private final AccessService access;
+  private final AccessService cluster;
   private final Supplier<Reasons> reasons;
   private final Function<String, BulkRequest> parser;
   private final InstantSource clock = InstantSource.system();
@@ -68,13 +70,14 @@ public final class BulkRunner {
       PartitionGateway gateway,
       ClusterTable table,
       BulkCommands commands,
-      AccessService access,
+      NamespaceAccess access,
       Supplier<Reasons> reasons,
       Function<String, BulkRequest> parser) {
     this.gateway = gateway;
     this.table = table;
     this.commands = commands;
-    this.access = access;
+    this.access = access.own();
+    this.cluster = access.cluster();
     this.reasons = reasons;
     this.parser = parser;
     var _ =
@@ -165,7 +168,9 @@ public final class BulkRunner {
       return;
     }
     boolean audited = !request.dryRun() && request.operation().meetsGuards();
-    if (!access.isCurrent() || (audited && commands.queries().isAuditBehind())) {
+    if (!access.isCurrent()
+        || !cluster.isCurrent()
+        || (audited && commands.queries().isAuditBehind())) {
       return;
     }
     BulkSelection selection =
@@ -184,7 +189,7 @@ public final class BulkRunner {
   /** Returns why an action must not go on, or null. */
   private @Nullable String obstacle(BulkOrder order, BulkRequest request) {
     String keyId = order.sender().keyId();
-    if (!keyId.isEmpty() && access.clientWithKeyId(keyId) == null) {
+    if (!keyId.isEmpty() && cluster.clientWithKeyId(keyId) == null) {
       return "the key of client '%s' was revoked or has expired".formatted(order.sender().name());
     }
     return commands.versions(request.operation()).equals(order.versions())

@@ -49,7 +49,7 @@ public final class EventStreams implements Routes {
           Client client = Objects.requireNonNullElse(clients.apply(request), Client.UNCHECKED);
           Problem refusal = client.refusal(Role.READERS);
           if (refusal == null) {
-            BooleanSupplier allowed = () -> clients.apply(request) != null;
+            BooleanSupplier allowed = () -> Client.isStillValid(clients.apply(request));
             new EventCall(vertx, request, StreamFilter.of(client), allowed, hub).open();
           } else {
             GrpcResponses.problem(request.response(), refusal);

@@ -1,5 +1,6 @@
 package io.distric.verticle.stream;
 
+import io.distric.access.Client;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.verticle.http.Call;
@@ -77,7 +78,7 @@ final class StreamRoute {
 
   /** Returns whether the key of a request is still valid. It can expire or be revoked. */
   private BooleanSupplier allowed(HttpServerRequest request) {
-    return () -> clients.identify(request) != null;
+    return () -> Client.isStillValid(clients.identify(request));
   }
 
   private void sendEvents(Call call) {

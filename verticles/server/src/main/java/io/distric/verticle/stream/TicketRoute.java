@@ -79,7 +79,7 @@ public final class TicketRoute implements Routes {
     }
     long expiresAt = clock.millis() + Tickets.LIFETIME.toMillis();
     String ticket =
-        key.flatMap(known -> tickets.create(known, stream, events, expiresAt))
+        key.flatMap(known -> tickets.create(known, client.namespace(), stream, events, expiresAt))
             .orElseThrow(
                 () ->
                     new RefusedException(

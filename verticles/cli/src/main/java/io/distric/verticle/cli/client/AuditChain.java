@@ -23,6 +23,12 @@ final class AuditChain {
   private long sinceGap;
   private boolean found;
   private boolean hasAction;
+  private boolean hasForeignAction;
+  private boolean hasNamespaces;
+  private long hidden;
+
+  /** Number of the first record after a gap that follows an action; 0: none. */
+  private long afterDroppedActions;
 
   /**
    * Creates a check.
@@ -39,16 +45,15 @@ final class AuditChain {
     AuditRecord record = record(entry);
     boolean linked = last != null && record.previous().equals(last.hash());
     boolean gap = last != null && !linked && record.number() > last.number() + 1;
-    if (!record.isIntact() || (last != null && !linked && !gap)) {
+    boolean empty = entry.isHidden() && record.equals(record.withoutContent());
+    if (!(empty || record.isIntact()) || (last != null && !linked && !gap)) {
       throw changed(record);
     }
-    if (gap && export && hasAction) {
-      // The older changes come before all actions, so this is none of their gaps.
-      throw CliException.of(
-          ProblemCode.AUDIT_CHANGED,
-          ("the export lacks records before record %d. They were removed from the file, or the log"
-                  + " had dropped them before they were exported")
-              .formatted(record.number()));
+    if (gap && export && hasForeignAction) {
+      throw incomplete(record.number());
+    }
+    if (gap && export && hasAction && afterDroppedActions == 0) {
+      afterDroppedActions = record.number();
     }
     if (export && last == null && record.number() > 1 && !record.previous().equals(known)) {
       warning =
@@ -57,7 +62,12 @@ final class AuditChain {
                + " --known.\n")
               .formatted(record.number());
     }
-    hasAction |= record.kind() == AuditRecord.Kind.ACTION;
+    boolean action = record.kind() == AuditRecord.Kind.ACTION;
+    hasAction |= action;
+    hasForeignAction |= action && record.isOfNamespace();
+    hasNamespaces |=
+        empty || record.isOfNamespace() || record.what().startsWith("create namespace ");
+    hidden += empty ? 1 : 0;
     if (!linked) {
       afterGap = gap ? record : null;
       first = record.number();
@@ -72,6 +82,10 @@ final class AuditChain {
 
   /** Returns a sentence about the records, or throws if some are missing. */
   String result() throws CliException {
+    // The older changes include actions only in a cluster with namespaces.
+    if (afterDroppedActions > 0 && !hasNamespaces) {
+      throw incomplete(afterDroppedActions);
+    }
     if (afterGap != null && sinceGap < AccessState.AUDIT_MAX) {
       throw changed(afterGap);
     }
@@ -86,13 +100,26 @@ final class AuditChain {
     if (last == null) {
       return "The audit log is empty.";
     }
-    return "%s%sRecords %d to %d are intact. Newest hash: %s"
+    return "%s%s%sRecords %d to %d are intact. Newest hash: %s"
         .formatted(
             warning,
+            hidden == 0
+                ? ""
+                : "Records of other namespaces, whose content only an admin can check: "
+                    + hidden
+                    + ". ",
             older == 0 ? "" : "Older changes that fit their hashes: " + older + ". ",
             first,
             last.number(),
             last.hash());
+  }
+
+  private static CliException incomplete(long number) {
+    return CliException.of(
+        ProblemCode.AUDIT_CHANGED,
+        ("the export lacks records before record %d. They were removed from the file, or the log"
+                + " had dropped them before they were exported")
+            .formatted(number));
   }
 
   private static CliException changed(AuditRecord record) {

@@ -138,7 +138,7 @@ public final class GrpcIngest {
   private void checkKey(SendStream stream, GrpcServerRequest<?, ?> request, long timer) {
     if (stream.isClosed()) {
       vertx.cancelTimer(timer);
-    } else if (gate.identify(request) == null) {
+    } else if (!Client.isStillValid(gate.identify(request))) {
       stream.endWith(gate.unauthorized());
     }
   }

@@ -4,6 +4,7 @@ import io.distric.access.Client;
 import io.distric.command.TraceContext;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.http.KeyGate;
+import io.distric.verticle.http.NamespaceHeader;
 import io.distric.verticle.ingest.body.CloudEvent;
 import io.distric.verticle.ingest.body.MessageHeaders;
 import io.netty.handler.codec.http.HttpMethod;
@@ -60,6 +61,7 @@ record PlainRequest(
           "content-encoding",
           "origin",
           "message-time",
+          NamespaceHeader.NAME,
           CloudEvent.VERSION_HEADER);
 
   /**
