@@ -19,6 +19,7 @@ public enum OperationScope {
       """
       sendToNamespaceEndpoint
       getOpenApi getAsyncApi getIdentity createTicket getLiveness getReadiness getMetrics
+      listNamespaces
       sendToEndpoint grpc.reflection.v1.ServerReflection/ServerReflectionInfo
       """),
 
@@ -65,6 +66,7 @@ public enum OperationScope {
       getActivity listFindings getChecklist getClusterStatus listNodes
       addCoordinator removeCoordinator
       transferLeader drainCoordinator finishUpgrade releaseCluster backup
+      createNamespace placeNamespace limitNamespace deleteNamespace
       listEndpoints listSources listSecrets listWorkers scaleWorker listTaskTypes
       listPauses pauseTaskType resumeTaskType pauseConnection resumeConnection pauseSchedule
       resumeSchedule runSchedule
