@@ -51,6 +51,29 @@ public final class ClusterJson {
       }
     }
     out.endObject();
+    if (!status.namespaces().isEmpty()) {
+      namespaces(out, status.namespaces());
+    }
+    out.endObject();
+  }
+
+  /** Writes the field {@code namespaces}. */
+  public static void namespaces(JsonText out, List<ClusterStatus.Namespace> namespaces) {
+    out.name("namespaces").list();
+    namespaces.forEach(namespace -> namespace(out, namespace));
+    out.endList();
+  }
+
+  /** Writes a namespace as an object. */
+  public static void namespace(JsonText out, ClusterStatus.Namespace namespace) {
+    out.object();
+    out.name("name").text(namespace.name());
+    out.name("state").text(namespace.state());
+    out.name("coordinators").texts(namespace.coordinators());
+    out.name("leaving").texts(namespace.leaving());
+    out.name("memory_percent").number(namespace.memoryPercent());
+    out.name("rate_per_second").number(namespace.ratePerSecond());
+    out.name("created_at").timeOrNothing(namespace.createdAt());
     out.endObject();
   }
 

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *     those of other workers, with the reason
  * @param coordinators this coordinator and those that are connected to it, by their own reports
  * @param held whether a partition has a {@link Hold}
+ * @param namespaces all namespaces of the cluster; empty in another namespace than {@code default}
  */
 public record ClusterStatus(
     String clusterId,
@@ -29,7 +30,30 @@ public record ClusterStatus(
     EngineLevel engineLevel,
     Map<String, String> pausedWorkers,
     List<Coordinator> coordinators,
-    boolean held) {
+    boolean held,
+    List<Namespace> namespaces) {
+
+  /** Creates a state without namespaces. */
+  public ClusterStatus(
+      String clusterId,
+      long catalogVersion,
+      List<Group> groups,
+      List<Node> nodes,
+      EngineLevel engineLevel,
+      Map<String, String> pausedWorkers,
+      List<Coordinator> coordinators,
+      boolean held) {
+    this(
+        clusterId,
+        catalogVersion,
+        groups,
+        nodes,
+        engineLevel,
+        pausedWorkers,
+        coordinators,
+        held,
+        List.of());
+  }
 
   /** Creates a state without reports of coordinators. */
   public ClusterStatus(
@@ -45,13 +69,60 @@ public record ClusterStatus(
   /** Returns the same state with the data that the coordinators report to each other. */
   public ClusterStatus withReports(Map<String, String> paused, List<Coordinator> connected) {
     return new ClusterStatus(
-        clusterId, catalogVersion, groups, nodes, engineLevel, paused, connected, held);
+        clusterId, catalogVersion, groups, nodes, engineLevel, paused, connected, held, namespaces);
   }
 
   /** Returns the same state with or without a hold. */
   public ClusterStatus withHold(boolean hold) {
     return new ClusterStatus(
-        clusterId, catalogVersion, groups, nodes, engineLevel, pausedWorkers, coordinators, hold);
+        clusterId,
+        catalogVersion,
+        groups,
+        nodes,
+        engineLevel,
+        pausedWorkers,
+        coordinators,
+        hold,
+        namespaces);
+  }
+
+  /** Returns the same state with the placement of the namespaces. */
+  public ClusterStatus withNamespaces(List<Namespace> all) {
+    return new ClusterStatus(
+        clusterId,
+        catalogVersion,
+        groups,
+        nodes,
+        engineLevel,
+        pausedWorkers,
+        coordinators,
+        held,
+        all);
+  }
+
+  /**
+   * A namespace and its placement.
+   *
+   * @param state {@code creating}, {@code ready} or {@code moving}
+   * @param coordinators node ids of the coordinators on which it is placed
+   * @param leaving node ids of coordinators that hold it until a move ends
+   * @param memoryPercent its part of the memory of each of its coordinators
+   * @param ratePerSecond maximum number of messages a second; 0: no limit
+   * @param createdAt time of its creation in milliseconds since the epoch; 0 for {@code default}
+   */
+  public record Namespace(
+      String name,
+      String state,
+      List<String> coordinators,
+      List<String> leaving,
+      int memoryPercent,
+      int ratePerSecond,
+      long createdAt) {
+
+    public Namespace {
+      coordinators = List.copyOf(coordinators);
+      leaving = List.copyOf(leaving);
+    }
   }
 
   /**

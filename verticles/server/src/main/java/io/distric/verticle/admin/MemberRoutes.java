@@ -12,6 +12,7 @@ import io.distric.verticle.http.BlockingReads;
 import io.distric.verticle.http.Call;
 import io.distric.verticle.http.Handlers;
 import io.distric.verticle.http.Routes;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,9 @@ public final class MemberRoutes implements Routes {
         () -> {
           RefusedException.ifPresent(change.call());
           JsonText out = new JsonText(1024);
-          ClusterJson.status(out, cluster.get());
+          ClusterStatus status = cluster.get();
+          ClusterJson.status(
+              out, call.client().administersCluster() ? status : status.withNamespaces(List.of()));
           return out;
         });
   }

@@ -36,7 +36,9 @@ public final class NodeRoutes implements Routes {
 
   @Override
   public void bind(Handlers handlers) {
-    handlers.on("getClusterStatus", call -> reads.json(call, this::status));
+    handlers.on(
+        "getClusterStatus",
+        call -> reads.json(call, () -> status(call.client().administersCluster())));
     handlers.on("listNodes", call -> reads.json(call, this::members));
     handlers.on("getOpenApi", call -> sendJson(call, openApi));
     handlers.on(
@@ -44,8 +46,13 @@ public final class NodeRoutes implements Routes {
   }
 
   JsonText status() {
+    return status(false);
+  }
+
+  private JsonText status(boolean withNamespaces) {
+    ClusterStatus status = cluster.get();
     JsonText out = new JsonText(1024);
-    ClusterJson.status(out, cluster.get());
+    ClusterJson.status(out, withNamespaces ? status : status.withNamespaces(List.of()));
     return out;
   }
 

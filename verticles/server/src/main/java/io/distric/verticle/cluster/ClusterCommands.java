@@ -1,5 +1,6 @@
 package io.distric.verticle.cluster;
 
+import io.distric.access.NamespaceInfo;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.placement.WorkerLists;
@@ -8,15 +9,19 @@ import io.distric.protocol.MemberChange.Action;
 import io.distric.replica.ReplicaGroup;
 import io.distric.verticle.FailureText;
 import io.distric.verticle.data.Partitions;
+import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.PeerStatus;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +40,16 @@ public final class ClusterCommands implements MemberCommands {
 
   private final ClusterView cluster;
   private final ClusterMember self;
+  private final Supplier<Collection<NamespaceInfo>> namespaces;
 
-  public ClusterCommands(ClusterView cluster, ClusterMember self) {
+  /**
+   * Creates the commands of a node.
+   *
+   * @param namespaces returns the namespaces other than {@code default}
+   */
+  public ClusterCommands(
+      ClusterView cluster, ClusterMember self, Supplier<Collection<NamespaceInfo>> namespaces) {
+    this.namespaces = namespaces;
     this.cluster = cluster;
     this.self = self;
   }
@@ -92,10 +105,14 @@ public final class ClusterCommands implements MemberCommands {
 
   private @Nullable Problem remove(String node) throws InterruptedException {
     List<String> connected = cluster.connected();
+    List<String> held = namespaces(namespace -> namespace.holders().contains(node));
+    if (!held.isEmpty() && connected.contains(node)) {
+      return placeFirst("'%s' holds the namespaces %s".formatted(node, held), held);
+    }
     for (String group : groupsOf(node)) {
       List<String> members = cluster.members(group);
       List<String> rest = members.stream().filter(member -> !member.equals(node)).toList();
-      if (!isMajority(connected, members) || !isMajority(connected, rest)) {
+      if (!cluster.reachesMajority(members) || !cluster.reachesMajority(rest)) {
         return ProblemCode.MEMBER_CHANGE_REFUSED.problem(
             ("a majority of the members of the replicated log '%s' must be reachable before and"
                     + " after '%s' is removed. Its members are %s, and reachable are %s. Start or"
@@ -120,8 +137,15 @@ public final class ClusterCommands implements MemberCommands {
     return null;
   }
 
-  private static boolean isMajority(List<String> connected, List<String> members) {
-    return 2 * members.stream().filter(connected::contains).count() > members.size();
+  private List<String> namespaces(Predicate<NamespaceInfo> condition) {
+    return namespaces.get().stream().filter(condition).map(NamespaceInfo::name).toList();
+  }
+
+  private static Problem placeFirst(String why, List<String> names) {
+    return ProblemCode.MEMBER_CHANGE_REFUSED.problem(
+        ("%s; first move each to other coordinators, for example with 'distric namespace place %s"
+                + " --on NODE,NODE,NODE', and wait until its state is ready")
+            .formatted(why, names.getFirst()));
   }
 
   /** A member other than the leader that can lead a log instead. */
@@ -172,8 +196,32 @@ public final class ClusterCommands implements MemberCommands {
       return ProblemCode.MEMBER_CHANGE_REFUSED.problem(
           "'%s' is the only member of the cluster; add others first".formatted(node));
     }
+    List<String> only = namespaces(namespace -> namespace.coordinators().equals(List.of(node)));
+    if (!only.isEmpty()) {
+      return placeFirst(
+          "'%s' is the only coordinator of the namespaces %s".formatted(node, only), only);
+    }
     String failure = send(node, new MemberChange(Action.DRAIN, "", node));
-    return failure.isEmpty() ? repeat(() -> othersLead(node), () -> "") : incomplete(failure);
+    return failure.isEmpty()
+        ? repeat(() -> othersLead(node) && ledBy(node).isEmpty(), () -> whyStillLeads(node))
+        : incomplete(failure);
+  }
+
+  private String whyStillLeads(String node) {
+    List<String> led = ledBy(node);
+    return led.isEmpty() ? "" : "no other coordinator has taken over the namespaces " + led;
+  }
+
+  /** The namespaces with a log that a node leads, or that has no leader. */
+  private List<String> ledBy(String node) {
+    Map<String, Hosting.State> states =
+        cluster.link().peers().stream()
+            .filter(peer -> peer.node().equals(node))
+            .map(PeerStatus::hosting)
+            .findFirst()
+            .orElse(node.equals(cluster.node()) ? self.hosting() : Hosting.NONE)
+            .namespaces();
+    return namespaces(it -> states.getOrDefault(it.id(), Hosting.State.KNOWN).leads() > 0);
   }
 
   /** Whether other members lead all logs of a node. During a transfer, a log has no leader. */

@@ -21,6 +21,7 @@ import io.distric.verticle.link.Startup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,6 +128,18 @@ public final class ClusterMember implements LocalCoordinator {
     return placement;
   }
 
+  /** Orders members that are equally good leaders. All members find the same order. */
+  Comparator<String> order() {
+    Placement placed = placement;
+    return placed == null ? Comparator.naturalOrder() : placed.order();
+  }
+
+  /** The name of a log for messages. */
+  String describe(ReplicaGroup log) {
+    Placement placed = placement;
+    return placed == null ? log.name() : placed.info().name() + "/" + log.name();
+  }
+
   /** Sets a function that returns what this node reports about namespaces. It must not block. */
   public void report(Supplier<Hosting> state) {
     hosting = state;
@@ -150,6 +163,11 @@ public final class ClusterMember implements LocalCoordinator {
   /** Tells the other coordinators that this node has caught up, so that it can get leaderships. */
   public void announceStarted() {
     startedAt = OptionalLong.of(System.nanoTime());
+  }
+
+  /** Whether this node has caught up since its start. */
+  public boolean hasStarted() {
+    return startedAt.isPresent();
   }
 
   Startup startup() {

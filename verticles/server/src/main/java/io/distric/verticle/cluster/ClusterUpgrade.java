@@ -9,8 +9,10 @@ import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
 import io.distric.verticle.FailureText;
 import io.distric.verticle.data.Partitions;
+import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.PeerStatus;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,23 +22,38 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when the data gets the engine level of a new release: a version of the rules by which
  * commands are processed. Older releases cannot open it after that. A node that is alone, and a new
  * cluster, raise the level by themselves. In other clusters, an operator does it when the new
- * release has proved itself. Thread-safe.
+ * release has proved itself. The other namespaces follow the level of {@code default}. Thread-safe.
  */
 public final class ClusterUpgrade implements Upgrade {
 
   private static final long TIMEOUT_SECONDS = 30;
   private static final int RETRY_SECONDS = 5;
+  private static final long POLL_MILLIS = 100;
 
   private final ClusterView cluster;
   private final Partitions partitions;
+  private final ClusterMember self;
+  private final @Nullable ClusterUpgrade node;
 
-  public ClusterUpgrade(ClusterView cluster, Partitions partitions) {
+  /**
+   * Creates the upgrade of a namespace.
+   *
+   * @param node the upgrade of {@code default}; null if this is it
+   */
+  public ClusterUpgrade(
+      ClusterView cluster,
+      Partitions partitions,
+      ClusterMember self,
+      @Nullable ClusterUpgrade node) {
+    this.self = self;
+    this.node = node;
     this.cluster = cluster;
     this.partitions = partitions;
   }
@@ -52,6 +69,9 @@ public final class ClusterUpgrade implements Upgrade {
   private int levelToRaiseTo(int partition) {
     String group = Partitions.group(partition);
     Map<String, Integer> levels = memberLevels(group);
+    if (node != null) {
+      return Math.min(node.ownLevel(), Collections.min(levels.values()));
+    }
     // The first leader of a partition raises its level. So data with a higher level is not new.
     if (levels.size() > 1 && level(partition) > EngineFeature.LEVEL_MIN) {
       return 0;
@@ -75,12 +95,9 @@ public final class ClusterUpgrade implements Upgrade {
   /** Returns the engine level of the data, and which members do not support the newest one. */
   public ClusterStatus.EngineLevel status() {
     Map<String, Integer> levels = new TreeMap<>();
-    int used = partitions.engineLevelMax();
+    int used = Math.min(ownLevel(), levelOfNamespaces());
     for (int p = 0; p < partitions.size(); p++) {
       levels.putAll(memberLevels(Partitions.group(p)));
-      // Before a new member has data, its state has the lowest level.
-      boolean empty = partitions.machine(p).gauges().index() == 0;
-      used = Math.min(used, empty ? 0 : level(p));
     }
     int newest = levels.values().stream().mapToInt(Integer::intValue).max().orElse(used);
     List<String> older = new ArrayList<>();
@@ -94,6 +111,28 @@ public final class ClusterUpgrade implements Upgrade {
           }
         });
     return new ClusterStatus.EngineLevel(used, newest, older, unreachable);
+  }
+
+  /** The lowest level of the partitions of this namespace; 0 if this node has no data yet. */
+  public int ownLevel() {
+    int used = partitions.engineLevelMax();
+    for (int p = 0; p < partitions.size(); p++) {
+      // Before a new member has data, its state has the lowest level.
+      boolean empty = partitions.machine(p).gauges().index() == 0;
+      used = Math.min(used, empty ? 0 : level(p));
+    }
+    return used;
+  }
+
+  /** The lowest level that a coordinator reports for another namespace. */
+  private int levelOfNamespaces() {
+    return Stream.concat(
+            Stream.of(self.hosting()), cluster.link().peers().stream().map(PeerStatus::hosting))
+        .flatMap(hosting -> hosting.namespaces().values().stream())
+        .mapToInt(Hosting.State::engineLevel)
+        .filter(level -> level > 0)
+        .min()
+        .orElse(Integer.MAX_VALUE);
   }
 
   private int level(int partition) {
@@ -144,6 +183,20 @@ public final class ClusterUpgrade implements Upgrade {
             "the upgrade is not complete: %s; repeat the request".formatted(failure),
             RETRY_SECONDS);
       }
+    }
+    return awaitNamespaces(level.newest());
+  }
+
+  private @Nullable Problem awaitNamespaces(int level) throws InterruptedException {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+    while (levelOfNamespaces() < level) {
+      if (System.nanoTime() - deadline > 0) {
+        return ProblemCode.NOT_READY.retry(
+            "the upgrade is not complete: a namespace still has the old engine level. Check that"
+                + " all its coordinators run, and repeat the request",
+            RETRY_SECONDS);
+      }
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
     return null;
   }

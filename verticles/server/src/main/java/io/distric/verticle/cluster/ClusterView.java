@@ -26,6 +26,11 @@ public record ClusterView(String node, Replicas replicas, LinkVerticle link) {
     return Stream.concat(Stream.of(node), others().stream()).toList();
   }
 
+  /** Returns whether more than half of some coordinators answer. */
+  boolean reachesMajority(List<String> members) {
+    return 2 * members.stream().filter(connected()::contains).count() > members.size();
+  }
+
   /** Returns the members of a replicated log. */
   List<String> members(String group) {
     return replicas.group(group).members().stream().map(Member::nodeId).toList();

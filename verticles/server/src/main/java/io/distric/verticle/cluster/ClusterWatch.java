@@ -39,6 +39,7 @@ public final class ClusterWatch implements AutoCloseable {
   private final CatalogService catalog;
   private final OtherClocks clocks;
   private final MemberChanges changes;
+  private final @Nullable Moves moves;
   private final Leaderships leaderships;
   private final StoppedLeaders stoppedLeaders;
   private final RemovedMember removedMember;
@@ -66,6 +67,7 @@ public final class ClusterWatch implements AutoCloseable {
     this.catalog = catalog;
     this.clocks = self.clocks();
     this.changes = new MemberChanges(cluster, folder.identity().clusterId(), self, thread);
+    this.moves = placement == null ? null : new Moves(cluster, self, placement, changes);
     this.leaderships = new Leaderships(cluster, self);
     this.stoppedLeaders = new StoppedLeaders(cluster, self);
     this.comparison = new ReplicaComparison(cluster, self.settings(), others, self::replicaReport);
@@ -101,8 +103,12 @@ public final class ClusterWatch implements AutoCloseable {
         yield missing.isEmpty()
             ? Health.Result.ok()
             : Health.Result.ok(
-                "members %s do not answer; start them, or remove them from the cluster"
-                    .formatted(missing));
+                "members %s do not answer; start them, or %s"
+                    .formatted(
+                        missing,
+                        placement == null
+                            ? "remove them from the cluster"
+                            : "place the namespace on others"));
       }
     };
   }
@@ -131,6 +137,9 @@ public final class ClusterWatch implements AutoCloseable {
       catalog.catchUp();
       stoppedLeaders.check(System.nanoTime());
       changes.check();
+      if (moves != null) {
+        moves.check();
+      }
       leaderships.check();
       clocks.compare(cluster.link().peers(), System.currentTimeMillis());
       cluster.replicas().reconnect(cluster.others(), SILENCE_MAX);

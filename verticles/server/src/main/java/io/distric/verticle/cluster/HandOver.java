@@ -91,7 +91,8 @@ public final class HandOver {
         .min(
             Comparator.comparingInt((PeerStatus peer) -> workersMissing(group, peer))
                 .thenComparing(PeerStatus::startup)
-                .thenComparingInt(peer -> received.getOrDefault(peer.node(), 0)))
+                .thenComparingInt(peer -> received.getOrDefault(peer.node(), 0))
+                .thenComparing(PeerStatus::node, self.order()))
         .ifPresent(peer -> transfer(group, peer.node()));
   }
 
@@ -103,7 +104,8 @@ public final class HandOver {
 
   private void transfer(SupervisedGroup group, String successor) {
     if (!transfers.containsKey(group.name())) {
-      LOG.info("Transferring the leadership of log '{}' to node {}", group.name(), successor);
+      LOG.info(
+          "Transferring the leadership of log '{}' to node {}", self.describe(group), successor);
     }
     received.merge(successor, 1, Integer::sum);
     transfers.put(group.name(), group.transferLeadership(successor));

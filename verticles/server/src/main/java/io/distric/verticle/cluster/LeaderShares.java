@@ -10,8 +10,10 @@ import java.util.List;
  * @param node id of this coordinator
  * @param others the other members that are connected and can lead
  * @param leaders the leader of each replicated log; empty for a log without a leader
+ * @param ties orders members with equal shares; the same on all members
  */
-record LeaderShares(String node, List<String> others, List<String> leaders) {
+record LeaderShares(
+    String node, List<String> others, List<String> leaders, Comparator<String> ties) {
 
   /** With a smaller difference, a transfer would only swap the numbers of two members. */
   private static final int DIFFERENCE_MIN = 2;
@@ -19,6 +21,11 @@ record LeaderShares(String node, List<String> others, List<String> leaders) {
   LeaderShares {
     others = List.copyOf(others);
     leaders = List.copyOf(leaders);
+  }
+
+  /** Orders ties by node id. */
+  LeaderShares(String node, List<String> others, List<String> leaders) {
+    this(node, others, leaders, Comparator.naturalOrder());
   }
 
   /** The members that can lead instead of this node, the least busy first. */
@@ -41,9 +48,8 @@ record LeaderShares(String node, List<String> others, List<String> leaders) {
         .toList();
   }
 
-  /** Ties are ordered by node id, so that all members find the same order. */
   private Comparator<String> leastBusyFirst() {
-    return Comparator.comparingInt(this::share).thenComparing(Comparator.naturalOrder());
+    return Comparator.comparingInt(this::share).thenComparing(ties);
   }
 
   private int share(String member) {

@@ -125,7 +125,7 @@ final class Leaderships {
             .filter(peer -> members.contains(peer.node()) && canLead(peer) && wanted.test(peer))
             .map(PeerStatus::node)
             .toList();
-    return new LeaderShares(cluster.node(), others, leaders);
+    return new LeaderShares(cluster.node(), others, leaders, self.order());
   }
 
   /** A member that starts has no address until its logs are open. */
@@ -159,7 +159,7 @@ final class Leaderships {
     if (!group.status().leads() || next.isEmpty()) {
       return false;
     }
-    LOG.info("Transferring the leadership of log '{}' to node {}", group.name(), next);
+    LOG.info("Transferring the leadership of log '{}' to node {}", self.describe(group), next);
     transfer =
         group
             .transferLeadership(next)

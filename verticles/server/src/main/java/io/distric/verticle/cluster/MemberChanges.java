@@ -80,23 +80,39 @@ final class MemberChanges {
 
   /** Adds a coordinator, or removes it if it has lost its data and so has no address. */
   private void change(SupervisedGroup log, PeerStatus peer) {
+    change(log, peer.node(), peer.raftAddress());
+  }
+
+  /** Removes another member from a log that this node leads, unless the log is being changed. */
+  void remove(SupervisedGroup log, String node) {
+    if (!changing.contains(log.name())) {
+      change(log, node, "");
+    }
+  }
+
+  /** Whether no change is under way. */
+  boolean isIdle() {
+    return changing.isEmpty();
+  }
+
+  private void change(SupervisedGroup log, String node, String raftAddress) {
     List<Member> members = new ArrayList<>();
     // The stored address of a node that was alone may be out of date.
     members.add(new Member(cluster.node(), cluster.replicas().address()));
     for (Member member : log.members()) {
-      if (!member.nodeId().equals(cluster.node()) && !member.nodeId().equals(peer.node())) {
+      if (!member.nodeId().equals(cluster.node()) && !member.nodeId().equals(node)) {
         members.add(member);
       }
     }
-    if (!peer.raftAddress().isEmpty()) {
-      members.add(new Member(peer.node(), peer.raftAddress()));
+    if (!raftAddress.isEmpty()) {
+      members.add(new Member(node, raftAddress));
     }
     LOG.info(
         "Changing the members of replicated log '{}' to nodes {}",
-        log.name(),
+        self.describe(log),
         members.stream().map(Member::nodeId).toList());
     changing.add(log.name());
-    turns.merge(peer.node(), 1, Integer::sum);
+    turns.merge(node, 1, Integer::sum);
     var _ =
         log.setMembers(members)
             .whenCompleteAsync((done, failure) -> changed(log.name(), failure), thread);

@@ -15,6 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,13 @@ public final class MissingEvents implements AutoCloseable {
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("missing-events").daemon().factory());
+
+  private volatile BooleanSupplier caughtUp = () -> false;
+  private volatile BooleanSupplier urgent = () -> false;
+  private volatile boolean complete;
+
+  /** Whether a coordinator has not answered, or copying has failed, during the present check. */
+  private boolean unanswered;
 
   /** Where the events come from. */
   public interface Source {
@@ -61,7 +69,44 @@ public final class MissingEvents implements AutoCloseable {
             () -> check(partitions), CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
   }
 
+  /**
+   * Prepares {@link #isComplete}.
+   *
+   * @param started returns whether this node has applied its logs, so that it knows its gaps
+   * @param awaited returns whether a move waits for the events, which are then copied without
+   *     pauses
+   */
+  public void follow(BooleanSupplier started, BooleanSupplier awaited) {
+    caughtUp = started;
+    urgent = awaited;
+  }
+
+  /** Whether the last check found no events that only other coordinators have. Any thread. */
+  public boolean isComplete() {
+    return complete;
+  }
+
   private void check(Partitions partitions) {
+    boolean started = caughtUp.getAsBoolean();
+    List<List<EventJournal.Gap>> before;
+    List<List<EventJournal.Gap>> after = gaps(partitions);
+    do {
+      before = after;
+      unanswered = false;
+      fillOnce(partitions);
+      after = gaps(partitions);
+    } while (!after.equals(before) && urgent.getAsBoolean() && !thread.isShutdown());
+    boolean exhausted = after.equals(before) && !unanswered && !paused.getAsBoolean();
+    complete = started && (exhausted || after.stream().allMatch(List::isEmpty));
+  }
+
+  private static List<List<EventJournal.Gap>> gaps(Partitions partitions) {
+    return IntStream.range(0, partitions.size())
+        .mapToObj(p -> List.copyOf(partitions.journal(p).gaps()))
+        .toList();
+  }
+
+  private void fillOnce(Partitions partitions) {
     for (int p = 0; p < partitions.size() && !paused.getAsBoolean(); p++) {
       try {
         fill(partitions.journal(p), p);
@@ -69,6 +114,7 @@ public final class MissingEvents implements AutoCloseable {
         Thread.currentThread().interrupt();
         return;
       } catch (IOException | RuntimeException failed) {
+        unanswered = true;
         LOG.warn(
             "Copying missing events of partition {} from other coordinators failed, and is tried"
                 + " again: {}",
@@ -124,6 +170,7 @@ public final class MissingEvents implements AutoCloseable {
     try {
       return source.read(node, partition, from, to).get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException | CancellationException unavailable) {
+      unanswered = true;
       return null;
     }
   }

@@ -8,6 +8,7 @@ import io.distric.verticle.link.Destination;
 import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.LinkVerticle;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +41,11 @@ public final class NamespaceDirectory {
    * @param answers whether it is connected, and serves the namespace
    */
   public record Holder(String node, String grpc, String http, String tcp, boolean answers) {}
+
+  /** Returns the namespaces other than {@code default}. */
+  public Collection<NamespaceInfo> all() {
+    return access.state().namespaces().values();
+  }
 
   /** Returns the other holders whose address is known. Those that answer come first. */
   public List<Holder> holders(NamespaceInfo namespace) {

@@ -16,6 +16,18 @@ public final class Placement {
   private final Supplier<NamespaceList> list;
   private final BooleanSupplier current;
   private volatile NamespaceInfo known;
+  private volatile List<String> reached = List.of();
+  private volatile Standing standing = Standing.MEMBER;
+
+  /** What the leaders of the logs have done with this node. */
+  public enum Standing {
+    /** It is a member of all logs, or is being added or removed. */
+    MEMBER,
+    /** It is leaving, and no log has it as a member. */
+    RELEASED,
+    /** A log has removed it, but it is still needed. It has to open its logs again, and to join. */
+    EXCLUDED
+  }
 
   /**
    * Follows a namespace.
@@ -34,13 +46,30 @@ public final class Placement {
     return known;
   }
 
+  /**
+   * The coordinators on which a creation or a move is complete; empty until then. Only the leader
+   * of the log {@code catalog} reports them.
+   */
+  public List<String> reached() {
+    return reached;
+  }
+
+  public Standing standing() {
+    return standing;
+  }
+
+  void setProgress(List<String> complete, Standing own) {
+    reached = complete;
+    standing = own;
+  }
+
   /** The coordinators that should hold the namespace. */
-  List<String> wanted() {
+  public List<String> wanted() {
     return info().coordinators();
   }
 
   /** Whether the answers are up to date. Call it before reading them. */
-  boolean isCurrent() {
+  public boolean isCurrent() {
     return current.getAsBoolean() && list.get().withId(known.id()).isPresent();
   }
 

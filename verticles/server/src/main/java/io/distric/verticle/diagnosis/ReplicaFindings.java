@@ -28,6 +28,8 @@ final class ReplicaFindings {
           new Advice(
               true,
               "raise facts.windowBytesMax or the heap on all coordinators; see docs/decisions.md"),
+          "namespaces",
+          new Advice(true, "see the log of this coordinator, and docs/namespaces.md"),
           "log-writes",
           new Advice(false, "check the disk and the log of this coordinator"));
 

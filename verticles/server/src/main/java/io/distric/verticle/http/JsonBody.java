@@ -43,8 +43,24 @@ public record JsonBody(Value.Fields fields) {
     readAny(call, bytesMax, threads, body -> action.run(body.withOnly(known)));
   }
 
+  /** Does the same with another status than 200. */
+  public static void read(
+      Call call,
+      int bytesMax,
+      Set<String> known,
+      BlockingReads threads,
+      int status,
+      Action action) {
+    readAny(call, bytesMax, threads, status, body -> action.run(body.withOnly(known)));
+  }
+
   /** Does the same for an object with any keys. */
   public static void readAny(Call call, int bytesMax, BlockingReads threads, Action action) {
+    readAny(call, bytesMax, threads, 200, action);
+  }
+
+  private static void readAny(
+      Call call, int bytesMax, BlockingReads threads, int status, Action action) {
     HttpServerRequest request = call.request();
     BodyPieces bytes = new BodyPieces(bytesMax);
     request.handler(
@@ -54,7 +70,12 @@ public record JsonBody(Value.Fields fields) {
             bytes.add(chunk);
           }
         });
-    request.endHandler(end -> threads.json(call, () -> action.run(parse(bytes, bytesMax))));
+    request.endHandler(
+        end ->
+            threads.run(
+                call,
+                () -> action.run(parse(bytes, bytesMax)),
+                answer -> HttpResponses.json(request, status, answer)));
   }
 
   private static JsonBody parse(BodyPieces bytes, int bytesMax) {

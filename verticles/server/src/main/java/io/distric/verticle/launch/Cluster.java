@@ -1,5 +1,6 @@
 package io.distric.verticle.launch;
 
+import io.distric.access.NamespaceInfo;
 import io.distric.api.ClusterStatus;
 import io.distric.api.NodeResources;
 import io.distric.catalog.CatalogService;
@@ -19,6 +20,7 @@ import io.distric.verticle.cluster.ClusterWatch;
 import io.distric.verticle.cluster.HandOver;
 import io.distric.verticle.cluster.MemberCommands;
 import io.distric.verticle.cluster.MissingEvents;
+import io.distric.verticle.cluster.NamespaceCommands;
 import io.distric.verticle.cluster.NamespaceDirectory;
 import io.distric.verticle.cluster.OtherCluster;
 import io.distric.verticle.cluster.OtherJournals;
@@ -31,6 +33,7 @@ import io.distric.verticle.data.Partitions;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.http.Refused;
 import io.distric.verticle.link.Destination;
+import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.process.EventLoops;
@@ -72,6 +75,8 @@ final class Cluster {
   private final @Nullable Cluster host;
   private volatile @Nullable Replicas logs;
   private volatile @Nullable NamespaceDirectory directory;
+  private volatile @Nullable NamespaceCommands namespaces;
+  private volatile @Nullable ClusterUpgrade upgrade;
 
   /**
    * Opens the port for other nodes, and connects to the coordinators.
@@ -148,8 +153,11 @@ final class Cluster {
             member);
     member.follow(link::peers);
     this.others = new OtherReplicas(folder, link::peers, link);
-    this.deployed = loops.deployBeside(host.link.context(), link);
     this.missingEvents = new MissingEvents(new OtherJournals(link, folder), member::avoidsWriting);
+    missingEvents.follow(
+        member::hasStarted, () -> placement.info().state() == NamespaceInfo.State.MOVING);
+    member.report(() -> new Hosting(0, 0, Map.of(), !missingEvents.isComplete()));
+    this.deployed = loops.deployBeside(host.link.context(), link);
   }
 
   /** Waits until it is clear how this node opens its logs, see {@link ClusterStart}. */
@@ -186,6 +194,7 @@ final class Cluster {
       Replicas replicas, CatalogService catalog, Health health, MeterRegistry registry) {
     if (host == null) {
       directory = new NamespaceDirectory(link, catalog.access());
+      namespaces = new NamespaceCommands(view(replicas), member, catalog.access());
     }
     if (host == null && tls != null) {
       tls.register(registry, InstantSource.system());
@@ -209,7 +218,10 @@ final class Cluster {
 
   /** Decides when the partitions get the engine level of a new release. */
   ClusterUpgrade upgrade(Replicas replicas, Partitions partitions) {
-    return new ClusterUpgrade(view(replicas), partitions);
+    ClusterUpgrade created =
+        new ClusterUpgrade(view(replicas), partitions, member, host == null ? null : host.upgrade);
+    upgrade = created;
+    return created;
   }
 
   /** Whether the wall clock of this node differs too much from those of other coordinators. */
@@ -224,7 +236,7 @@ final class Cluster {
 
   /**
    * Adds the paused and missing workers, CPU and memory that this coordinator and the others
-   * report.
+   * report. For the node, also adds the placement of the namespaces.
    */
   ClusterStatus addReports(ClusterStatus status) {
     Map<String, String> paused = new TreeMap<>(member.pausedWorkers());
@@ -234,7 +246,9 @@ final class Cluster {
       paused.putAll(peer.pausedWorkers());
       coordinators.add(report(peer.node(), peer.resources()));
     }
-    return status.withReports(paused, coordinators);
+    return status
+        .withReports(paused, coordinators)
+        .withNamespaces(host == null ? namespaces().list() : List.of());
   }
 
   private ClusterStatus.Coordinator report(String node, @Nullable NodeResources resources) {
@@ -249,7 +263,8 @@ final class Cluster {
 
   /** Carries out commands that change the members. */
   MemberCommands commands(Replicas replicas) {
-    return new ClusterCommands(view(replicas), member);
+    return new ClusterCommands(
+        view(replicas), member, () -> host == null ? directory().all() : List.of());
   }
 
   /** Tells the other coordinators that this node has caught up, so that it can get leaderships. */
@@ -287,6 +302,21 @@ final class Cluster {
   /** Tells where namespaces are served. Only the node has it, after {@link #watch}. */
   NamespaceDirectory directory() {
     return Objects.requireNonNull(directory, "the cluster of the node is not watched yet");
+  }
+
+  /** Changes the list of namespaces. Only the node has this, after {@link #watch}. */
+  NamespaceCommands namespaces() {
+    return Objects.requireNonNull(namespaces, "the cluster of the node is not watched yet");
+  }
+
+  /** Sets a function that returns what the node tells the others about its namespaces. */
+  void report(Supplier<Hosting> hosting) {
+    member.report(hosting);
+  }
+
+  /** Whether an operator has drained this node. */
+  boolean isDraining() {
+    return member.isDraining();
   }
 
   /** Lets the workers of a namespace use its access keys. */

@@ -10,6 +10,7 @@ import io.distric.telemetry.Health;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.ProductVersion;
 import io.distric.verticle.RunningNode;
+import io.distric.verticle.admin.NamespaceRoutes;
 import io.distric.verticle.cluster.NamespaceDirectory;
 import io.distric.verticle.cluster.RemovedMember;
 import io.distric.verticle.data.ApiKey;
@@ -190,10 +191,11 @@ public final class Node implements RunningNode {
     disk.start(loops.vertx(), health);
     watch(engine.replicas);
     ClientServers servers = new ClientServers(engine, NodeAccess.open(key.orElse(null), engine));
-    var _ = openPorts(servers);
+    NodePorts opened = openPorts(servers);
     String gossip = startGossip(engine, servers.status());
     engine.handOverAtClose(() -> handsOver);
     servers.startLeaderWork(nodeNews);
+    startNamespaces(shared, opened, cluster);
     Readiness readiness = engine.readiness();
     readiness.awaitReachable(FAULT_TIMEOUT, engine.folderRead);
     cluster.announceStarted();
@@ -216,11 +218,29 @@ public final class Node implements RunningNode {
             () -> access.service().state().namespaces(),
             access.service()::isCurrent,
             namespace -> holders(servers.engine().cluster, namespace));
-    NodePorts opened = new NodePorts(config, access, directory, List.of());
+    NamespaceRoutes namespaces = new NamespaceRoutes(servers.engine().cluster.namespaces());
+    NodePorts opened = new NodePorts(config, access, directory, List.of(namespaces));
     opened.open(servers.engine(), servers.start(access.gate(), opened.clusterRoutes()));
     ports = opened.ports();
     servers.status().setHttpPort(ports.http());
     return opened;
+  }
+
+  /** The other namespaces open in the background, and close before all other parts. */
+  private void startNamespaces(SharedParts shared, NodePorts opened, Cluster cluster)
+      throws IOException {
+    NamespaceHost host =
+        new NamespaceHost(
+            identity.nodeId(),
+            config,
+            shared,
+            opened,
+            cluster,
+            opened.access().service(),
+            new NamespaceFolders(folder.dir()));
+    Namespaces namespaces = new Namespaces(host, health, () -> handsOver);
+    resources.add("namespaces", namespaces);
+    namespaces.start();
   }
 
   private static List<Holder> holders(Cluster cluster, NamespaceInfo namespace) {

@@ -1,0 +1,286 @@
+package io.distric.verticle.launch;
+
+import io.distric.access.NamespaceInfo;
+import io.distric.access.TokenChange;
+import io.distric.catalog.log.Author;
+import io.distric.config.NamespaceSettings;
+import io.distric.config.NodeConfig;
+import io.distric.protocol.Addresses;
+import io.distric.telemetry.Health;
+import io.distric.verticle.FailureText;
+import io.distric.verticle.cluster.Placement;
+import io.distric.verticle.data.DataFolder;
+import io.distric.verticle.data.StoredData;
+import io.distric.verticle.link.Hosting;
+import io.distric.verticle.process.EventLoops;
+import io.distric.verticle.process.Exemplars;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One attempt to run a namespace on this node. A thread of its own opens the namespace, reports the
+ * end of its creation or move, and closes it. Thread-safe.
+ */
+final class HeldNamespace {
+
+  private static final Logger LOG = LoggerFactory.getLogger(HeldNamespace.class);
+  private static final long POLL_MILLIS = 200;
+  private static final double ALL_PERCENT = 100;
+
+  /** A longer start is reported. */
+  private static final long OPEN_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+  private static final long STABLE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  private final NamespaceHost host;
+  private final Placement placement;
+  private final String name;
+  private final Health health = new Health();
+  private final Thread thread;
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final long startedAt = System.nanoTime();
+
+  /** Keeps an interrupt from reaching the thread while it closes the namespace. */
+  private final ReentrantLock interrupting = new ReentrantLock();
+
+  private volatile double memoryPart;
+  private volatile @Nullable DataFolder folder;
+  private volatile @Nullable Namespace open;
+  private volatile boolean closing;
+  private volatile boolean handsOver;
+  private volatile String fault = "";
+
+  /** Creates an attempt that has to be started. */
+  HeldNamespace(NamespaceHost host, NamespaceInfo info) {
+    this.host = host;
+    this.name = info.name();
+    this.placement = new Placement(info, host::list, host.access()::isCurrent);
+    this.memoryPart = info.memoryPercent() / ALL_PERCENT;
+    this.thread = Thread.ofPlatform().name("namespace-" + name).daemon().unstarted(this::run);
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  /** Follows the list, and ends the attempt if the logs cannot continue. Call it regularly. */
+  void check() {
+    memoryPart = placement.info().memoryPercent() / ALL_PERCENT;
+    Namespace running = open;
+    Optional<String> gaveUp =
+        running == null ? Optional.empty() : running.engine().replicas.gaveUp();
+    if (gaveUp.isPresent()) {
+      fault = gaveUp.get();
+    }
+    if (gaveUp.isPresent() || placement.standing() != Placement.Standing.MEMBER || isRemoved()) {
+      stop(false);
+    }
+  }
+
+  private boolean isRemoved() {
+    DataFolder data = folder;
+    return data != null && data.identity().membership() == DataFolder.Membership.REMOVED;
+  }
+
+  /**
+   * Begins to close the namespace, unless this has begun.
+   *
+   * @param handOver whether other coordinators should take over its leaderships first
+   */
+  void stop(boolean handOver) {
+    interrupting.lock();
+    try {
+      if (!closing) {
+        handsOver = handOver;
+        closing = true;
+        thread.interrupt();
+      }
+    } finally {
+      interrupting.unlock();
+    }
+  }
+
+  boolean hasEnded() {
+    return ended.isDone();
+  }
+
+  /** Waits also if the thread is interrupted, because the logs of the node close next. */
+  void awaitEnd() {
+    ended.join();
+  }
+
+  /** Why the attempt has failed; empty if it has not. */
+  String fault() {
+    return fault;
+  }
+
+  /** Whether the namespace has opened, and is not closing. */
+  boolean isOpen() {
+    return open != null && !closing;
+  }
+
+  /** Whether the namespace has run for so long that earlier faults do not matter. */
+  boolean isStable() {
+    return isOpen() && System.nanoTime() - startedAt > STABLE_NANOS;
+  }
+
+  /** What this node tells the other coordinators. */
+  Hosting.State state() {
+    Namespace running = open;
+    if (running == null || closing || placement.info().state() == NamespaceInfo.State.CREATING) {
+      return Hosting.State.KNOWN;
+    }
+    long leads =
+        running.engine().replicas.groups().stream()
+            .map(log -> log.status().leader())
+            .filter(leader -> leader.isEmpty() || leader.equals(host.node()))
+            .count();
+    return new Hosting.State(true, (int) leads, running.engine().upgrade.ownLevel());
+  }
+
+  /** Why the namespace does not work on this node; empty if it works, or has just begun to open. */
+  String problem() {
+    if (closing || (open == null && System.nanoTime() - startedAt < OPEN_NANOS)) {
+      return "";
+    }
+    return health.report().checks().stream()
+        .filter(check -> !check.result().up())
+        .map(check -> check.name() + ": " + check.result().detail())
+        .findFirst()
+        .orElseGet(
+            () ->
+                open == null
+                    ? "it waits for the data of its coordinators " + placement.info().holders()
+                    : "");
+  }
+
+  private void run() {
+    try {
+      serve();
+    } catch (InterruptedException stopped) {
+      // Only stop() interrupts this thread.
+    } catch (IOException | RuntimeException | Error failed) {
+      if (!closing && !isRemoved()) {
+        fault = FailureText.of(failed);
+        LOG.debug("Namespace '{}' has failed", name, failed);
+      }
+    } finally {
+      stop(false);
+      var _ = Thread.interrupted();
+      try {
+        close();
+      } finally {
+        ended.complete(null);
+      }
+    }
+  }
+
+  private void serve() throws IOException, InterruptedException {
+    String id = placement.info().id();
+    Path dir = host.folders().of(id);
+    NodeConfig config =
+        NamespaceSettings.derive(
+            host.config(), name, id, dir, host.config().cluster().addresses(), () -> memoryPart);
+    DataFolder data = openFolder(id);
+    if (isRemoved()) {
+      return;
+    }
+    StoredData.check(data, config, host.shared().engineLevelMax());
+    Namespace.Place place =
+        new Namespace.Place(config, data, health, Exemplars.registry(config.tracing()));
+    Namespace running =
+        Namespace.open(host.shared(), host.ports(), place, loops -> connect(place, loops));
+    open = running;
+    LOG.info("Namespace '{}' is open", name);
+    follow(running.engine());
+  }
+
+  /** Opens the folder. A node that was removed, and is wanted again, starts as a new member. */
+  private DataFolder openFolder(String id) throws IOException {
+    DataFolder data = DataFolder.open(host.folders().of(id).toString());
+    folder = data;
+    data.identity(new NodeConfig.Identity(host.node(), "", data.dir().toString(), id, 0));
+    if (!isRemoved() || !placement.isCurrent() || !placement.wanted().contains(host.node())) {
+      return data;
+    }
+    folder = null;
+    data.close();
+    host.folders().delete(id);
+    return openFolder(id);
+  }
+
+  private Cluster connect(Namespace.Place place, EventLoops loops)
+      throws IOException, InterruptedException {
+    SharedParts shared = host.shared();
+    return new Cluster(
+        host.cluster(),
+        placement,
+        place.config(),
+        place.folder(),
+        shared.disk(),
+        loops,
+        shared.session());
+  }
+
+  private void follow(NamespaceEngine engine) throws InterruptedException {
+    boolean drained = false;
+    while (!closing) {
+      if (!drained && host.cluster().isDraining()) {
+        drained = true;
+        engine.loops.vertx().eventBus().publish(Addresses.DRAIN, "");
+      }
+      // Without a cluster, nothing watches the members.
+      settle(engine.config.cluster().enabled() ? placement.reached() : List.of(host.node()));
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+  }
+
+  /** Stores that a creation or a move is complete. The next call repeats a failed change. */
+  private void settle(List<String> reached) throws InterruptedException {
+    NamespaceInfo info = placement.info();
+    if (info.state() != NamespaceInfo.State.READY && reached.equals(info.coordinators())) {
+      String what =
+          "namespace '%s' is ready on %s".formatted(name, reached.stream().sorted().toList());
+      host.access()
+          .change(
+              new Author("coordinator " + host.node(), ""),
+              what,
+              new TokenChange.SettleNamespace(info.id(), reached))
+          .ifPresent(problem -> LOG.debug("Not stored yet that {}: {}", what, problem.detail()));
+    }
+  }
+
+  private void close() {
+    Namespace running = open;
+    if (running != null && handsOver) {
+      running.close();
+    } else if (running != null) {
+      running.closeWithoutHandOver();
+    }
+    DataFolder data = folder;
+    if (data == null) {
+      return;
+    }
+    try (data) {
+      if (placement.standing() == Placement.Standing.EXCLUDED && !isRemoved()) {
+        // It keeps its data, because other logs can still count on its votes.
+        data.setCluster(data.identity().clusterId(), DataFolder.Membership.JOINING);
+      }
+    } catch (IOException failed) {
+      fault = FailureText.of(failed);
+    }
+  }
+
+  /** Whether the attempt has ended because the logs have removed this node. */
+  boolean wasRemoved() {
+    return isRemoved() || placement.standing() == Placement.Standing.RELEASED;
+  }
+}

@@ -1,0 +1,89 @@
+package io.distric.verticle.launch;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The folders of the namespaces on a node, each with its id as name. Thread-safe. */
+final class NamespaceFolders {
+
+  private static final Logger LOG = LoggerFactory.getLogger(NamespaceFolders.class);
+  private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+  private static final String DELETED = "deleted-";
+
+  private final Path dir;
+
+  /**
+   * Creates no folder yet.
+   *
+   * @param data the data folder of the node
+   */
+  NamespaceFolders(Path data) {
+    this.dir = data.resolve("namespaces");
+  }
+
+  Path of(String id) {
+    return dir.resolve(id);
+  }
+
+  boolean has(String id) {
+    return Files.isDirectory(of(id));
+  }
+
+  /** Returns the ids of the namespaces that have a folder. */
+  List<String> ids() throws IOException {
+    return names().stream().filter(ID.asMatchPredicate()).toList();
+  }
+
+  private List<String> names() throws IOException {
+    if (!Files.isDirectory(dir)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(dir)) {
+      return files.map(file -> file.getFileName().toString()).toList();
+    }
+  }
+
+  /**
+   * Deletes a folder that is not open. It is renamed first, so that a crash cannot leave a part of
+   * it in place. Its files are removed in the background.
+   */
+  void delete(String id) throws IOException {
+    Path renamed = dir.resolve(DELETED + UUID.randomUUID());
+    Files.move(of(id), renamed, StandardCopyOption.ATOMIC_MOVE);
+    removeLater(renamed);
+  }
+
+  /** Completes the deletions that a stop has interrupted. */
+  void finishDeletions() throws IOException {
+    names().stream()
+        .filter(name -> name.startsWith(DELETED))
+        .forEach(name -> removeLater(dir.resolve(name)));
+  }
+
+  private static void removeLater(Path folder) {
+    Thread.ofPlatform().name("namespace-deletion").daemon().start(() -> remove(folder));
+  }
+
+  private static void remove(Path folder) {
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.deleteIfExists(file);
+      }
+    } catch (IOException | UncheckedIOException failed) {
+      LOG.warn(
+          "Deleting the folder {} failed: {}. The next start tries again",
+          folder,
+          failed.toString());
+    }
+  }
+}

@@ -1,0 +1,235 @@
+package io.distric.verticle.launch;
+
+import io.distric.access.NamespaceInfo;
+import io.distric.access.NamespaceList;
+import io.distric.telemetry.Health;
+import io.distric.verticle.cluster.NamespaceDirectory.Holder;
+import io.distric.verticle.http.ClientPorts;
+import io.distric.verticle.link.Hosting;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens, closes and deletes the namespaces of this node, as their list says. One thread follows the
+ * list, and never waits for a namespace, see {@link HeldNamespace}. Thread-safe.
+ */
+final class Namespaces implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Namespaces.class);
+  private static final long CHECK_MILLIS = 200;
+  private static final Duration RETRY_MIN = Duration.ofSeconds(1);
+  private static final Duration RETRY_MAX = Duration.ofMinutes(1);
+
+  /**
+   * A node that has left the logs opens the namespace again if the move has not ended after this
+   * time. A leader may have been adding it, and then needs its vote.
+   */
+  private static final Duration LEFT_WAIT = Duration.ofSeconds(20);
+
+  private final NamespaceHost host;
+  private final Health health;
+  private final BooleanSupplier handsOver;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("namespaces").daemon().factory());
+
+  /** By the ids of the namespaces, as the next two. */
+  private final Map<String, HeldNamespace> held = new ConcurrentHashMap<>();
+
+  private final Map<String, Pause> pauses = new ConcurrentHashMap<>();
+  private final Set<String> reportedAsUnknown = new HashSet<>();
+
+  /** The list with which the folders were last compared; null if a comparison is due. */
+  private @Nullable Map<String, NamespaceInfo> compared;
+
+  private volatile Hosting hosting = Hosting.NONE;
+
+  /**
+   * The time between two attempts to run a namespace.
+   *
+   * @param fault why the last one failed; empty if it did not
+   * @param nodes the wanted coordinators at its end; others end the pause
+   * @param since by {@link System#nanoTime}
+   */
+  private record Pause(String fault, List<String> nodes, long since, Duration length) {
+
+    boolean isOver(NamespaceInfo info) {
+      return System.nanoTime() - since > length.toNanos() || !nodes.equals(info.coordinators());
+    }
+  }
+
+  /**
+   * Opens nothing yet.
+   *
+   * @param health of the node; gets the problems of namespaces as a detail
+   * @param handsOver returns whether others should take over the leaderships when this closes
+   */
+  Namespaces(NamespaceHost host, Health health, BooleanSupplier handsOver) {
+    this.host = host;
+    this.health = health;
+    this.handsOver = handsOver;
+  }
+
+  void start() throws IOException {
+    host.folders().finishDeletions();
+    host.cluster().report(() -> hosting);
+    var _ = thread.scheduleWithFixedDelay(this::check, 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void check() {
+    try {
+      // In this order, the list is at least as new as the answer.
+      boolean current = host.access().isCurrent();
+      NamespaceList list = host.list();
+      Map.copyOf(held).forEach((id, namespace) -> follow(id, namespace, list));
+      pauses.keySet().removeIf(id -> heldHere(list, id).isEmpty());
+      list.byName().values().forEach(info -> openIfDue(info, current));
+      hosting = report(list);
+      if (current && !list.byName().equals(compared)) {
+        deleteUnused(list);
+      }
+    } catch (IOException | RuntimeException | Error failed) {
+      LOG.error(
+          "The regular check of the namespaces failed, and is repeated. If this goes on, check the"
+              + " disk of the data folder",
+          failed);
+    }
+  }
+
+  private Optional<NamespaceInfo> heldHere(NamespaceList list, String id) {
+    return list.withId(id).filter(info -> info.holders().contains(host.node()));
+  }
+
+  private void follow(String id, HeldNamespace namespace, NamespaceList list) {
+    Optional<NamespaceInfo> info = heldHere(list, id);
+    if (namespace.hasEnded()) {
+      held.remove(id);
+      compared = null;
+      info.ifPresent(it -> pauses.put(id, pauseAfter(namespace, it)));
+    } else if (info.isEmpty()) {
+      namespace.stop(false);
+    } else {
+      namespace.check();
+      if (pauses.containsKey(id) && namespace.isStable()) {
+        pauses.remove(id);
+      }
+    }
+  }
+
+  private Pause pauseAfter(HeldNamespace ended, NamespaceInfo info) {
+    String fault = ended.fault();
+    Pause last = pauses.get(info.id());
+    Duration length = RETRY_MIN;
+    if (!fault.isEmpty()) {
+      Duration doubled = last == null ? RETRY_MIN : last.length().multipliedBy(2);
+      length = Collections.min(List.of(doubled, RETRY_MAX));
+      LOG.error(
+          "Namespace '{}' does not run on this node: {}. It is opened again in {} s",
+          info.name(),
+          fault,
+          length.toSeconds());
+    } else if (ended.wasRemoved() && !info.coordinators().contains(host.node())) {
+      length = LEFT_WAIT;
+    }
+    return new Pause(fault, info.coordinators(), System.nanoTime(), length);
+  }
+
+  private void openIfDue(NamespaceInfo info, boolean current) {
+    if (held.containsKey(info.id()) || !info.holders().contains(host.node())) {
+      return;
+    }
+    Pause pause = pauses.get(info.id());
+    boolean wanted = current && info.coordinators().contains(host.node());
+    if ((pause == null || pause.isOver(info)) && (wanted || host.folders().has(info.id()))) {
+      HeldNamespace namespace = new HeldNamespace(host, info);
+      namespace.start();
+      held.put(info.id(), namespace);
+      health.register("namespaces", this::health);
+    }
+  }
+
+  /** Names the namespaces that this node serves, or whose requests it can pass on. */
+  private Hosting report(NamespaceList list) {
+    Map<String, Hosting.State> states = new HashMap<>();
+    for (NamespaceInfo info : list.byName().values()) {
+      HeldNamespace namespace = held.get(info.id());
+      if (namespace != null) {
+        states.put(info.id(), namespace.state());
+      } else if (info.state() != NamespaceInfo.State.CREATING
+          && host.cluster().directory().holders(info).stream().anyMatch(Holder::answers)) {
+        states.put(info.id(), Hosting.State.KNOWN);
+      }
+    }
+    ClientPorts ports = host.ports().ports();
+    return new Hosting(ports.http(), ports.tcp(), states, false);
+  }
+
+  /**
+   * Deletes the folders of namespaces that a current list shows as deleted, or as settled on other
+   * coordinators. A folder that the list does not mention stays: the list can be from an older
+   * backup.
+   */
+  private void deleteUnused(NamespaceList list) throws IOException {
+    compared = list.byName();
+    for (String id : host.folders().ids()) {
+      if (held.containsKey(id) || heldHere(list, id).isPresent()) {
+        continue;
+      }
+      if (list.copied().containsKey(id)) {
+        host.folders().delete(id);
+        LOG.info(
+            "Deleted the data of namespace '{}' on this node", list.copied().get(id).namespace());
+      } else if (reportedAsUnknown.add(id)) {
+        LOG.warn(
+            "The folder {} belongs to no namespace of this cluster; delete it if you do not need"
+                + " it",
+            host.folders().of(id));
+      }
+    }
+  }
+
+  /** Never down, because the other namespaces and {@code default} still work. */
+  private Health.Result health() {
+    List<String> problems = new ArrayList<>();
+    for (NamespaceInfo info : host.list().byName().values()) {
+      HeldNamespace namespace = held.get(info.id());
+      Pause pause = pauses.get(info.id());
+      String problem = namespace == null ? "" : namespace.problem();
+      if (problem.isEmpty() && pause != null && (namespace == null || !namespace.isOpen())) {
+        problem = pause.fault();
+      }
+      if (!problem.isEmpty()) {
+        // 'distric doctor' makes a finding of each part between semicolons.
+        problems.add(
+            "namespace '%s' does not work on coordinator %s: %s"
+                .formatted(info.name(), host.node(), problem.replace("; ", ", ")));
+      }
+    }
+    return Health.Result.ok(String.join("; ", problems));
+  }
+
+  /** Closes all namespaces at the same time, and waits for them. */
+  @Override
+  public void close() {
+    thread.close();
+    hosting = new Hosting(hosting.httpPort(), hosting.tcpPort(), Map.of(), false);
+    held.values().forEach(namespace -> namespace.stop(handsOver.getAsBoolean()));
+    held.values().forEach(HeldNamespace::awaitEnd);
+  }
+}
