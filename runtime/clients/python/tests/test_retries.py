@@ -206,8 +206,9 @@ def test_should_ask_for_the_key_before_each_attempt(serve):
 
 def test_should_ask_each_coordinator_once_whether_it_knows_namespaces(serve):
     echo = answer(200, {}, "Namespace: fraud")
+    forbidden = answer(403, problem(403), "Namespace: fraud")
     first, asked = serve(echo, echo, answer(503, problem(503)), header="Namespace")
-    second, requests = serve(LOST, echo, echo, header="Namespace")
+    second, requests = serve(LOST, forbidden, echo, header="Namespace")
     client = distric.Client([first, second], namespace="fraud")
 
     client.request("POST", "/a")

@@ -200,7 +200,7 @@ const pathsOf = ({ requests }: { requests: { request: IncomingMessage }[] }) => 
 
 test("a client with a namespace asks each coordinator once whether it knows namespaces", async (t) => {
   const first = await scripted(t, ECHO, ECHO, problem(503));
-  const second = await scripted(t, hangUp, ECHO, ECHO);
+  const second = await scripted(t, hangUp, problem(403, { Namespace: "fraud" }), ECHO);
   const client = new Client({ url: [first.url, second.url], namespace: "fraud" });
 
   await client.request("POST", "/a");

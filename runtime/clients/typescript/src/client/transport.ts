@@ -47,6 +47,7 @@ export interface Request extends CallOptions {
   wait?: number;
 }
 
+const FORBIDDEN = 403;
 const DAY_MILLIS = 86_400_000;
 /** A machine that is off does not refuse connections. This time includes the TLS handshake. */
 const CONNECT_MILLIS_MAX = 5000;
@@ -79,7 +80,7 @@ export class Transport {
   readonly #coordinators: Coordinators;
   readonly #key: string | KeySource | undefined;
   readonly #namespace: string | undefined;
-  /** The URLs whose last successful answer has named the namespace. */
+  /** The URLs of the nodes that have shown that they know namespaces. */
   readonly #confirmed = new Set<string>();
   readonly #plain = new http.Agent(AGENT);
   readonly #secure: https.Agent;
@@ -120,10 +121,15 @@ export class Transport {
       try {
         const response = await exchange.response;
         const status = response.statusCode ?? 0;
+        // A key that may not read its identity can be good for other requests.
+        if (probing && (status < 300 || status === FORBIDDEN) && response.headers.namespace === this.#namespace) {
+          await textOf(response);
+          this.#confirmed.add(retries.url);
+          continue;
+        }
         if (status >= 300) throw refusal(retries.url, status, await textOf(response));
         this.#checkNamespace(response, retries.url);
-        if (!probing) return await read(response, retries.url);
-        await textOf(response);
+        return await read(response, retries.url);
       } catch (thrown) {
         exchange.end();
         request.signal?.throwIfAborted();
@@ -145,11 +151,7 @@ export class Transport {
   }
 
   #checkNamespace(response: http.IncomingMessage, url: string): void {
-    if (!needsEcho(this.#namespace)) return;
-    if (response.headers.namespace === this.#namespace) {
-      this.#confirmed.add(url);
-      return;
-    }
+    if (!needsEcho(this.#namespace) || response.headers.namespace === this.#namespace) return;
     this.#confirmed.delete(url);
     response.destroy();
     const advice = "upgrade the node, or let the proxy pass the header Namespace in both directions";

@@ -51,7 +51,7 @@ class Server:
             raise InvalidRequestError(f"the URL '{url}' must look like http://127.0.0.1:8080")
         self.url = url
         self.namespace = namespace
-        #: Whether the last successful answer has named the namespace.
+        #: Whether the node has shown that it knows namespaces.
         self.confirmed = False
         self._host = parts.hostname
         self._prefix = parts.path.rstrip("/")

@@ -17,6 +17,7 @@ from .server import Answer, Server
 T = TypeVar("T")
 
 _PAUSE_SECONDS_MIN, _PAUSE_SECONDS_MAX = 0.05, 2.0
+_FORBIDDEN = 403
 _TOO_MANY_REQUESTS = 429
 _IDENTITY = Request("GET", "/identity")
 
@@ -55,12 +56,13 @@ class Transport:
             sent = _IDENTITY if probing else request
             try:
                 answer = server.open(sent, self.timeout + (sent.wait or 0))
+                if probing and _confirms(answer):
+                    server.read(answer)
+                    server.confirmed = True
+                    continue
                 if answer.response.status < 300:
                     _check_namespace(answer)
-                    if not probing:
-                        return read(answer)
-                    server.read(answer)
-                    continue
+                    return read(answer)
                 retry_after = _retry_after(answer.response.getheader("Retry-After", ""))
                 raise _refusal(answer)
             except (ProblemError, UnreachableError) as error:
@@ -130,10 +132,16 @@ def not_a_node(answer: Answer) -> UnreachableError:
     return error
 
 
+def _confirms(answer: Answer) -> bool:
+    """A key that may not read its identity can be good for other requests."""
+    echoed = answer.response.getheader("Namespace") == answer.server.namespace
+    return echoed and (answer.response.status < 300 or answer.response.status == _FORBIDDEN)
+
+
 def _check_namespace(answer: Answer) -> None:
     server = answer.server
-    server.confirmed = answer.response.getheader("Namespace") == server.namespace
-    if _settings.needs_echo(server.namespace) and not server.confirmed:
+    if _settings.needs_echo(server.namespace) and not _confirms(answer):
+        server.confirmed = False
         answer.close()
         error = UnreachableError(
             f"{server.url} has not confirmed the namespace '{server.namespace}'; upgrade the node,"
