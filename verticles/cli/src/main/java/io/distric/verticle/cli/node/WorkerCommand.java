@@ -34,6 +34,14 @@ public final class WorkerCommand implements CliCommand {
       description = "Folder for the id of the worker and node.json; default: none.")
   private @Nullable String data;
 
+  @Option(
+      names = "--namespace",
+      paramLabel = "NAME",
+      defaultValue = "${env:DISTRIC_NAMESPACE}",
+      description =
+          "Namespace whose tasks it runs; sets cluster.namespace. Default: that of its key.")
+  private @Nullable String namespace;
+
   @Mixin private final SetFlag set = new SetFlag();
 
   public static CommandLine line() {
@@ -44,6 +52,9 @@ public final class WorkerCommand implements CliCommand {
   public int run(Session session) throws Exception {
     Map<String, String> flags = new LinkedHashMap<>();
     MemberFlags.put(flags, "node.data", data);
+    if (namespace != null && !namespace.isBlank()) {
+      flags.put("cluster.namespace", namespace.strip());
+    }
     LoadedConfig loaded = set.load(config, flags, Map.of());
     return Nodes.runMember(() -> session.workers().launch(loaded));
   }
