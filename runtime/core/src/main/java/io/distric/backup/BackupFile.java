@@ -75,8 +75,7 @@ public final class BackupFile {
             throw damaged(file, "the checksums differ", null);
           }
           if (!namespaces.equals(info.namespaces())) {
-            String why = "it should have the namespaces %s, but has %s";
-            throw damaged(file, why.formatted(info.namespaces(), namespaces), null);
+            throw damaged(file, "it should have the namespaces %s, but has %s".formatted(info.namespaces(), namespaces), null);
           }
           return info;
         }

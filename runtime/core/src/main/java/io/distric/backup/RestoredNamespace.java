@@ -1,5 +1,6 @@
 package io.distric.backup;
 
+import java.nio.file.NoSuchFileException;
 import io.distric.access.NamespaceInfo;
 import io.distric.replica.Replicas;
 import io.distric.replica.StoredLogs;
@@ -77,7 +78,7 @@ public record RestoredNamespace(Path folder, String id, String replaces, String 
     }
     if (Files.exists(folderOf(data, name))) {
       throw new IOException(
-          "restored data already waits in '%s'; see 'distric doctor', or delete this folder"
+          "restored data already waits in '%s'; see the log of the node, or delete this folder"
               .formatted(folderOf(data, name)));
     }
   }
@@ -134,8 +135,10 @@ public record RestoredNamespace(Path folder, String id, String replaces, String 
     try (DirectoryStream<Path> folders =
         Files.newDirectoryStream(data.resolve(NAMESPACES), PREFIX + "*")) {
       for (Path folder : folders) {
-        if (Files.exists(folder.resolve(MARK))) {
+        try {
           waiting.add(read(folder));
+        } catch (NoSuchFileException moved) {
+          // The node has moved the folder into place, or the operator is deleting it.
         }
       }
     }
@@ -154,11 +157,21 @@ public record RestoredNamespace(Path folder, String id, String replaces, String 
         : new RestoredNamespace(folder, identity.get(1), mark.substring(REPLACES.length()), "");
   }
 
-  /** Makes this the folder of the namespace. Call it when the list has the new id. */
-  public void moveIntoPlace() throws IOException {
-    Path target = folder.resolveSibling(id);
-    RestoredFolder.rename(folder, target);
-    DurableFile.force(target.resolveSibling(""));
-    Files.delete(target.resolve(MARK));
+  /**
+   * Makes the data that waits with an id the folder of its namespace. Call it when the list has the
+   * id. Does nothing if the namespace has a folder.
+   */
+  public static void moveIntoPlace(Path data, String id) throws IOException {
+    Path target = data.resolve(NAMESPACES).resolve(id);
+    if (Files.exists(target)) {
+      return;
+    }
+    for (RestoredNamespace waiting : in(data)) {
+      if (waiting.id().equals(id)) {
+        RestoredFolder.rename(waiting.folder(), target);
+        DurableFile.force(data.resolve(NAMESPACES));
+        Files.delete(target.resolve(MARK));
+      }
+    }
   }
 }

@@ -1,0 +1,134 @@
+package io.distric.verticle.launch;
+
+import io.distric.access.NamespaceInfo;
+import io.distric.access.NamespaceList;
+import io.distric.access.TokenChange;
+import io.distric.api.Problem;
+import io.distric.backup.RestoredNamespace;
+import io.distric.catalog.keys.AccessService;
+import io.distric.catalog.log.Author;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Enters the {@link RestoredNamespace}s in the data folder into the list of the cluster, with this
+ * node as their only coordinator. It never replaces a namespace that has data in this cluster.
+ * Thread-safe.
+ */
+final class RestoredNamespaces implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RestoredNamespaces.class);
+  private static final long CHECK_MILLIS = 1000;
+  private static final int MEMORY_PERCENT = 4;
+
+  private final Path data;
+  private final String node;
+  private final AccessService access;
+  private final ScheduledExecutorService checks =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("distric-restored-namespaces").daemon().factory());
+
+  /** The last logged problem of each folder. Confined to the thread of the checks. */
+  private final Map<Path, String> logged = new HashMap<>();
+
+  /**
+   * Starts no check yet.
+   *
+   * @param data the data folder of the node
+   */
+  RestoredNamespaces(Path data, String node, AccessService access) {
+    this.data = data;
+    this.node = node;
+    this.access = access;
+  }
+
+  void start() {
+    var _ = checks.scheduleWithFixedDelay(this::check, 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Gives a namespace its restored data, if there is any. Call it before its folder is opened. */
+  void moveIntoPlace(String id) throws IOException {
+    RestoredNamespace.moveIntoPlace(data, id);
+  }
+
+  private void check() {
+    try {
+      List<RestoredNamespace> waiting = RestoredNamespace.in(data);
+      for (RestoredNamespace restored : waiting) {
+        if (access.isCurrent()) {
+          enter(restored).ifPresent(why -> report(restored.folder(), why));
+        }
+      }
+    } catch (IOException | RuntimeException failed) {
+      report(data, failed.toString());
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns why the data has to wait. */
+  private Optional<String> enter(RestoredNamespace restored) throws InterruptedException {
+    NamespaceList list = access.state().namespaceList();
+    if (list.withId(restored.id()).isPresent()) {
+      return Optional.empty();
+    }
+    if (restored.replaces().isEmpty()) {
+      return list.byName().containsKey(restored.name())
+          ? Optional.of(
+              "the namespace '%s' exists; delete it, or this folder".formatted(restored.name()))
+          : change(restored.name(), new TokenChange.CreateNamespace(added(restored)));
+    }
+    NamespaceInfo old = list.withId(restored.replaces()).orElse(null);
+    return old == null
+        ? Optional.of("the cluster does not have its namespace; delete this folder")
+        : change(old.name(), new TokenChange.RestoreNamespace(old.id(), restored.id(), node));
+  }
+
+  private NamespaceInfo added(RestoredNamespace restored) {
+    return new NamespaceInfo(
+        restored.name(),
+        restored.id(),
+        List.of(node),
+        List.of(),
+        NamespaceInfo.State.READY,
+        MEMORY_PERCENT,
+        0,
+        System.currentTimeMillis());
+  }
+
+  private Optional<String> change(String name, TokenChange change) throws InterruptedException {
+    // The state machine would refuse it too, but only after a log entry for each attempt.
+    Optional<Problem> refused = Optional.ofNullable(access.state().refusal(change));
+    if (refused.isEmpty()) {
+      String what = "restore the namespace '%s' on %s".formatted(name, node);
+      refused = access.change(new Author("node " + node, ""), what, change);
+    }
+    if (refused.isEmpty()) {
+      LOG.info(
+          "Namespace '{}' was restored. This node is its only coordinator; add others with"
+              + " 'distric namespace place'",
+          name);
+    }
+    return refused.map(Problem::detail);
+  }
+
+  private void report(Path folder, String why) {
+    if (!why.equals(logged.put(folder, why))) {
+      LOG.warn("The restored data of a namespace in {} is not in use yet: {}", folder, why);
+    }
+  }
+
+  @Override
+  public void close() {
+    checks.shutdownNow();
+  }
+}
