@@ -169,7 +169,7 @@ public record NamespaceList(Map<String, NamespaceInfo> byName, Map<String, CopyP
       all.put(changed.name(), changed);
       if (change instanceof RestoreNamespace) {
         // The restored audit log continues the one that was copied.
-        positions.put(changed.id(), Objects.requireNonNull(positions.remove(change.id())));
+        positions.put(changed.id(), Objects.requireNonNull(positions.get(change.id())));
       }
       positions.putIfAbsent(changed.id(), new CopyPosition(changed.name(), 0, "", 0));
       return new NamespaceList(all, positions);

@@ -75,7 +75,11 @@ public final class BackupFile {
             throw damaged(file, "the checksums differ", null);
           }
           if (!namespaces.equals(info.namespaces())) {
-            throw damaged(file, "it should have the namespaces %s, but has %s".formatted(info.namespaces(), namespaces), null);
+            throw damaged(
+                file,
+                "it should have the namespaces %s, but has %s"
+                    .formatted(info.namespaces(), namespaces),
+                null);
           }
           return info;
         }

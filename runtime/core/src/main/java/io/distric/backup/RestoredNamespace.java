@@ -1,6 +1,5 @@
 package io.distric.backup;
 
-import java.nio.file.NoSuchFileException;
 import io.distric.access.NamespaceInfo;
 import io.distric.replica.Replicas;
 import io.distric.replica.StoredLogs;
@@ -8,6 +7,7 @@ import io.distric.storage.DurableFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;

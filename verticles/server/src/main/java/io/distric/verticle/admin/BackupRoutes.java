@@ -10,9 +10,12 @@ import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.ResponseStream;
 import io.distric.verticle.http.Routes;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,21 +26,39 @@ public final class BackupRoutes implements Routes {
   private static final int RETRY_SECONDS = 10;
 
   private final Source source;
+  private final Function<HttpServerRequest, Optional<String>> keys;
   private final Semaphore permit = new Semaphore(1);
 
-  /** Writes backups of the cluster. */
+  /**
+   * A request for a backup.
+   *
+   * @param history whether the backup has events and finished instances
+   * @param key of the client, for the coordinators of other namespaces; empty if it has none
+   */
+  public record Order(boolean history, String key) {
+    @Override
+    public String toString() {
+      return history ? "backup with history" : "backup without history";
+    }
+  }
+
+  /** Writes backups of the cluster, or of one namespace. */
   @FunctionalInterface
   public interface Source {
     /**
      * Writes everything that was acknowledged before the call. Blocks. Throws a {@link
      * RefusedException} if this node may lack a part of it.
-     *
-     * @param history whether the backup has events and finished instances
      */
-    void writeTo(OutputStream out, boolean history) throws IOException, InterruptedException;
+    void writeTo(OutputStream out, Order order) throws IOException, InterruptedException;
   }
 
-  public BackupRoutes(Source source) {
+  /**
+   * Creates the route.
+   *
+   * @param keys returns the key of a request
+   */
+  public BackupRoutes(Source source, Function<HttpServerRequest, Optional<String>> keys) {
+    this.keys = keys;
     this.source = source;
   }
 
@@ -54,6 +75,7 @@ public final class BackupRoutes implements Routes {
       call.response().end();
       return;
     }
+    Order order = new Order(history, keys.apply(call.request()).orElse(""));
     if (!permit.tryAcquire()) {
       HttpResponses.problem(
           call.request(),
@@ -62,12 +84,12 @@ public final class BackupRoutes implements Routes {
       return;
     }
     ResponseStream out = new ResponseStream(call.response(), "application/zip");
-    Thread.ofVirtual().name("distric-backup").start(() -> write(call, out, history));
+    Thread.ofVirtual().name("distric-backup").start(() -> write(call, out, order));
   }
 
-  private void write(Call call, ResponseStream out, boolean history) {
+  private void write(Call call, ResponseStream out, Order order) {
     try {
-      source.writeTo(out, history);
+      source.writeTo(out, order);
       out.close();
     } catch (IOException | InterruptedException | RuntimeException failed) {
       LOG.warn(

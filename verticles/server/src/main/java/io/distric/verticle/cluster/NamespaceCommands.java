@@ -27,7 +27,9 @@ import java.util.stream.Stream;
  */
 public final class NamespaceCommands {
 
-  private static final int MEMORY_PERCENT = 4;
+  /** The share of the memory that a namespace gets by default. */
+  public static final int MEMORY_PERCENT = 4;
+
   private static final int ALL_PERCENT = 100;
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(25);
   private static final long POLL_MILLIS = 50;

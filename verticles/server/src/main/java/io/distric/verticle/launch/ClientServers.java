@@ -140,7 +140,7 @@ record ClientServers(
    * @param gate identifies the clients of the namespace
    * @param clusterRoutes the routes that concern the whole cluster
    */
-  ServedNamespace start(KeyGate gate, List<Routes> clusterRoutes) {
+  ServedNamespace start(KeyGate gate, List<Routes> clusterRoutes, NamespaceBackups backups) {
     Supplier<ClusterStatus> reported = this::reported;
     EventStreams streams = streams(gate);
     BlockingReads reads = new BlockingReads(config.http().readsInflightMax());
@@ -150,6 +150,7 @@ record ClientServers(
     routes.addAll(conditionRoutes(gate, reported, reads, workers));
     routes.addAll(authorRoutes(reads));
     routes.add(startBulkActions(gate, reported, reads, workers));
+    routes.add(new BackupRoutes(new NodeBackup(engine, backups), gate::keyOf));
     routes.add(streams);
     routes.add(new TicketRoute(keys.tickets(), gate::keyOf));
     routes.add(
@@ -415,8 +416,6 @@ record ClientServers(
             new FactsReads(engine.facts),
             explainer,
             config),
-        new BackupRoutes(
-            new NodeBackup(engine.identity, engine.replicas, partitions, engine.facts)),
         new AccessRoutes(access(), startAnswerRecorder()::awaitRecords),
         new WebhookRoutes(
             new Webhooks(

@@ -189,6 +189,7 @@ final class HeldNamespace {
     NodeConfig config =
         NamespaceSettings.derive(
             host.config(), name, id, dir, host.config().cluster().addresses(), () -> memoryPart);
+    host.folders().takeRestored(id);
     DataFolder data = openFolder(id);
     if (isRemoved()) {
       return;

@@ -89,9 +89,10 @@ final class Namespace implements AutoCloseable {
     engine.start(cluster, journals);
     servers = new ClientServers(engine, ports.access());
     servers.status().setHttpPort(ports.ports().http());
-    ServedNamespace served = servers.start(gate, ports.clusterRoutes());
+    ServedNamespace served = servers.start(gate, ports.clusterRoutes(), ports.backups());
     engine.readiness().awaitReachable(Node.FAULT_TIMEOUT, engine.folderRead);
     ports.add(engine, served);
+    resources.add("backups", ports.backups().add(engine));
     engine.handOverAtClose(() -> handsOver);
     servers.startLeaderWork(
         new NodeNews(config.coordinate().leaseDuration(), config.execute().silenceMax()));

@@ -1,5 +1,6 @@
 package io.distric.verticle.launch;
 
+import io.distric.backup.RestoredNamespace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ final class NamespaceFolders {
   private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
   private static final String DELETED = "deleted-";
 
+  private final Path data;
   private final Path dir;
 
   /**
@@ -28,6 +30,7 @@ final class NamespaceFolders {
    * @param data the data folder of the node
    */
   NamespaceFolders(Path data) {
+    this.data = data;
     this.dir = data.resolve("namespaces");
   }
 
@@ -37,6 +40,11 @@ final class NamespaceFolders {
 
   boolean has(String id) {
     return Files.isDirectory(of(id));
+  }
+
+  /** Gives a namespace without a folder its restored data, if there is any. */
+  void takeRestored(String id) throws IOException {
+    RestoredNamespace.moveIntoPlace(data, id);
   }
 
   /** Returns the ids of the namespaces that have a folder. */

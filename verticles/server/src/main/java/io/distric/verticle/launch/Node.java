@@ -220,7 +220,8 @@ public final class Node implements RunningNode {
             namespace -> holders(servers.engine().cluster, namespace));
     NamespaceRoutes namespaces = new NamespaceRoutes(servers.engine().cluster.namespaces());
     NodePorts opened = new NodePorts(config, access, directory, List.of(namespaces));
-    opened.open(servers.engine(), servers.start(access.gate(), opened.clusterRoutes()));
+    opened.open(
+        servers.engine(), servers.start(access.gate(), opened.clusterRoutes(), opened.backups()));
     ports = opened.ports();
     servers.status().setHttpPort(ports.http());
     return opened;
@@ -241,6 +242,9 @@ public final class Node implements RunningNode {
     Namespaces namespaces = new Namespaces(host, health, () -> handsOver);
     resources.add("namespaces", namespaces);
     namespaces.start();
+    RestoredNamespaces restored = new RestoredNamespaces(folder.dir(), host.node(), host.access());
+    resources.add("restored namespaces", restored);
+    restored.start();
   }
 
   private static List<Holder> holders(Cluster cluster, NamespaceInfo namespace) {

@@ -1,5 +1,6 @@
 package io.distric.verticle.launch;
 
+import io.distric.access.NamespaceInfo;
 import io.distric.api.ProblemCode;
 import io.distric.backup.BackupInfo;
 import io.distric.backup.BackupWriter;
@@ -16,9 +17,11 @@ import io.distric.verticle.admin.BackupRoutes;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.Partitions;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +33,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
-/** Writes backups of this node. Thread-safe. */
+/** Writes backups of a namespace. That of {@code default} contains all others. Thread-safe. */
 final class NodeBackup implements BackupRoutes.Source {
 
   private static final int RETRY_SECONDS = 10;
@@ -42,24 +46,37 @@ final class NodeBackup implements BackupRoutes.Source {
   private final Replicas replicas;
   private final Partitions partitions;
   private final FactsLog facts;
+  private final NamespaceBackups others;
 
-  NodeBackup(
-      DataFolder.Identity identity, Replicas replicas, Partitions partitions, FactsLog facts) {
-    this.identity = identity;
-    this.replicas = replicas;
-    this.partitions = partitions;
-    this.facts = facts;
+  /** Empty for {@code default}. */
+  private final String namespace;
+
+  NodeBackup(NamespaceEngine engine, NamespaceBackups others) {
+    this.identity = engine.identity;
+    this.replicas = engine.replicas;
+    this.partitions = engine.partitions;
+    this.facts = engine.facts;
+    this.others = others;
+    this.namespace = engine.config.scope().isDefault() ? "" : engine.config.scope().name();
   }
 
   @Override
-  public void writeTo(OutputStream out, boolean history) throws IOException, InterruptedException {
+  public void writeTo(OutputStream out, BackupRoutes.Order order)
+      throws IOException, InterruptedException {
+    List<SupervisedGroup> logs = confirmedLogs();
+    Map<String, NamespaceInfo> listed = listed();
     Map<String, StateCopy> copies = new LinkedHashMap<>();
     Map<String, BackupInfo.Position> positions = new TreeMap<>();
-    for (ReplicaGroup group : confirmedLogs()) {
+    for (ReplicaGroup group : logs) {
       StateCopy copy = replicas.copy(group.name());
       copies.put(group.name(), copy);
       positions.put(group.name(), new BackupInfo.Position(copy.term(), copy.index()));
     }
+    // The copy of the catalog has the list, which must name the same namespaces as the backup.
+    if (!ids(listed.values()).equals(ids(listed().values()))) {
+      throw new IOException("a namespace was created or deleted meanwhile; repeat it");
+    }
+    List<NamespaceInfo> contained = others.required(listed);
     Instant now = Instant.now();
     BackupInfo info =
         new BackupInfo(
@@ -67,13 +84,15 @@ final class NodeBackup implements BackupRoutes.Source {
             now,
             identity.clusterId(),
             identity.nodeId(),
-            history,
-            positions);
+            order.history(),
+            positions,
+            namespace,
+            ids(contained));
     BackupWriter backup = new BackupWriter(out, info);
     for (Map.Entry<String, StateCopy> copy : copies.entrySet()) {
       backup.addLog(copy.getKey(), now, copy.getValue().state()::writeTo);
     }
-    for (int p = 0; history && p < partitions.size(); p++) {
+    for (int p = 0; order.history() && p < partitions.size(); p++) {
       int partition = p;
       StateCopy state = Objects.requireNonNull(copies.get(Partitions.group(p)), "each has a log");
       JournalCopy.write(
@@ -81,7 +100,31 @@ final class NodeBackup implements BackupRoutes.Source {
           state.index(),
           (name, changed, content) -> backup.addJournal(partition, name, changed, content));
     }
+    for (NamespaceInfo other : contained) {
+      backup.addNamespace(other.name(), now, part -> writePart(other, part, order));
+    }
     backup.finish();
+  }
+
+  private Map<String, NamespaceInfo> listed() {
+    return namespace.isEmpty() ? others.listed() : Map.of();
+  }
+
+  private static Map<String, String> ids(Collection<NamespaceInfo> namespaces) {
+    return namespaces.stream().collect(Collectors.toMap(NamespaceInfo::name, NamespaceInfo::id));
+  }
+
+  private void writePart(NamespaceInfo other, OutputStream out, BackupRoutes.Order order)
+      throws IOException {
+    try {
+      others.write(other, out, order);
+    } catch (IOException | RefusedException failed) {
+      throw new IOException(
+          "namespace '%s': %s".formatted(other.name(), failed.getMessage()), failed);
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the node stops");
+    }
   }
 
   /** Returns the logs, when this node has applied all that was acknowledged before the call. */

@@ -37,6 +37,7 @@ final class NodePorts {
 
   private final NodeAccess access;
   private final Fronts fronts;
+  private final NamespaceBackups backups;
   private final List<Routes> clusterRoutes;
   private final List<Entrances<IngestEntrance>> ingest = new ArrayList<>();
   private @Nullable Entrances<Entrance> operators;
@@ -52,12 +53,17 @@ final class NodePorts {
   NodePorts(NodeConfig config, NodeAccess access, Directory directory, List<Routes> clusterRoutes) {
     this.access = access;
     this.fronts = new Fronts(config, access.gate(), directory, access.key());
+    this.backups = new NamespaceBackups(fronts);
     this.clusterRoutes = List.copyOf(clusterRoutes);
     this.ports = ClientPorts.of(config);
   }
 
   NodeAccess access() {
     return access;
+  }
+
+  NamespaceBackups backups() {
+    return backups;
   }
 
   List<Routes> clusterRoutes() {

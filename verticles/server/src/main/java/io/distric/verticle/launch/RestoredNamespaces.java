@@ -1,5 +1,6 @@
 package io.distric.verticle.launch;
 
+import io.distric.verticle.cluster.NamespaceCommands;
 import io.distric.access.NamespaceInfo;
 import io.distric.access.NamespaceList;
 import io.distric.access.TokenChange;
@@ -28,7 +29,6 @@ final class RestoredNamespaces implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RestoredNamespaces.class);
   private static final long CHECK_MILLIS = 1000;
-  private static final int MEMORY_PERCENT = 4;
 
   private final Path data;
   private final String node;
@@ -53,11 +53,6 @@ final class RestoredNamespaces implements AutoCloseable {
 
   void start() {
     var _ = checks.scheduleWithFixedDelay(this::check, 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
-  }
-
-  /** Gives a namespace its restored data, if there is any. Call it before its folder is opened. */
-  void moveIntoPlace(String id) throws IOException {
-    RestoredNamespace.moveIntoPlace(data, id);
   }
 
   private void check() {
@@ -100,7 +95,7 @@ final class RestoredNamespaces implements AutoCloseable {
         List.of(node),
         List.of(),
         NamespaceInfo.State.READY,
-        MEMORY_PERCENT,
+        NamespaceCommands.MEMORY_PERCENT,
         0,
         System.currentTimeMillis());
   }
@@ -109,8 +104,8 @@ final class RestoredNamespaces implements AutoCloseable {
     // The state machine would refuse it too, but only after a log entry for each attempt.
     Optional<Problem> refused = Optional.ofNullable(access.state().refusal(change));
     if (refused.isEmpty()) {
-      String what = "restore the namespace '%s' on %s".formatted(name, node);
-      refused = access.change(new Author("node " + node, ""), what, change);
+      String what = "restore namespace '%s' on %s".formatted(name, node);
+      refused = access.change(new Author("coordinator " + node, ""), what, change);
     }
     if (refused.isEmpty()) {
       LOG.info(

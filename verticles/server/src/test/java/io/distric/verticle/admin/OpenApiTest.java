@@ -291,7 +291,7 @@ final class OpenApiTest {
                 new ClusterCursors("c1", () -> 0),
                 Objects.requireNonNull(TaskRegistry.load(config.execute()).find("http.post")))),
         new SourceRoutes(Map.of(), List::of),
-        new BackupRoutes((out, history) -> {}),
+        new BackupRoutes((out, order) -> {}, _ -> Optional.empty()),
         new MemberRoutes(
             (action, node) -> null,
             () -> null,

@@ -1,9 +1,11 @@
 package io.distric.verticle.cli.backup;
 
+import io.distric.access.NamespaceInfo;
 import io.distric.api.ProblemCode;
 import io.distric.backup.BackupFile;
 import io.distric.backup.BackupInfo;
 import io.distric.backup.RestoredFolder;
+import io.distric.backup.RestoredNamespace;
 import io.distric.client.Client;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.CliCommand;
@@ -19,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,9 +30,10 @@ import picocli.CommandLine.Parameters;
 /** {@code distric backup create|verify|restore}. */
 @Command(
     description = {
-      "create: writes a backup of a running node or cluster to a file.",
+      "create: writes a backup of a cluster, or of one namespace, to a file.",
       "verify: checks that a backup is complete and unchanged.",
-      "restore: creates the data folder --data for the first node of a new cluster."
+      "restore: creates the data folder --data for the first node of a new cluster. With"
+          + " --namespace, adds this namespace to the coordinator that has the folder."
     })
 public final class BackupCommand implements CliCommand {
 
@@ -65,8 +69,14 @@ public final class BackupCommand implements CliCommand {
 
   @Option(
       names = "--hold",
-      description = "For restore: the new cluster starts nothing until 'distric cluster release'.")
+      description = "For restore: start nothing until 'distric cluster release'.")
   private boolean hold;
+
+  @Option(
+      names = "--as",
+      paramLabel = "NAME",
+      description = "For restore with --namespace: another name for the namespace.")
+  private @Nullable String newName;
 
   @Override
   public int run(Session session) throws Exception {
@@ -74,6 +84,9 @@ public final class BackupCommand implements CliCommand {
     if (hold && verb != Verb.restore) {
       throw CliException.usage(
           "--hold is an option of 'backup restore', not of 'backup " + verb + "'");
+    }
+    if (newName != null && (verb != Verb.restore || restoredAlone().isEmpty())) {
+      throw CliException.usage("--as is an option of 'backup restore --namespace NAME'");
     }
     switch (verb) {
       case create -> create(terminal, node.client());
@@ -117,7 +130,46 @@ public final class BackupCommand implements CliCommand {
     }
   }
 
-  private void restore(Terminal terminal) throws IOException {
+  /** The variable DISTRIC_NAMESPACE does not count, because it is meant for requests. */
+  private String restoredAlone() {
+    String chosen = node.hasNamespaceOption() ? node.namespace() : null;
+    return chosen == null ? "" : chosen;
+  }
+
+  private void restore(Terminal terminal) throws CliException, IOException {
+    if (restoredAlone().isEmpty()) {
+      restoreCluster(terminal);
+    } else {
+      restoreNamespace(terminal, restoredAlone());
+    }
+  }
+
+  private void restoreNamespace(Terminal terminal, String namespace)
+      throws CliException, IOException {
+    if (namespace.equals(NamespaceInfo.DEFAULT)) {
+      throw CliException.usage(
+          "the namespace 'default' is only restored with its cluster; leave out --namespace");
+    }
+    if (replace || !nodeId.isEmpty()) {
+      throw CliException.usage(
+          "--replace and --node-id do not apply to one namespace. To replace it, delete it with"
+              + " 'distric namespace delete'; to keep it, choose another name with --as");
+    }
+    String name = newName == null ? namespace : newName;
+    BackupInfo info = RestoredNamespace.create(file, namespace, node.data(), name, hold);
+    print(terminal, "was restored to '" + node.data() + "'", info);
+    terminal.print(
+        ("The coordinator adds the namespace '%s' as soon as it runs and the name is free; see"
+                + " 'distric namespace list'. Then create its keys, and add coordinators with"
+                + " 'distric namespace place'.")
+            .formatted(name));
+    terminal.print(
+        hold
+            ? "It starts nothing until 'distric cluster release --namespace %s'.".formatted(name)
+            : "If the original still runs, both run the open workflows, and each task runs twice.");
+  }
+
+  private void restoreCluster(Terminal terminal) throws IOException {
     RestoredFolder.Result restored =
         RestoredFolder.create(file, node.data(), nodeId, replace, hold);
     print(terminal, "was restored to '" + node.data() + "'", restored.info());
@@ -128,18 +180,33 @@ public final class BackupCommand implements CliCommand {
                 hold
                     ? "run 'distric cluster release' for the new one"
                     : "start a node with this folder"));
+    if (!restored.info().namespaces().isEmpty()) {
+      terminal.print(
+          "All namespaces start on this node alone; add coordinators with 'distric namespace"
+              + " place'."
+              + (hold ? " Release each with 'distric cluster release --namespace NAME'." : ""));
+    }
   }
 
   private void print(Terminal terminal, String done, BackupInfo info) throws IOException {
     terminal.print(
-        "%s %s: %d bytes, written at %s by node %s of cluster %s, %s"
+        "%s %s: %d bytes, written at %s by node %s of %s, %s"
             .formatted(
                 file,
                 done,
                 Files.size(file),
                 info.created(),
                 info.node(),
-                info.cluster(),
+                origin(info),
                 info.history() ? "with history" : "without history"));
+    if (!info.namespaces().isEmpty()) {
+      terminal.print("namespaces: default, " + String.join(", ", info.namespaces().keySet()));
+    }
+  }
+
+  private static String origin(BackupInfo info) {
+    return info.namespace().isEmpty()
+        ? "cluster " + info.cluster()
+        : "namespace " + info.namespace();
   }
 }

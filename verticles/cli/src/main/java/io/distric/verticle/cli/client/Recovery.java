@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.client;
 
 import io.distric.backup.RecoveredFolder;
+import io.distric.backup.RestoredNamespace;
 import io.distric.replica.SoleMember;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
@@ -51,6 +52,10 @@ record Recovery(Terminal terminal, OutputOption output) {
                     + " others with new, empty data folders. Never start a coordinator with its old"
                     + " data: it could continue the old cluster, and run the same workflows again.")
                 .formatted(folder.node(), cluster));
+    if (!output.json() && !RestoredNamespace.in(data).isEmpty()) {
+      terminal.print(
+          "Its namespaces start on it alone; add coordinators with 'distric namespace place'.");
+    }
     return ExitCode.OK;
   }
 }

@@ -1,0 +1,159 @@
+package io.distric.verticle.launch;
+
+import io.distric.access.NamespaceInfo;
+import io.distric.api.ProblemCode;
+import io.distric.verticle.RefusedException;
+import io.distric.verticle.admin.BackupRoutes;
+import io.distric.verticle.entrance.Fronts;
+import io.distric.verticle.entrance.Holder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+
+/**
+ * Gets the backups of the namespaces for a backup of the cluster: from this node if it serves them,
+ * and otherwise from one of their coordinators. Thread-safe.
+ */
+final class NamespaceBackups {
+
+  private static final int RETRY_SECONDS = 10;
+  private static final int CONNECT_MILLIS_MAX = 5_000;
+
+  /** Longer than a coordinator waits for its leaders before it answers. */
+  private static final int SILENCE_MILLIS_MAX = 90_000;
+
+  private static final int PROBLEM_BYTES_MAX = 1_000;
+
+  private final Fronts fronts;
+
+  /** By the ids of the namespaces. */
+  private final Map<String, BackupRoutes.Source> local = new ConcurrentHashMap<>();
+
+  NamespaceBackups(Fronts fronts) {
+    this.fronts = fronts;
+  }
+
+  /** Uses a namespace of this node until the result is closed. */
+  AutoCloseable add(NamespaceEngine engine) {
+    String id = engine.config.scope().id();
+    NodeBackup source = new NodeBackup(engine, this);
+    local.put(id, source);
+    return () -> local.remove(id, source);
+  }
+
+  /** The namespaces of the cluster, by their names. */
+  Map<String, NamespaceInfo> listed() {
+    return fronts.directory().namespaces().get();
+  }
+
+  /**
+   * Returns the namespaces that a backup must have. One that is being created and runs nowhere has
+   * no data yet.
+   *
+   * @throws RefusedException if another one runs on no coordinator that answers
+   */
+  List<NamespaceInfo> required(Map<String, NamespaceInfo> listed) {
+    List<NamespaceInfo> required = new ArrayList<>();
+    for (NamespaceInfo namespace : listed.values()) {
+      if (local.containsKey(namespace.id()) || !holders(namespace).isEmpty()) {
+        required.add(namespace);
+      } else if (namespace.state() != NamespaceInfo.State.CREATING) {
+        throw new RefusedException(
+            ProblemCode.NOT_READY.retry(
+                ("the backup failed: namespace '%s' runs on none of its coordinators %s. Start"
+                        + " them; if its data is lost, delete the namespace")
+                    .formatted(namespace.name(), namespace.holders()),
+                RETRY_SECONDS));
+      }
+    }
+    return required;
+  }
+
+  private List<Holder> holders(NamespaceInfo namespace) {
+    return fronts.directory().holders().apply(namespace);
+  }
+
+  /** Writes the complete backup of one namespace. */
+  void write(NamespaceInfo namespace, OutputStream out, BackupRoutes.Order order)
+      throws IOException, InterruptedException {
+    BackupRoutes.Source here = local.get(namespace.id());
+    if (here != null) {
+      here.writeTo(out, order);
+      return;
+    }
+    try (InputStream backup = fetch(namespace, order)) {
+      backup.transferTo(out);
+    }
+  }
+
+  private InputStream fetch(NamespaceInfo namespace, BackupRoutes.Order order) throws IOException {
+    List<String> failures = new ArrayList<>();
+    for (Holder holder : holders(namespace)) {
+      HttpURLConnection request = request(holder, namespace.name(), order);
+      try {
+        if (request.getResponseCode() == HttpURLConnection.HTTP_OK) {
+          return request.getInputStream();
+        }
+        failures.add(holder.node() + " answered " + problem(request));
+      } catch (IOException failed) {
+        failures.add("%s at %s: %s".formatted(holder.node(), holder.http(), failed));
+      }
+      request.disconnect();
+    }
+    throw new IOException(
+        "none of its coordinators wrote its part: "
+            + (failures.isEmpty() ? "none answers" : failures));
+  }
+
+  private HttpURLConnection request(Holder holder, String namespace, BackupRoutes.Order order)
+      throws IOException {
+    boolean tls = fronts.config().http().tls();
+    URI uri =
+        URI.create(
+            "%s://%s/api/v1/backup?history=%b"
+                .formatted(tls ? "https" : "http", holder.http(), order.history()));
+    HttpURLConnection request = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+    if (request instanceof HttpsURLConnection secure) {
+      secure.setSSLSocketFactory(trusting().getSocketFactory());
+    }
+    request.setInstanceFollowRedirects(false);
+    request.setConnectTimeout(CONNECT_MILLIS_MAX);
+    request.setReadTimeout(SILENCE_MILLIS_MAX);
+    request.setRequestProperty("Namespace", namespace);
+    // An administrator with a certificate has no key. The cluster's key is only sent with TLS.
+    String key = order.key().isEmpty() && tls ? fronts.clusterKey() : order.key();
+    if (!key.isEmpty()) {
+      request.setRequestProperty("Authorization", "Bearer " + key);
+    }
+    return request;
+  }
+
+  private SSLContext trusting() throws IOException {
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, new TrustManager[] {fronts.gate().tls().trustManager()}, null);
+      return context;
+    } catch (GeneralSecurityException failed) {
+      throw new IOException("TLS to other coordinators cannot be set up: " + failed, failed);
+    }
+  }
+
+  private static String problem(HttpURLConnection request) throws IOException {
+    try (InputStream body = request.getErrorStream()) {
+      byte[] text = body == null ? new byte[0] : body.readNBytes(PROBLEM_BYTES_MAX);
+      return request.getResponseCode() + " " + new String(text, StandardCharsets.UTF_8);
+    }
+  }
+}
