@@ -1,6 +1,5 @@
 package io.distric.verticle.launch;
 
-import io.distric.verticle.cluster.NamespaceCommands;
 import io.distric.access.NamespaceInfo;
 import io.distric.access.NamespaceList;
 import io.distric.access.TokenChange;
@@ -8,6 +7,7 @@ import io.distric.api.Problem;
 import io.distric.backup.RestoredNamespace;
 import io.distric.catalog.keys.AccessService;
 import io.distric.catalog.log.Author;
+import io.distric.verticle.cluster.NamespaceCommands;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
