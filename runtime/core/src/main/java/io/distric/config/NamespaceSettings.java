@@ -20,24 +20,11 @@ public final class NamespaceSettings {
    * namespaces.configDir}.
    *
    * @param node configuration of the node, also the result of {@link #withMemory}
-   * @param id id of the namespace, which is its {@code node.clusterId}
+   * @param scope the namespace, whose id is its {@code node.clusterId}
    * @param folder data folder of the namespace
    * @param grpcAddresses its {@code cluster.coordinators}
-   * @param memoryPart see {@link Scope#memoryPart}
    * @throws IOException if the file of the namespace is invalid; the message is for the operator
    */
-  public static NodeConfig derive(
-      NodeConfig node,
-      String name,
-      String id,
-      Path folder,
-      List<String> grpcAddresses,
-      DoubleSupplier memoryPart)
-      throws IOException {
-    return derive(node, new Scope(name, id, memoryPart, MessageRate.NONE), folder, grpcAddresses);
-  }
-
-  /** Does the same for a namespace that can have a rate. */
   public static NodeConfig derive(
       NodeConfig node, Scope scope, Path folder, List<String> grpcAddresses) throws IOException {
     String name = scope.name();

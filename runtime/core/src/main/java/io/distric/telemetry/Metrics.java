@@ -237,6 +237,17 @@ public final class Metrics {
   /** Gauge: size of the event journal in bytes, by tag {@link #PARTITION}. */
   public static final String JOURNAL_BYTES = "distric.journal.bytes";
 
+  /** Gauge: 1 if a namespace that this node should hold accepts messages on it, else 0. */
+  public static final String NAMESPACE_READY = "distric.namespace.ready";
+
+  /** Gauge: 1 if the open workflow instances of a namespace have reached their limit, else 0. */
+  public static final String NAMESPACE_FULL = "distric.namespace.full";
+
+  /**
+   * Gauge: for how long this node has seen a namespace being created or moved; 0 if it is ready.
+   */
+  public static final String NAMESPACE_UNSETTLED = "distric.namespace.unsettled.seconds";
+
   /** Gauge: how far the history database is behind the event journal, in seconds. */
   public static final String HISTORY_LAG = "distric.history.lag";
 
@@ -347,6 +358,9 @@ public final class Metrics {
 
   /** Tag: configuration section of a source, such as {@code kafka}. */
   public static final String SOURCE = "source";
+
+  /** Tag: name of a namespace other than {@code default}. */
+  public static final String NAMESPACE = "namespace";
 
   /** Tag: the limit that was reached, by its configuration key. */
   public static final String LIMIT = "limit";

@@ -114,6 +114,9 @@ final class NamespaceSettingsTest {
 
   private NodeConfig derive(NodeConfig node) throws IOException {
     return NamespaceSettings.derive(
-        node, "fraud", "id-1", dir, List.of("a:1", "b:2"), () -> percent.get() / 100.0);
+        node,
+        new Scope("fraud", "id-1", () -> percent.get() / 100.0, MessageRate.NONE),
+        dir,
+        List.of("a:1", "b:2"));
   }
 }

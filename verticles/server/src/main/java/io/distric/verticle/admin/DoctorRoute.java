@@ -69,12 +69,15 @@ public record DoctorRoute(
     secrets
         .report(call.vertx())
         .onFailure(call::fail)
-        .onSuccess(report -> reads.json(call, () -> json(examine(report))));
+        .onSuccess(
+            report ->
+                reads.json(call, () -> json(examine(report, call.client().administersCluster()))));
   }
 
-  private List<Finding> examine(JsonText secretReport) throws InterruptedException {
+  private List<Finding> examine(JsonText secretReport, boolean withNamespaces)
+      throws InterruptedException {
     Coordinators.Answers answers = coordinators.ask(new Question(Question.CONDITION));
-    JsonObject cluster = new JsonObject(nodes.status().toString());
+    JsonObject cluster = new JsonObject(nodes.status(withNamespaces).toString());
     JsonArray members = new JsonObject(nodes.members().toString()).getJsonArray("nodes");
     JsonArray offers = new JsonArray();
     workers

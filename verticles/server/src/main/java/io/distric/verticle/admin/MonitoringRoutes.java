@@ -1,5 +1,6 @@
 package io.distric.verticle.admin;
 
+
 import io.distric.access.Client;
 import io.distric.access.Role;
 import io.distric.api.Problem;
@@ -12,7 +13,6 @@ import io.distric.verticle.http.BlockingReads;
 import io.distric.verticle.http.Call;
 import io.distric.verticle.http.ClientAddress;
 import io.distric.verticle.http.Clients;
-import io.distric.verticle.http.ClusterOperations;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.Routes;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -29,7 +29,8 @@ public final class MonitoringRoutes {
 
   private final Health health;
   private final PrometheusMeterRegistry registry;
-  private final boolean exemplars;
+  private final TracingConfig tracing;
+  private final NamespaceMetrics namespaces;
   private final BlockingReads reads;
 
   /**
@@ -40,10 +41,25 @@ public final class MonitoringRoutes {
    */
   public MonitoringRoutes(
       Health health, PrometheusMeterRegistry registry, TracingConfig tracing, BlockingReads reads) {
+    this(health, registry, tracing, reads, NamespaceMetrics.none());
+  }
+
+  private MonitoringRoutes(
+      Health health,
+      PrometheusMeterRegistry registry,
+      TracingConfig tracing,
+      BlockingReads reads,
+      NamespaceMetrics namespaces) {
+    this.namespaces = namespaces;
     this.health = health;
     this.registry = registry;
-    this.exemplars = tracing.enabled();
+    this.tracing = tracing;
     this.reads = reads;
+  }
+
+  /** Returns these routes with the metrics of other namespaces, for {@code default}. */
+  public MonitoringRoutes with(NamespaceMetrics others) {
+    return new MonitoringRoutes(health, registry, tracing, reads, others);
   }
 
   /**
@@ -59,21 +75,12 @@ public final class MonitoringRoutes {
           "getMetrics",
           call -> {
             Client client = clients.identify(call.request());
-            RefusedException.ifPresent(refusalOfNamespace(client));
-            RefusedException.ifPresent(local(call) ? null : refusal(client));
-            metrics(call);
+            boolean trusted = local(call) && (client == null || !client.isOutside());
+            RefusedException.ifPresent(trusted ? null : refusal(client));
+            // Labels name the rules and task types of each namespace.
+            metrics(call, client == null || client.isUnchecked() || client.administersCluster());
           });
     };
-  }
-
-  /** The metrics of a node show all of its namespaces. */
-  private static @Nullable Problem refusalOfNamespace(@Nullable Client client) {
-    if (client == null) {
-      return null;
-    }
-    return client.isOutside()
-        ? client.refusal(Role.CLIENTS)
-        : ClusterOperations.refusal(client, "getMetrics");
   }
 
   private static boolean local(Call call) {
@@ -118,21 +125,29 @@ public final class MonitoringRoutes {
     return out.endList().endObject();
   }
 
-  /** Returns the metrics in the text format of Prometheus. Blocks. */
+  /** Returns the metrics for {@code doctor}, in the text format of Prometheus. Blocks. */
   String metrics() {
-    return registry.scrape(PROMETHEUS);
+    return namespaces.addTo(registry.scrape(PROMETHEUS), PROMETHEUS, false);
   }
 
   void metrics(Call call) {
+    metrics(call, false);
+  }
+
+  private void metrics(Call call, boolean withNamespaces) {
     // Only OpenMetrics can contain exemplars.
     String accepted = call.request().getHeader(HttpHeaders.ACCEPT);
     String type =
-        exemplars && accepted != null && accepted.contains("application/openmetrics-text")
+        tracing.enabled() && accepted != null && accepted.contains("application/openmetrics-text")
             ? OPEN_METRICS
             : PROMETHEUS;
     reads.run(
         call,
-        () -> Buffer.buffer(registry.scrape(type)),
+        () ->
+            Buffer.buffer(
+                withNamespaces
+                    ? namespaces.addTo(registry.scrape(type), type, true)
+                    : registry.scrape(type)),
         text -> call.response().putHeader(HttpHeaders.CONTENT_TYPE, type).end(text));
   }
 

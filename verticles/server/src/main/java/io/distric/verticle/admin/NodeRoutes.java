@@ -45,11 +45,7 @@ public final class NodeRoutes implements Routes {
         "getAsyncApi", call -> reads.run(call, AsyncApi::document, text -> sendJson(call, text)));
   }
 
-  JsonText status() {
-    return status(false);
-  }
-
-  private JsonText status(boolean withNamespaces) {
+  JsonText status(boolean withNamespaces) {
     ClusterStatus status = cluster.get();
     JsonText out = new JsonText(1024);
     ClusterJson.status(out, withNamespaces ? status : status.withNamespaces(List.of()));

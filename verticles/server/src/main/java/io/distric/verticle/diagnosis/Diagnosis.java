@@ -63,6 +63,7 @@ public final class Diagnosis {
     reports.forEach(report -> diagnosis.findings.addAll(TaskDelivery.findings(report.cluster())));
     diagnosis.checkInstances(reports);
     diagnosis.checkForgottenIds(reports);
+    diagnosis.findings.addAll(NamespaceFindings.of(reports));
     reports.forEach(diagnosis::checkCertificate);
     reports.forEach(diagnosis::checkNode);
     return diagnosis.findings.stream()

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 /** The metrics of a node in the text format of Prometheus. */
 public record Metrics(List<Sample> samples) {
 
+  private static final String NAMESPACE = "namespace";
   private static final Pattern LINE =
       Pattern.compile("([a-zA-Z_:][\\w:]*)(?:\\{(.*)})? ([^ ]+)(?: \\d+)?");
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"((?:[^\"\\\\]|\\\\.)*)\"");
@@ -39,17 +40,26 @@ public record Metrics(List<Sample> samples) {
     };
   }
 
+  /** Returns the samples of a metric, without those of other namespaces. */
+  private Stream<Sample> own(String name) {
+    return samples.stream().filter(sample -> sample.name().equals(name) && !sample.labels().containsKey(NAMESPACE));
+  }
+
+  /** Returns the sum of a metric of another namespace. */
+  double ofNamespace(String namespace, String name) {
+    return samples.stream()
+        .filter(sample -> sample.name().equals(name) && namespace.equals(sample.labels().get(NAMESPACE)))
+        .mapToDouble(Sample::value).sum();
+  }
+
   /** Returns the samples of a metric that are above 0. */
   Stream<Sample> positive(String name) {
-    return samples.stream().filter(sample -> sample.name().equals(name) && sample.value() > 0);
+    return own(name).filter(sample -> sample.value() > 0);
   }
 
   /** Returns the lowest value of a metric; empty if the node does not have it. */
   OptionalDouble min(String name) {
-    return samples.stream()
-        .filter(sample -> sample.name().equals(name))
-        .mapToDouble(Sample::value)
-        .min();
+    return own(name).mapToDouble(Sample::value).min();
   }
 
   /** Returns the sum of a metric over its labels. */

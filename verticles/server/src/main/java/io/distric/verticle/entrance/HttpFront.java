@@ -1,5 +1,7 @@
 package io.distric.verticle.entrance;
 
+import java.util.Set;
+
 import io.distric.access.NamespaceInfo;
 import io.distric.api.ProblemCode;
 import io.distric.dsl.ast.Sender;
@@ -23,6 +25,8 @@ public final class HttpFront implements Handler<HttpServerRequest> {
   /** The paths of the API that concern the whole cluster. Each coordinator serves them. */
   private static final Pattern OF_CLUSTER =
       Pattern.compile("/api/v1/(namespaces(/.*)?|cluster/nodes/.+/.+|cluster/finish-upgrade)");
+
+  private static final Set<String> OF_MONITORING = Set.of("/metrics", "/health/ready");
 
   private final KeyGate gate;
   private final Entrances<?> entrances;
@@ -68,6 +72,9 @@ public final class HttpFront implements Handler<HttpServerRequest> {
       // Refuses a header that contradicts the key.
       var _ = gate.select(request);
     }
+    if (OF_MONITORING.contains(path)) {
+      return monitored(request);
+    }
     // Otherwise an administrator who has chosen a namespace could not use these paths.
     request.headers().remove(HEADER);
     return NamespaceInfo.DEFAULT;
@@ -77,6 +84,18 @@ public final class HttpFront implements Handler<HttpServerRequest> {
   private static boolean isChecked(String path, HttpServerRequest request) {
     boolean lists = path.equals("/api/v1/namespaces") && !HttpMethod.POST.equals(request.method());
     return path.startsWith("/api/") && !lists;
+  }
+
+  /** The node has to report its own state also while it cannot check keys. */
+  private String monitored(HttpServerRequest request) throws Refused {
+    try {
+      return gate.select(request);
+    } catch (Refused refused) {
+      if (request.headers().contains(HEADER)) {
+        throw refused;
+      }
+      return NamespaceInfo.DEFAULT;
+    }
   }
 
   /** The senders of endpoints have no key, so the path names the namespace. */

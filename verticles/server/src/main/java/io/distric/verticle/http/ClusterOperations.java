@@ -23,8 +23,7 @@ public final class ClusterOperations {
           "createNamespace",
           "placeNamespace",
           "limitNamespace",
-          "deleteNamespace",
-          "getMetrics");
+          "deleteNamespace");
 
   private ClusterOperations() {}
 

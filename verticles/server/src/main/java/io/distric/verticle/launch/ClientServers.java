@@ -37,6 +37,7 @@ import io.distric.verticle.admin.MemberRoutes;
 import io.distric.verticle.admin.MessageRoutes;
 import io.distric.verticle.admin.MonitoringRoutes;
 import io.distric.verticle.admin.MoveAllRoute;
+import io.distric.verticle.admin.NamespaceMetrics;
 import io.distric.verticle.admin.NodeRoutes;
 import io.distric.verticle.admin.OperatorRoutes;
 import io.distric.verticle.admin.PauseRoutes;
@@ -300,7 +301,8 @@ record ClientServers(
       KeyGate gate, Supplier<ClusterStatus> status, BlockingReads reads, ConnectedWorkers workers) {
     Coordinators coordinators = engine.cluster.coordinators(engine.replicas);
     MonitoringRoutes monitoring =
-        new MonitoringRoutes(engine.health, engine.registry, config.tracing(), reads);
+        new MonitoringRoutes(engine.health, engine.registry, config.tracing(), reads)
+            .with(config.scope().isDefault() ? engine.shared.metrics() : NamespaceMetrics.none());
     NodeRoutes nodes = new NodeRoutes(status, reads, workers);
     EndpointRoutes endpoints =
         new EndpointRoutes(catalog.reference(), engine.tasks.secrets(), config.scope().name());

@@ -33,7 +33,6 @@ final class HeldNamespace {
 
   private static final Logger LOG = LoggerFactory.getLogger(HeldNamespace.class);
   private static final long POLL_MILLIS = 200;
-  private static final double ALL_PERCENT = 100;
 
   /** A longer start is reported. */
   private static final long OPEN_NANOS = TimeUnit.SECONDS.toNanos(15);
@@ -51,7 +50,6 @@ final class HeldNamespace {
   /** Keeps an interrupt from reaching the thread while it closes the namespace. */
   private final ReentrantLock interrupting = new ReentrantLock();
 
-  private volatile double memoryPart;
   private volatile @Nullable DataFolder folder;
   private volatile @Nullable Namespace open;
   private volatile boolean closing;
@@ -63,7 +61,6 @@ final class HeldNamespace {
     this.host = host;
     this.name = info.name();
     this.placement = new Placement(info, host::list, host.access()::isCurrent);
-    this.memoryPart = info.memoryPercent() / ALL_PERCENT;
     this.thread = Thread.ofPlatform().name("namespace-" + name).daemon().unstarted(this::run);
   }
 
@@ -73,7 +70,6 @@ final class HeldNamespace {
 
   /** Follows the list, and ends the attempt if the logs cannot continue. Call it regularly. */
   void check() {
-    memoryPart = placement.info().memoryPercent() / ALL_PERCENT;
     Namespace running = open;
     Optional<String> gaveUp =
         running == null ? Optional.empty() : running.engine().replicas.gaveUp();
@@ -188,7 +184,10 @@ final class HeldNamespace {
     Path dir = host.folders().of(id);
     NodeConfig config =
         NamespaceSettings.derive(
-            host.config(), name, id, dir, host.config().cluster().addresses(), () -> memoryPart);
+            host.config(),
+            host.shared().budgets().scopeOf(placement.info()),
+            dir,
+            host.config().cluster().addresses());
     host.folders().takeRestored(id);
     DataFolder data = openFolder(id);
     if (isRemoved()) {

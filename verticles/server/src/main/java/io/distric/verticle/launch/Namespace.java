@@ -3,13 +3,16 @@ package io.distric.verticle.launch;
 import io.distric.config.NodeConfig;
 import io.distric.task.run.TaskRegistry;
 import io.distric.telemetry.Health;
+import io.distric.verticle.admin.NamespaceMetrics;
 import io.distric.verticle.data.DataFolder;
+import io.distric.verticle.data.Partitions;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.news.NodeNews;
 import io.distric.verticle.process.EventLoops;
 import io.distric.verticle.process.OpenResources;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
+import java.util.stream.IntStream;
 
 /**
  * A namespace other than {@code default} on this node. It has logs, verticles and routes of its
@@ -93,12 +96,27 @@ final class Namespace implements AutoCloseable {
     engine.readiness().awaitReachable(Node.FAULT_TIMEOUT, engine.folderRead);
     ports.add(engine, served);
     resources.add("backups", ports.backups().add(engine));
+    showMetrics(node.metrics());
     engine.handOverAtClose(() -> handsOver);
     servers.startLeaderWork(
         new NodeNews(config.coordinate().leaseDuration(), config.execute().silenceMax()));
     cluster.announceStarted();
     servers.startSources(
         fault -> place.health().register("sources", () -> Health.Result.down(fault)));
+  }
+
+  private void showMetrics(NamespaceMetrics metrics) {
+    NodeConfig config = place.config();
+    Partitions partitions = engine.partitions;
+    metrics.add(
+        config.scope().id(),
+        new NamespaceMetrics.Open(
+            place.registry(),
+            () -> place.health().report().up(),
+            () ->
+                IntStream.range(0, partitions.size())
+                    .anyMatch(p -> partitions.isFull(p, config.coordinate()))));
+    resources.add("metrics", () -> metrics.remove(config.scope().id()));
   }
 
   /** Returns its logs, catalog and connections. */

@@ -81,7 +81,7 @@ final class NamespaceEngine {
   /** Completes when the watched folder was read, or refused. */
   CompletableFuture<Boolean> folderRead;
 
-  private final SharedParts shared;
+  final SharedParts shared;
   private final DataFolder folder;
 
   /**
@@ -106,7 +106,7 @@ final class NamespaceEngine {
     this.disk = shared.disk();
     this.tracing = shared.tracing();
     this.tasks = tasks;
-    this.unmatched = new UnmatchedMessages(config.ingest().unmatchedBytesMax());
+    this.unmatched = new UnmatchedMessages(config.ingest().unmatchedBytesMax(), config.scope());
   }
 
   /** Loads the task types of a namespace. */

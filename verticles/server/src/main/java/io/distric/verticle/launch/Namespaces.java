@@ -101,6 +101,7 @@ final class Namespaces implements AutoCloseable {
       pauses.keySet().removeIf(id -> heldHere(list, id).isEmpty());
       list.byName().values().forEach(info -> openIfDue(info, current));
       hosting = report(list);
+      host.shared().metrics().watch();
       if (current && !list.byName().equals(compared)) {
         deleteUnused(list);
       }
@@ -193,6 +194,9 @@ final class Namespaces implements AutoCloseable {
       }
       if (list.copied().containsKey(id)) {
         host.folders().delete(id);
+        if (list.withId(id).isEmpty()) {
+          host.dropHistory(list.copied().get(id).namespace(), id);
+        }
         LOG.info(
             "Deleted the data of namespace '{}' on this node", list.copied().get(id).namespace());
       } else if (reportedAsUnknown.add(id)) {

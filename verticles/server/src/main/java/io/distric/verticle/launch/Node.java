@@ -1,7 +1,9 @@
 package io.distric.verticle.launch;
 
 import io.distric.access.NamespaceInfo;
+import io.distric.catalog.keys.AccessService;
 import io.distric.config.HostPort;
+import io.distric.config.NamespaceSettings;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.WorkerHello;
 import io.distric.replica.Replicas;
@@ -10,6 +12,7 @@ import io.distric.telemetry.Health;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.ProductVersion;
 import io.distric.verticle.RunningNode;
+import io.distric.verticle.admin.NamespaceMetrics;
 import io.distric.verticle.admin.NamespaceRoutes;
 import io.distric.verticle.cluster.NamespaceDirectory;
 import io.distric.verticle.cluster.RemovedMember;
@@ -61,6 +64,7 @@ public final class Node implements RunningNode {
   private final long createdNanos = System.nanoTime();
   private final NodeConfig config;
   private final int engineLevelMax;
+  private final Budgets budgets = new Budgets();
   private final Health health = new Health();
   private final PrometheusMeterRegistry registry;
   private final CompletableFuture<Optional<String>> ended = new CompletableFuture<>();
@@ -81,7 +85,7 @@ public final class Node implements RunningNode {
 
   @SuppressWarnings("NullAway.Init") // run() sets the fields before start() returns
   private Node(NodeConfig config, int engineLevelMax) {
-    this.config = config;
+    this.config = NamespaceSettings.withMemory(config, budgets::partOfDefault);
     this.engineLevelMax = engineLevelMax;
     this.nodeNews =
         new NodeNews(config.coordinate().leaseDuration(), config.execute().silenceMax());
@@ -183,11 +187,16 @@ public final class Node implements RunningNode {
     TaskRegistry tasks = NamespaceEngine.loadTasks(config, resources);
     OpenResources journals = closedLast();
     Cluster cluster = connect(disk);
-    SharedParts shared = new SharedParts(loops, disk, session, engineLevelMax, tracing);
+    NamespaceMetrics metrics =
+        new NamespaceMetrics(identity.nodeId(), budgets::namespaces, System::nanoTime);
+    SharedParts shared =
+        new SharedParts(loops, disk, session, engineLevelMax, tracing, budgets, metrics);
     Namespace.Place place = new Namespace.Place(config, folder, health, registry);
     NamespaceEngine engine = new NamespaceEngine(shared, place, loops, tasks, resources);
     engine.start(cluster, journals);
     identity = engine.identity;
+    AccessService access = engine.catalog.access();
+    budgets.follow(identity.nodeId(), () -> access.state().namespaces());
     disk.start(loops.vertx(), health);
     watch(engine.replicas);
     ClientServers servers = new ClientServers(engine, NodeAccess.open(key.orElse(null), engine));

@@ -1,6 +1,7 @@
 package io.distric.verticle.launch;
 
 import io.distric.tracing.Tracing;
+import io.distric.verticle.admin.NamespaceMetrics;
 import io.distric.verticle.data.DiskWatch;
 import io.distric.verticle.process.EventLoops;
 
@@ -11,4 +12,10 @@ import io.distric.verticle.process.EventLoops;
  * @param engineLevelMax highest engine level that this node supports
  */
 record SharedParts(
-    EventLoops loops, DiskWatch disk, String session, int engineLevelMax, Tracing tracing) {}
+    EventLoops loops,
+    DiskWatch disk,
+    String session,
+    int engineLevelMax,
+    Tracing tracing,
+    Budgets budgets,
+    NamespaceMetrics metrics) {}

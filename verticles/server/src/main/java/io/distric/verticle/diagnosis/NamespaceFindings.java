@@ -1,0 +1,94 @@
+package io.distric.verticle.diagnosis;
+
+import io.distric.verticle.diagnosis.Diagnosis.Report;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds namespaces that lack a majority, are full, or whose move does not end. Only the reports for
+ * administrators of the cluster list the namespaces.
+ */
+final class NamespaceFindings {
+
+  /** A longer creation or move is reported. */
+  private static final Duration UNSETTLED_MAX = Duration.ofMinutes(10);
+
+  private NamespaceFindings() {}
+
+  /**
+   * Returns the findings.
+   *
+   * @param reports at least one
+   */
+  static List<Finding> of(List<Report> reports) {
+    Report first = reports.getFirst();
+    Set<String> inactive =
+        objects(first.nodes())
+            .filter(node -> !"active".equals(node.getString("status")))
+            .map(node -> node.getString("node_id"))
+            .collect(Collectors.toSet());
+    List<Finding> findings = new ArrayList<>();
+    objects(first.cluster().getJsonArray("namespaces", new JsonArray()))
+        .filter(namespace -> !"default".equals(namespace.getString("name")))
+        .forEach(namespace -> check(namespace, inactive, reports, findings));
+    return findings;
+  }
+
+  private static void check(
+      JsonObject namespace, Set<String> inactive, List<Report> reports, List<Finding> findings) {
+    String name = namespace.getString("name");
+    List<String> wanted =
+        namespace.getJsonArray("coordinators").stream().map(Object::toString).toList();
+    List<String> missing = wanted.stream().filter(inactive::contains).toList();
+    String state = namespace.getString("state");
+    double seconds = highest(reports, "distric_namespace_unsettled_seconds", name);
+    if (state.equals("ready") && !missing.isEmpty() && 2 * missing.size() >= wanted.size()) {
+      findings.add(
+          new Finding(
+              true,
+              "namespace '%s' has no majority: of its coordinators %s, %s do not answer"
+                  .formatted(name, wanted, missing),
+              "start them again; see 'Recovery from faults' in docs/operations.md"));
+    } else if (!state.equals("ready") && !missing.isEmpty()) {
+      findings.add(
+          new Finding(
+              true,
+              "namespace '%s' is %s, but its coordinators %s do not answer"
+                  .formatted(name, state, missing),
+              "start them, or choose others with 'distric namespace place %s'".formatted(name)));
+    } else if (!state.equals("ready") && seconds >= UNSETTLED_MAX.toSeconds()) {
+      findings.add(
+          new Finding(
+              true,
+              "namespace '%s' has been %s for %.0f minutes".formatted(name, state, seconds / 60),
+              "copying much data can take that long; otherwise see the logs of %s, and 'distric doctor --namespace %s'"
+                  .formatted(wanted, name)));
+    }
+    if (highest(reports, "distric_namespace_full", name) > 0) {
+      findings.add(
+          new Finding(
+              true,
+              "namespace '%s' refuses messages, because its open workflow instances fill its memory or coordinate.openInstancesMax"
+                  .formatted(name),
+              "end some of them, or raise its share with 'distric namespace limit %s --memory PERCENT'"
+                  .formatted(name)));
+    }
+  }
+
+  private static double highest(List<Report> reports, String metric, String namespace) {
+    return reports.stream()
+        .mapToDouble(report -> report.metrics().ofNamespace(namespace, metric))
+        .max()
+        .orElse(0);
+  }
+
+  private static Stream<JsonObject> objects(JsonArray array) {
+    return array.stream().map(JsonObject.class::cast);
+  }
+}
