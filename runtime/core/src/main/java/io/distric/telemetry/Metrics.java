@@ -243,9 +243,7 @@ public final class Metrics {
   /** Gauge: 1 if the open workflow instances of a namespace have reached their limit, else 0. */
   public static final String NAMESPACE_FULL = "distric.namespace.full";
 
-  /**
-   * Gauge: for how long this node has seen a namespace being created or moved; 0 if it is ready.
-   */
+  /** Gauge: how long a namespace has been in its creation or move; 0 if it is ready. */
   public static final String NAMESPACE_UNSETTLED = "distric.namespace.unsettled.seconds";
 
   /** Gauge: how far the history database is behind the event journal, in seconds. */

@@ -32,6 +32,10 @@ record NamespaceHost(
 
   /** Begins to remove the instances of a deleted namespace from a database server. */
   void dropHistory(String name, String id) {
+    if (list().byName().containsKey(name)) {
+      // A restore has given the namespace another id, and its history may still be needed.
+      return;
+    }
     Thread.ofVirtual()
         .name("history-drop")
         .start(
