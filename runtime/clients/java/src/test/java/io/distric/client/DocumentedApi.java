@@ -46,9 +46,14 @@ final class DocumentedApi implements ScriptedNode.Answer {
       JsonMap responses = operation.object("responses");
       // A change that waits for approval has another answer.
       boolean waits = request.header("If-None-Match") != null;
-      JsonMap content =
-          resolve(responses.object(waits || !responses.containsKey("200") ? "202" : "200"))
-              .object("content");
+      String status =
+          waits
+              ? "202"
+              : Stream.of("200", "202", "201")
+                  .filter(responses::containsKey)
+                  .findFirst()
+                  .orElse("");
+      JsonMap content = resolve(responses.object(status)).object("content");
       JsonMap schema = content.object("application/json").object("schema");
       Object answer = sample(schema, request.body().startsWith("["));
       if (answer instanceof Map<?, ?> page && request.uri().toString().contains("cursor=")) {

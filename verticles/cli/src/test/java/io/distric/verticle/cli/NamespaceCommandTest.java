@@ -119,6 +119,16 @@ final class NamespaceCommandTest {
     assertEquals(List.of("GET /api/v1/identity k "), node.seen);
   }
 
+  @Test
+  void shouldRefuseANamespaceBeforeTheVerbOfWorker() {
+    // when
+    int exit = run("worker --namespace fraud list");
+
+    // then
+    assertEquals(ExitCode.USAGE, exit);
+    assertTrue(console.err().contains("after 'distric worker list'"), console.err());
+  }
+
   private int run(String line) {
     return console.run(line + " --key k --url " + node.url());
   }

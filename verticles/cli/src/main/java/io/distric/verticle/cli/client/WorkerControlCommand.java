@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code distric worker list|deploy|scale|remove}. */
 @Command(sortOptions = false)
@@ -51,6 +53,8 @@ public final class WorkerControlCommand implements CliCommand {
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final OutputOption output = new OutputOption();
 
+  @Spec private @Nullable CommandSpec spec;
+
   private final Verb verb;
 
   private WorkerControlCommand(Verb verb) {
@@ -69,6 +73,10 @@ public final class WorkerControlCommand implements CliCommand {
 
   @Override
   public int run(Session session) throws CliException {
+    if (spec != null
+        && spec.parent().commandLine().getParseResult().hasMatchedOption("--namespace")) {
+      throw CliException.usage("write --namespace after 'distric worker " + verb + "'");
+    }
     if (verb == Verb.REMOVE && instances != null) {
       throw CliException.usage(
           "distric worker remove ends all instances; to keep some, use distric worker scale");
