@@ -1872,6 +1872,87 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the namespaces that the client may use */
+        get: operations["listNamespaces"];
+        put?: never;
+        /**
+         * Creates a namespace
+         * @description Only for administrators of the cluster. The answer comes when the namespace works at every coordinator.
+         */
+        post: operations["createNamespace"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Deletes a namespace with its data and its keys
+         * @description Only for administrators of the cluster.
+         */
+        delete: operations["deleteNamespace"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{id}/place": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Moves a namespace to other coordinators while it works
+         * @description Only for administrators of the cluster. The placement has ended when the list of namespaces shows the state ready.
+         */
+        post: operations["placeNamespace"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{id}/limit": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Changes the memory or the rate of a namespace
+         * @description Only for administrators of the cluster. A limit that the request does not name stays as it is.
+         */
+        post: operations["limitNamespace"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/tokens": {
         parameters: {
             query?: never;
@@ -4003,6 +4084,8 @@ export interface components {
             kind?: "catalog" | "keys" | "action";
             /** @description namespace that the change concerns; absent: default */
             namespace?: string;
+            /** @description true: the record concerns another namespace, and only admins of the cluster see its content */
+            hidden?: boolean;
             who: string;
             what: string;
             from: string;
@@ -4115,6 +4198,8 @@ export interface components {
         IfCatalogVersion: string;
         /** @description the same as If-Match */
         IfVersion: number;
+        /** @description name of the namespace */
+        NamespaceName: string;
         /** @description node id */
         NodeId: string;
     };
@@ -7870,6 +7955,163 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Webhook"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listNamespaces: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The namespaces */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        namespaces: components["schemas"]["Namespace"][];
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    createNamespace: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    name: string;
+                    /** @description node ids; without them, the cluster chooses up to three */
+                    coordinators?: string[];
+                    /**
+                     * Format: int32
+                     * @description its part of the memory of each of its coordinators; 4 if absent
+                     */
+                    memory_percent?: number;
+                    /**
+                     * Format: int32
+                     * @description messages a second at each of its coordinators; 0: no limit
+                     */
+                    rate_per_second?: number;
+                };
+            };
+        };
+        responses: {
+            /** @description The namespace */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Namespace"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    deleteNamespace: {
+        parameters: {
+            query: {
+                /** @description name of the namespace, as a confirmation */
+                confirm: string;
+            };
+            header?: never;
+            path: {
+                /** @description name of the namespace */
+                id: components["parameters"]["NamespaceName"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The namespace is deleted */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    placeNamespace: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description name of the namespace */
+                id: components["parameters"]["NamespaceName"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description node ids */
+                    coordinators: string[];
+                };
+            };
+        };
+        responses: {
+            /** @description The namespace at the start of the placement */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Namespace"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    limitNamespace: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description name of the namespace */
+                id: components["parameters"]["NamespaceName"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /**
+                     * Format: int32
+                     * @description its part of the memory of each of its coordinators
+                     */
+                    memory_percent?: number;
+                    /**
+                     * Format: int32
+                     * @description messages a second at each of its coordinators; 0: no limit
+                     */
+                    rate_per_second?: number;
+                };
+            };
+        };
+        responses: {
+            /** @description The namespace after the change */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Namespace"];
                 };
             };
             default: components["responses"]["Problem"];
