@@ -92,15 +92,6 @@ public record AuditRecord(
     return what.substring(IN_NAMESPACE.length(), end);
   }
 
-  /**
-   * Returns the record for readers who may not see its namespace. It keeps its place and its
-   * hashes, so that the chain has no gap.
-   */
-  public AuditRecord withoutContent() {
-    return new AuditRecord(
-        number, 0, "", when, "", "a change in another namespace", "", previous, hash);
-  }
-
   /** Returns whether the hash fits the other fields. The hash does not cover {@code number}. */
   public boolean isIntact() {
     return hash.equals(hash(previous, version, root, when, who, what, from));

@@ -54,6 +54,8 @@ final class OidcConfigTest {
     "oidc.tokenPersonClaim, uid, without oidc.audience",
     "oidc.personClaim, '', personClaim",
     "oidc.roles, Admin=platform, ROLE=GROUP",
+    "oidc.roles, Pay/admin=platform, ROLE=GROUP",
+    "oidc.roles, pay/eu/admin=platform, ROLE=GROUP",
     "oidc.roles, '', ROLE=GROUP",
     "console.url, '', needs console.url",
     "console.url, ops.example, must be a URL",

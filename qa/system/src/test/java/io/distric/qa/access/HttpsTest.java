@@ -73,7 +73,8 @@ final class HttpsTest {
     settings.addAll(
         List.of(
             "tls.clients",
-            "client=*.apps.example.com, viewer=ops.example.com, finance=maria.apps.example.com"));
+            "client=*.apps.example.com, viewer=ops.example.com, finance=maria.apps.example.com,"
+                + " pay/client=pay.example.com"));
     return settings.toArray(String[]::new);
   }
 
@@ -95,6 +96,21 @@ final class HttpsTest {
     assertEquals(403, send("ops", "", HttpVersion.HTTP_1_1).status());
     assertEquals(401, send("other", "", HttpVersion.HTTP_1_1).status());
     assertEquals(401, send("app", "dk_wrong", HttpVersion.HTTP_1_1).status());
+  }
+
+  @Test
+  void shouldKeepACertificateInItsNamespace() throws Exception {
+    // given
+    authority.sign("pay", "dns:pay.example.com");
+    authority.sign("shop", "dns:shop.apps.example.com");
+
+    // when
+    Answer own = send("pay", "", HttpVersion.HTTP_1_1);
+    Answer inDefault = send("pay", "", HttpVersion.HTTP_1_1, Map.of("namespace", "default"));
+    Answer inPay = send("shop", "", HttpVersion.HTTP_1_1, Map.of("namespace", "pay"));
+
+    // then
+    assertEquals(List.of(404, 403, 403), List.of(own.status(), inDefault.status(), inPay.status()));
   }
 
   @Test

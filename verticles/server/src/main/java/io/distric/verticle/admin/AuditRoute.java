@@ -2,7 +2,6 @@ package io.distric.verticle.admin;
 
 import io.distric.access.AccessState;
 import io.distric.access.AuditRecord;
-import io.distric.access.Client;
 import io.distric.access.NamespaceInfo;
 import io.distric.catalog.keys.AccessService;
 import io.distric.codec.JsonText;
@@ -37,13 +36,10 @@ final class AuditRoute {
     Set<AuditRecord.Kind> kinds = kinds(call.request().getParam("kind"));
     // Clients that send neither parameter can rely on a chain of hashes without gaps.
     boolean archived = number != null || kinds.size() == 1;
-    Client reader = call.client();
+    String namespace = call.client().namespace();
     Predicate<AuditRecord> wanted =
-        record ->
-            record.number() > after
-                && kinds.contains(record.kind())
-                && (kinds.size() > 1 || !isHidden(record, reader));
-    threads.json(call, () -> page(archived, wanted, limit, reader));
+        record -> record.number() > after && kinds.contains(record.kind());
+    threads.json(call, () -> page(archived, wanted, limit, namespace));
   }
 
   private static Set<AuditRecord.Kind> kinds(@Nullable String word) {
@@ -56,7 +52,8 @@ final class AuditRoute {
     return kinds;
   }
 
-  private JsonText page(boolean archived, Predicate<AuditRecord> wanted, int limit, Client reader)
+  private JsonText page(
+      boolean archived, Predicate<AuditRecord> wanted, int limit, String namespace)
       throws InterruptedException {
     pending.await();
     JsonText out = new JsonText(4096).object();
@@ -64,23 +61,20 @@ final class AuditRoute {
     Stream<AuditRecord> records =
         (archived ? state.auditWithArchive() : state.audit().stream()).filter(wanted);
     return PageJson.end(
-        out, "records", records, limit, record -> write(out, record, reader), AuditRecord::number);
+        out,
+        "records",
+        records,
+        limit,
+        record -> write(out, record, namespace),
+        AuditRecord::number);
   }
 
-  private static boolean isHidden(AuditRecord record, Client reader) {
-    return record.isOfNamespace() && !reader.administersCluster();
-  }
-
-  private static void write(JsonText out, AuditRecord stored, Client reader) {
-    boolean hidden = isHidden(stored, reader);
-    AuditRecord record = hidden ? stored.withoutContent() : stored;
+  private static void write(JsonText out, AuditRecord record, String ofLog) {
     out.object().name("number").number(record.number());
     out.name("created_at").time(record.when());
     out.name("kind").text(record.kind().word());
-    String namespace = record.isOfNamespace() ? record.namespace() : reader.namespace();
-    if (hidden) {
-      out.name("hidden").bool(true);
-    } else if (!namespace.equals(NamespaceInfo.DEFAULT)) {
+    String namespace = record.isOfNamespace() ? record.namespace() : ofLog;
+    if (!namespace.equals(NamespaceInfo.DEFAULT)) {
       out.name("namespace").text(namespace);
     }
     out.name("who").text(record.who());

@@ -29,11 +29,6 @@ public record AuditEntry(JsonMap json) implements View {
     return json.findText("namespace").orElse(Namespace.DEFAULT);
   }
 
-  /** Whether the record concerns another namespace, so that the node has left out its content. */
-  public boolean isHidden() {
-    return json.flag("hidden");
-  }
-
   public String who() {
     return json.text("who");
   }

@@ -25,7 +25,6 @@ final class AuditChain {
   private boolean hasAction;
   private boolean hasForeignAction;
   private boolean hasNamespaces;
-  private long hidden;
 
   /** Number of the first record after a gap that follows an action; 0: none. */
   private long afterDroppedActions;
@@ -45,8 +44,7 @@ final class AuditChain {
     AuditRecord record = record(entry);
     boolean linked = last != null && record.previous().equals(last.hash());
     boolean gap = last != null && !linked && record.number() > last.number() + 1;
-    boolean empty = entry.isHidden() && record.equals(record.withoutContent());
-    if (!(empty || record.isIntact()) || (last != null && !linked && !gap)) {
+    if (!record.isIntact() || (last != null && !linked && !gap)) {
       throw changed(record);
     }
     if (gap && export && hasForeignAction) {
@@ -65,9 +63,7 @@ final class AuditChain {
     boolean action = record.kind() == AuditRecord.Kind.ACTION;
     hasAction |= action;
     hasForeignAction |= action && record.isOfNamespace();
-    hasNamespaces |=
-        empty || record.isOfNamespace() || record.what().startsWith("create namespace ");
-    hidden += empty ? 1 : 0;
+    hasNamespaces |= record.isOfNamespace() || record.what().startsWith("create namespace ");
     if (!linked) {
       afterGap = gap ? record : null;
       first = record.number();
@@ -100,14 +96,9 @@ final class AuditChain {
     if (last == null) {
       return "The audit log is empty.";
     }
-    return "%s%s%sRecords %d to %d are intact. Newest hash: %s"
+    return "%s%sRecords %d to %d are intact. Newest hash: %s"
         .formatted(
             warning,
-            hidden == 0
-                ? ""
-                : "Records of other namespaces, whose content only an admin can check: "
-                    + hidden
-                    + ". ",
             older == 0 ? "" : "Older changes that fit their hashes: " + older + ". ",
             first,
             last.number(),

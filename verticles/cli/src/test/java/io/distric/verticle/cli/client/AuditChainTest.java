@@ -50,6 +50,22 @@ final class AuditChainTest {
   }
 
   @Test
+  void shouldAcceptGapsAmongTheOlderActionsOfAClusterWithNamespaces() throws Exception {
+    // given
+    List<AuditEntry> own = log(AccessState.AUDIT_MAX + 2, "create namespace pay");
+    List<AuditEntry> copied = log(AccessState.AUDIT_MAX + 2, "in namespace pay: pause");
+    own.remove(1);
+    copied.remove(1);
+
+    // when
+    String result = verify(new AuditChain(null, true), own);
+
+    // then
+    assertTrue(result.contains("Records 3 to 20002 are intact"), result);
+    assertThrows(CliException.class, () -> verify(new AuditChain(null, true), copied));
+  }
+
+  @Test
   void shouldWarnOfAnExportWithoutItsBeginning() throws Exception {
     // given
     List<AuditEntry> all = LOG.subList(0, 5);
