@@ -22,6 +22,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -58,7 +59,8 @@ final class NamespaceIsolationTest {
       String form =
           "(%s) %s([? ].*)?"
               .formatted(
-                  String.join("|", operation.methods()), path.replaceAll("\\{\\w+}", "[^/ ]+"));
+                  operation.method().toUpperCase(Locale.ROOT),
+                  path.replaceAll("\\{\\w+}", "[^/ ]+"));
       assertTrue(
           cases().stream()
               .anyMatch(
