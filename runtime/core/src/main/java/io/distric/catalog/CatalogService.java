@@ -21,6 +21,7 @@ import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
 import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Health;
+import io.distric.telemetry.LogNamespace;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -164,7 +165,7 @@ public final class CatalogService implements AutoCloseable {
         0,
         TimeUnit.SECONDS,
         new ArrayBlockingQueue<>(queue),
-        Thread.ofPlatform().name(name).daemon().factory());
+        LogNamespace.inheriting(Thread.ofPlatform().name(name).daemon().factory()));
   }
 
   private void gauges(MeterRegistry registry) {

@@ -39,7 +39,7 @@ public final class NamespaceSettings {
     values.put("cluster.coordinators", String.join(",", grpcAddresses));
     values.put("replica.skipEntries", node.replica().skipEntriesOf(name));
     values.put("secrets.dir", child(node.secrets().dir(), name));
-    values.put("catalog.dir", watchedFolder(node.namespaces(), name));
+    values.put("catalog.dir", watchedFolder(node, name));
     try {
       return ConfigLoader.derive(values, file(node.namespaces(), name), scope);
     } catch (ConfigException e) {
@@ -89,8 +89,11 @@ public final class NamespaceSettings {
     return folder.isEmpty() ? "" : Path.of(folder, name).toString();
   }
 
-  private static String watchedFolder(NamespacesConfig config, String name) {
-    String folder = child(config.catalogDir(), name);
+  /**
+   * Returns the subfolder of {@code namespaces.catalogDir} for a namespace; empty if none exists.
+   */
+  public static String watchedFolder(NodeConfig node, String name) {
+    String folder = child(node.namespaces().catalogDir(), name);
     return !folder.isEmpty() && Files.isDirectory(Path.of(folder)) ? folder : "";
   }
 

@@ -4,6 +4,7 @@ import io.distric.config.HistoryConfig;
 import io.distric.storage.EventJournal.Gap;
 import io.distric.storage.EventJournal.GapException;
 import io.distric.storage.HistoryBackend.Batch;
+import io.distric.telemetry.LogNamespace;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
@@ -78,7 +79,11 @@ final class HistoryFollower implements AutoCloseable {
     this.config = config;
     this.clock = clock;
     this.alone = alone;
-    thread = Thread.ofPlatform().name("history-" + partition).daemon().unstarted(this::run);
+    thread =
+        Thread.ofPlatform()
+            .name("history-" + partition)
+            .daemon()
+            .unstarted(LogNamespace.inherit(this::run));
   }
 
   void start() {

@@ -6,6 +6,7 @@ import io.distric.command.Hold;
 import io.distric.config.WebhookConfig;
 import io.distric.storage.EventJournal;
 import io.distric.task.run.TaskRunner;
+import io.distric.telemetry.LogNamespace;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
@@ -42,7 +43,8 @@ public final class Webhooks {
   private final ClusterCursors cursors;
   private final WebhookDelivery.Requests requests;
   private final ExecutorService threads =
-      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("distric-webhook-", 0).factory());
+      Executors.newThreadPerTaskExecutor(
+          LogNamespace.inheriting(Thread.ofVirtual().name("distric-webhook-", 0).factory()));
   private final InstantSource clock;
   private final Map<String, Running> running = new TreeMap<>();
   private long savedNanos;

@@ -15,6 +15,7 @@ import io.distric.catalog.log.Author;
 import io.distric.config.CatalogConfig;
 import io.distric.dsl.source.SourceText;
 import io.distric.telemetry.Health;
+import io.distric.telemetry.LogNamespace;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -107,7 +108,11 @@ public final class CatalogFolder implements AutoCloseable {
     this.clock = clock;
     this.events = new FolderEvents(this.folder);
     this.status = new FolderStatus(this.folder);
-    this.thread = Thread.ofPlatform().name("catalog-folder").daemon().unstarted(this::run);
+    this.thread =
+        Thread.ofPlatform()
+            .name("catalog-folder")
+            .daemon()
+            .unstarted(LogNamespace.inherit(this::run));
   }
 
   /**

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.task.api.TaskPlugin;
+import io.distric.telemetry.LogNamespace;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -31,7 +32,8 @@ public final class TaskTypeWatch implements AutoCloseable {
   private final Supplier<Model> active;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("catalog-task-types").daemon().factory());
+          LogNamespace.inheriting(
+              Thread.ofPlatform().name("catalog-task-types").daemon().factory()));
   private Set<TaskDescription> checked = Set.of();
 
   /** The types whose descriptions are new. It has no plugins, which {@code apply} has asked. */

@@ -3,6 +3,7 @@ package io.distric.source.kafka;
 import io.distric.config.KafkaConfig;
 import io.distric.source.Source;
 import io.distric.source.SourceNode;
+import io.distric.telemetry.LogNamespace;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +39,7 @@ final class KafkaSource implements Source, KafkaReader.Listener {
     this.settings = settings;
     this.node = node;
     this.state = "connects to " + config.servers();
-    this.thread = Thread.ofPlatform().name("kafka").unstarted(this::run);
+    this.thread = Thread.ofPlatform().name("kafka").unstarted(LogNamespace.inherit(this::run));
     // Kafka finds its classes with the class loader of the thread.
     thread.setContextClassLoader(KafkaSource.class.getClassLoader());
   }

@@ -2,6 +2,7 @@ package io.distric.source.mqtt;
 
 import io.distric.access.Sha256;
 import io.distric.source.SourceNode;
+import io.distric.telemetry.LogNamespace;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -68,7 +69,8 @@ final class MqttSubscription {
     this.part = name + "/" + filter + "#";
     this.clientId = settings.clientName() + "-" + Sha256.hex(filter).substring(0, HASH_DIGITS);
     this.dropped = new DroppedMessages(filter);
-    this.thread = Thread.ofVirtual().name("mqtt " + filter).unstarted(this::run);
+    this.thread =
+        Thread.ofVirtual().name("mqtt " + filter).unstarted(LogNamespace.inherit(this::run));
   }
 
   void start() {

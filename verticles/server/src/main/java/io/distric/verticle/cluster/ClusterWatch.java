@@ -2,6 +2,7 @@ package io.distric.verticle.cluster;
 
 import io.distric.catalog.CatalogService;
 import io.distric.telemetry.Health;
+import io.distric.telemetry.LogNamespace;
 import io.distric.verticle.data.DataFolder;
 import java.io.IOException;
 import java.time.Duration;
@@ -46,7 +47,7 @@ public final class ClusterWatch implements AutoCloseable {
   private final ReplicaComparison comparison;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("cluster-watch").daemon().factory());
+          LogNamespace.inheriting(Thread.ofPlatform().name("cluster-watch").daemon().factory()));
 
   /**
    * Creates a watch that has to be started.

@@ -7,6 +7,7 @@ import io.distric.config.NamespaceSettings;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.Addresses;
 import io.distric.telemetry.Health;
+import io.distric.telemetry.LogNamespace;
 import io.distric.verticle.FailureText;
 import io.distric.verticle.cluster.Placement;
 import io.distric.verticle.data.DataFolder;
@@ -159,6 +160,7 @@ final class HeldNamespace {
   }
 
   private void run() {
+    LogNamespace.set(name);
     try {
       serve();
     } catch (InterruptedException stopped) {
@@ -236,6 +238,12 @@ final class HeldNamespace {
       if (!drained && host.cluster().isDraining()) {
         drained = true;
         engine.loops.vertx().eventBus().publish(Addresses.DRAIN, "");
+      }
+      if (engine.config.catalog().dir().isEmpty()
+          && !NamespaceSettings.watchedFolder(engine.config, name).isEmpty()) {
+        LOG.info("Namespace '{}' is opened again, to watch its new folder", name);
+        stop(true);
+        return;
       }
       // Without a cluster, nothing watches the members.
       settle(engine.config.cluster().enabled() ? placement.reached() : List.of(host.node()));

@@ -5,6 +5,7 @@ import io.distric.facts.FactsLog;
 import io.distric.facts.FactsMachine;
 import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Health;
+import io.distric.telemetry.LogNamespace;
 import io.distric.telemetry.Metrics;
 import io.distric.verticle.cluster.GroupHealth;
 import io.distric.verticle.process.NodeWatch;
@@ -39,7 +40,7 @@ final class NodeFacts implements AutoCloseable {
   private final MeterRegistry registry;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("facts-upkeep").daemon().factory());
+          LogNamespace.inheriting(Thread.ofPlatform().name("facts-upkeep").daemon().factory()));
   private final boolean existedAtStart;
   private boolean reported;
 

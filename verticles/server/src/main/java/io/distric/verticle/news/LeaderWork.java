@@ -1,5 +1,6 @@
 package io.distric.verticle.news;
 
+import io.distric.telemetry.LogNamespace;
 import io.distric.webhook.Webhooks;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -22,7 +23,7 @@ public final class LeaderWork {
   private final Webhooks webhooks;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("leader-work").daemon().factory());
+          LogNamespace.inheriting(Thread.ofPlatform().name("leader-work").daemon().factory()));
 
   /** Starts the thread. */
   public LeaderWork(ClusterNews news, Webhooks webhooks) {

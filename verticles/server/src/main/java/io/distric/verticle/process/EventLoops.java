@@ -1,5 +1,6 @@
 package io.distric.verticle.process;
 
+import io.distric.telemetry.LogNamespace;
 import io.distric.verticle.FailureText;
 import io.netty.channel.EventLoopGroup;
 import io.vertx.core.Context;
@@ -23,6 +24,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.MDC;
 
 /**
  * The event loops of a node. The methods block until Vert.x has finished, so they must not be
@@ -104,7 +107,8 @@ public final class EventLoops {
 
   /** Deploys a verticle. Closing the result undeploys it. */
   public AutoCloseable deploy(VerticleBase verticle) throws IOException, InterruptedException {
-    Future<String> deployed = vertx.deployVerticle(new OnBus(vertx, verticle));
+    Future<String> deployed =
+        vertx.deployVerticle(new OnBus(vertx, verticle, MDC.get(LogNamespace.KEY)));
     try {
       String id = await(deployed);
       return () -> await(vertx.undeploy(id));
@@ -115,10 +119,15 @@ public final class EventLoops {
   }
 
   /** Gives a verticle the event bus of these loops. Vert.x would give it that of the process. */
-  private record OnBus(Vertx vertx, VerticleBase verticle) implements Deployable {
+  private record OnBus(Vertx vertx, VerticleBase verticle, @Nullable String namespace)
+      implements Deployable {
 
     @Override
     public Future<?> deploy(Context context) throws Exception {
+      if (namespace != null) {
+        // Namespaces share the thread, so the log takes the name from the context.
+        context.put(LogNamespace.KEY, namespace);
+      }
       verticle.init(vertx, context);
       return verticle.start();
     }
@@ -143,7 +152,7 @@ public final class EventLoops {
             .withEventLoop(((ContextInternal) other).nettyEventLoop())
             .withCloseFuture(open)
             .build();
-    Deployable onBus = new OnBus(vertx, verticle);
+    Deployable onBus = new OnBus(vertx, verticle, MDC.get(LogNamespace.KEY));
     Future<?> started = call(context, onBus::deploy);
     Supplier<Future<?>> stop =
         () -> started.compose(_ -> call(context, onBus::undeploy)).eventually(open::close);

@@ -5,7 +5,13 @@ import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.spi.StackTraceElementProxy;
 import io.distric.secret.UsedSecrets;
+import io.distric.telemetry.LogNamespace;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertx.core.impl.VertxThread;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +44,26 @@ final class ShortEvent extends LoggingEvent {
     setLevel(whole.getLevel());
     setLoggerName(whole.getLoggerName());
     setThreadName(whole.getThreadName());
-    setMDCPropertyMap(whole.getMDCPropertyMap());
+    Map<String, String> fields = withNamespace(whole.getMDCPropertyMap());
+    setMDCPropertyMap(fields);
     setKeyValuePairs(whole.getKeyValuePairs());
-    setMessage(budget.take(whole.getFormattedMessage()));
+    // Only JSON shows the fields.
+    String namespace = escaped ? fields.get(LogNamespace.KEY) : null;
+    setMessage(
+        (namespace == null ? "" : "[" + namespace + "] ")
+            + budget.take(whole.getFormattedMessage()));
     throwable = budget.take(whole.getThrowableProxy());
+  }
+
+  private static Map<String, String> withNamespace(Map<String, String> fields) {
+    Context context = Thread.currentThread() instanceof VertxThread ? Vertx.currentContext() : null;
+    String namespace = context == null ? null : context.get(LogNamespace.KEY);
+    if (namespace == null) {
+      return fields;
+    }
+    Map<String, String> all = new HashMap<>(fields);
+    all.put(LogNamespace.KEY, namespace);
+    return all;
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.distric.catalog.keys.NamespaceAccess;
 import io.distric.catalog.log.Author;
 import io.distric.command.Command;
 import io.distric.command.Hold;
+import io.distric.telemetry.LogNamespace;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.service.BulkProgress.State;
 import java.io.IOException;
@@ -59,7 +60,7 @@ public final class BulkRunner {
 
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("bulk-actions").daemon().factory());
+          LogNamespace.inheriting(Thread.ofPlatform().name("bulk-actions").daemon().factory()));
 
   /**
    * Starts the thread.
