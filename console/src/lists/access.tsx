@@ -55,12 +55,12 @@ function ScopeFields() {
 /** A cluster that has only `default` does not need this column. */
 function namespaceColumn<T extends { namespace?: string }>(): Column<T>[] {
   if (!showsNamespaces.value) return [];
-  return [{ title: 'Namespace', width: 110, cell: (it) => it.namespace ?? DEFAULT_NAMESPACE }];
+  return [{ title: 'Namespace', width: 100, cell: (it) => it.namespace ?? DEFAULT_NAMESPACE }];
 }
 
 const KEY_COLUMNS: Column<Key>[] = [
   { title: 'Client', cell: (it) => it.client },
-  { title: 'Id', width: 120, cell: (it) => <code>{it.token_id}</code> },
+  { title: 'Id', width: 90, cell: (it) => <code>{it.token_id}</code> },
   { title: 'Roles', cell: (it) => it.roles.join(', ') },
   { title: 'Scope', cell: (it) => scopeText(it.scope) },
   { title: 'Created by', width: 120, cell: (it) => <Who of={it.created_by} /> },
@@ -68,6 +68,12 @@ const KEY_COLUMNS: Column<Key>[] = [
   { title: 'Last used', width: 156, cell: (it) => <Time at={it.used_at} /> },
   { title: 'Expires', width: 156, cell: (it) => <Time at={it.expires_at} /> },
 ];
+
+/** Leaves out an empty column of scopes, so that names and roles have more room. */
+function keyColumns(keys: readonly Key[]): Column<Key>[] {
+  const scoped = keys.some((it) => scopeText(it.scope) !== '');
+  return [...namespaceColumn<Key>(), ...KEY_COLUMNS.filter((it) => scoped || it.title !== 'Scope')];
+}
 
 export function KeysPage() {
   const load = useLoad(() => api('get', '/api/v1/tokens'), []);
@@ -118,7 +124,7 @@ export function KeysPage() {
         {({ tokens }) => (
           <Table
             label="Keys"
-            columns={[...namespaceColumn<Key>(), ...KEY_COLUMNS, revoke]}
+            columns={[...keyColumns(tokens), revoke]}
             rows={tokens}
             rowKey={(it) => it.token_id}
             empty={empty}

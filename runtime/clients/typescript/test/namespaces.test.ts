@@ -50,7 +50,7 @@ function run(t: TestContext, options: WorkerOptions): Promise<void> {
   return worker.add(task("check.where", () => ({}))).run();
 }
 
-test("calls, streams and tasks stay in their namespace", WAIT, async (t) => {
+test("calls, streams and tasks stay in their namespace", { timeout: 240_000 }, async (t) => {
   const node = await startNode({ catalogText: CATALOG, tasks: [task("check.where", () => ({ answer: "default" }))] });
   t.after(() => node.stop());
   await node.client.request("POST", "/namespaces", { body: { name: "fraud" } });
