@@ -85,6 +85,20 @@ GOALS = (
         lambda it: it["ready"].high <= 8,
     ),
     Goal(
+        "namespaces",
+        "share of a core for 20 idle namespaces, on a single node and on each of three coordinators",
+        "{alone_cpu:median} and {cluster_cpu:median}",
+        "at most 10 %",
+        lambda it: max(it["alone_cpu"].median, it["cluster_cpu"].median) <= 10,
+    ),
+    Goal(
+        "namespaces",
+        "CPU time, heap and disk of each of six coordinators, compared with three",
+        "{cpu_ratio}, {heap_ratio} and {disk_ratio}",
+        "at most 0.65",
+        lambda it: all(it[f"{cost}_ratio"].median <= 0.65 for cost in ("cpu", "heap", "disk")),
+    ),
+    Goal(
         "availability",
         "requests with a receipt within one second, under faults",
         "{prompt:floor}; {lost:exact} acknowledged messages lost",

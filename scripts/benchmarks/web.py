@@ -29,7 +29,8 @@ def free_port() -> int:
 class Connection:
     """A connection to a port of this machine. Each failure of a request is an OSError."""
 
-    def __init__(self, port: int, timeout: float = 60) -> None:
+    def __init__(self, port: int, timeout: float = 60, namespace: str = "") -> None:
+        self._headers = {"Namespace": namespace} if namespace else {}
         self._http = http.client.HTTPConnection("127.0.0.1", port, timeout=timeout)
 
     def __enter__(self) -> "Connection":
@@ -40,7 +41,8 @@ class Connection:
 
     def send(self, method: str, path: str, body: bytes | None = None, kind: str = JSON) -> bytes:
         try:
-            self._http.request(method, path, body, {"Content-Type": kind} if body else {})
+            headers = self._headers | ({"Content-Type": kind} if body else {})
+            self._http.request(method, path, body, headers)
             answer = self._http.getresponse()
             content = answer.read()
         except http.client.HTTPException as broken:

@@ -11,6 +11,7 @@ from benchmarks.parts import (
     lost_worker,
     matching,
     messages,
+    namespaces,
     overload,
     replication,
     rule_changes,
@@ -33,5 +34,6 @@ USUAL = (
     overload.PART,
     workers.PART,
     five.PART,
+    namespaces.PART,
 )
 PARTS = {part.name: part for part in (*USUAL, availability.PART)}
