@@ -157,6 +157,15 @@ public enum EngineFeature {
    */
   NESTED_RETRIES(6),
 
+  /** In a nested instance that was undone only in part, the undone tasks get new keys. */
+  KEYS_AFTER_PARTIAL_UNDOS(7),
+
+  /**
+   * A step remembers that nested instances had effects, also if a cancellation or a retry drops
+   * their state. Its instance then needs {@code compensate} to end as {@code compensated}.
+   */
+  DROPPED_EFFECTS(7),
+
   /** After a retry from a step, tasks and elements with other data get other idempotency keys. */
   KEYS_FOLLOW_DATA(6),
 

@@ -42,7 +42,8 @@ sealed interface FollowUp {
    *     null
    * @param error its failure, or null
    * @param leavesEffects whether some of its tasks should have been undone, but were not
-   * @param undone idempotency keys of the instances that were undone: itself, or nested ones
+   * @param dropsEffects whether it has ended at once, after steps that may have had an effect
+   * @param undone idempotency keys of the instances and tasks that were undone, at any depth
    * @param stopped its state if a retry can continue it or a wait can undo it, else null
    */
   record Ended(
@@ -57,6 +58,7 @@ sealed interface FollowUp {
       byte @Nullable [] steps,
       Event.@Nullable Failure error,
       boolean leavesEffects,
+      boolean dropsEffects,
       List<String> undone,
       @Nullable StoppedRun stopped)
       implements FollowUp {}

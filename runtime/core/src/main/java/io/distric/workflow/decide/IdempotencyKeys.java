@@ -61,7 +61,7 @@ final class IdempotencyKeys {
   /** Returns the end of a key that tells the effect from that of the first run; empty: the same. */
   private static String changes(InstanceDraft instance, PlanNode node, Scope first) {
     boolean undoable = node.part() == PlanNode.Part.UNDO || node.task().undo() >= 0;
-    long undos = undoable ? undos(instance) : 0;
+    long undos = undoable ? undos(instance, node) : 0;
     Value effect = effect(instance, node.task(), instance.scope());
     String beforeMove = instance.header.history.inputs().get(place(instance.header, node));
     boolean same =
@@ -71,10 +71,13 @@ final class IdempotencyKeys {
     return (undos == 0 ? "" : ":again" + undos) + (same ? "" : ":" + hash(instance, effect));
   }
 
-  /** Returns how often an instance was undone, alone or as a part of an outer one. */
-  private static long undos(InstanceDraft instance) {
-    long undos = 0;
+  /** Returns how often a task was undone: alone, with its instance, or with an outer one. */
+  private static long undos(InstanceDraft instance, PlanNode node) {
     InstanceHeader header = instance.header;
+    long undos =
+        instance.context.has(EngineFeature.KEYS_AFTER_PARTIAL_UNDOS)
+            ? header.history.undone().getOrDefault(place(header, node), 0L)
+            : 0;
     while (header != null && header.nesting != null) {
       undos += header.history.undone().getOrDefault(header.idempotencyKey, 0L);
       InstanceState outer = instance.decision.instances.get(header.nesting.outer());

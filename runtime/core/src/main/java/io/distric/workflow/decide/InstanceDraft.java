@@ -339,6 +339,7 @@ final class InstanceDraft {
             until == null && !readable ? null : LastRound.steps(this),
             status == Status.COMPLETED ? null : error,
             leavesEffects && needsUndo,
+            NestedUndos.dropsEffects(this),
             NestedUndos.keys(this),
             status == Status.COMPLETED ? Resets.completedRun(this) : Resets.stoppedRun(this)));
   }

@@ -56,7 +56,11 @@ final class NestedEnds {
     StoppedRun stopped = stopped(node, end);
     runs = runs.with(runs.stopped().with(end.number(), stopped));
     boolean goesOn = instance.phase != Phase.COMPENSATION;
-    if (!instance.header.compensates() || hasFailedUndo(end) || goesOn) {
+    // Another undo of this instance can still fail, so that it is not undone as a whole.
+    boolean mayBePartial =
+        instance.header.nesting != null
+            && instance.context.has(EngineFeature.KEYS_AFTER_PARTIAL_UNDOS);
+    if (!instance.header.compensates() || hasFailedUndo(end) || goesOn || mayBePartial) {
       runs = runs.withUndone(end.undone());
     }
     if (node.work() instanceof PlanNode.Block) {
@@ -81,6 +85,7 @@ final class NestedEnds {
     StoppedRun stopped = stopped(node, end);
     Event.Failure error = end.error();
     runs = withNewKeys(instance, node, runs, end);
+    runs = end.dropsEffects() ? runs.withDroppedEffects() : runs;
     if (stopped != null) {
       runs = runs.with(runs.stopped().with(end.number(), stopped));
       error = stopped.cause();

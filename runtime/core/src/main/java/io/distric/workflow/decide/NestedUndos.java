@@ -25,14 +25,35 @@ final class NestedUndos {
     return instance.compensating && instance.compensates() && !instance.aborted;
   }
 
-  /** Returns the idempotency keys of the instances that were undone: this one, or nested ones. */
+  /** Returns the idempotency key of an undone instance, or else the keys of its undone parts. */
   static List<String> keys(InstanceDraft ending) {
     if (!ending.context.has(EngineFeature.NESTED_UNDOS)) {
       return List.of();
     }
-    return wasUndone(ending)
-        ? List.of(Objects.requireNonNull(ending.header.idempotencyKey, "nested ones have a key"))
-        : keys(ending.tasks);
+    if (wasUndone(ending)) {
+      return List.of(
+          Objects.requireNonNull(ending.header.idempotencyKey, "nested ones have a key"));
+    }
+    List<String> keys = keys(ending.tasks);
+    if (ending.context.has(EngineFeature.KEYS_AFTER_PARTIAL_UNDOS)) {
+      keys.addAll(keysOfUndoneTasks(ending));
+    }
+    return keys;
+  }
+
+  /** Includes the keys of the undo tasks, because a new effect needs a new undo. */
+  private static List<String> keysOfUndoneTasks(InstanceDraft ending) {
+    List<String> keys = new ArrayList<>(0);
+    for (PlanNode node : ending.plan.nodes) {
+      if (node.work() instanceof PlanNode.RunTask task && task.undo() >= 0) {
+        TaskState undo = ending.tasks[task.undo()];
+        if (undo != null && undo.stage() == TaskState.Stage.COMPLETED) {
+          keys.add(IdempotencyKeys.place(ending.header, node));
+          keys.add(IdempotencyKeys.place(ending.header, ending.plan.node(task.undo())));
+        }
+      }
+    }
+    return keys;
   }
 
   /** Returns the idempotency keys of the nested instances of some steps that were undone. */
@@ -80,6 +101,20 @@ final class NestedUndos {
     return null;
   }
 
+  /** Returns whether an instance that ends at once, and so keeps no state, may leave effects. */
+  static boolean dropsEffects(InstanceDraft ending) {
+    if (!ending.aborted || !ending.context.has(EngineFeature.DROPPED_EFFECTS)) {
+      return false;
+    }
+    for (TaskState task : ending.tasks) {
+      // These instances end later, when nobody can receive their reports.
+      if (task != null && task.runs() != null && !task.runs().open().isEmpty()) {
+        return true;
+      }
+    }
+    return leavesEffects(ending);
+  }
+
   /** Returns whether a step may have had an effect, or has used a signal. Ignores its own undo. */
   static boolean leavesEffects(InstanceDraft instance) {
     for (PlanNode node : instance.plan.nodes) {
@@ -101,7 +136,10 @@ final class NestedUndos {
               || (task.stage() == TaskState.Stage.CANCELLED && task.attempt() > 0);
       case PlanNode.Wait wait -> completed && !wait.signals().isEmpty();
       case PlanNode.RunNested _ ->
-          runs != null && (runs.results().size() > 0 || runs.stopped().haveEffects());
+          runs != null
+              && (runs.results().size() > 0
+                  || runs.stopped().haveEffects()
+                  || runs.hasDroppedEffects());
       case PlanNode.Choose _, PlanNode.Fail _ -> false;
     };
   }

@@ -5,6 +5,7 @@ import io.distric.command.EngineFeature;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.state.AttemptHistory;
+import io.distric.workflow.state.ChunkedList;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.InstanceState.Phase;
@@ -30,6 +31,7 @@ final class Resets {
       new Event.Failure(Compensation.CANCELLED, "the steps of a wait are undone");
 
   private final boolean resumesNested;
+  private final boolean remembersEffects;
   private final InstanceState failed;
   private final InstanceHeader header;
   private final @Nullable TaskState[] tasks;
@@ -37,6 +39,7 @@ final class Resets {
 
   Resets(EntryContext context, InstanceState failed) {
     this.resumesNested = context.has(EngineFeature.NESTED_RETRIES);
+    this.remembersEffects = context.has(EngineFeature.DROPPED_EFFECTS);
     this.failed = failed;
     this.header = failed.header;
     this.tasks = failed.tasks.clone();
@@ -244,7 +247,14 @@ final class Resets {
             && runs.open().isEmpty();
     // An earlier retry may have failed before it could continue the stopped instance.
     boolean continues = betweenRounds || runs.stopped().get(runs.next()) != null;
-    return resumesNested && continues ? runs.again(runs.next()) : null;
+    return resumesNested && continues ? runs.again(runs.next()) : beginning(node, task);
+  }
+
+  /** A step that starts from its beginning keeps only the fact that it has had effects. */
+  private @Nullable NestedRuns beginning(PlanNode node, TaskState task) {
+    return remembersEffects && !header.compensates() && NestedUndos.hadEffect(node, task)
+        ? NestedRuns.of(ChunkedList.empty(), ChunkedList.empty()).withDroppedEffects()
+        : null;
   }
 
   /** Without {@link EngineFeature#NESTED_RETRIES}, at least one element has to run again. */

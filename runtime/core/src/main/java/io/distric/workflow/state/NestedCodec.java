@@ -33,6 +33,12 @@ final class NestedCodec {
   /** Added to the number of past attempts if {@link SentInputs} follow. */
   private static final int INPUTS = 2 * APPROVALS;
 
+  /** Flag of a step for {@link NestedRuns#isReduced}. */
+  private static final int REDUCED = 1;
+
+  /** Flag of a step for {@link NestedRuns#hasDroppedEffects}. */
+  private static final int DROPPED_EFFECTS = 2;
+
   private NestedCodec() {}
 
   static void write(WireWriter out, @Nullable Nesting nesting) {
@@ -175,7 +181,7 @@ final class NestedCodec {
     write(out, runs.failure());
     write(out, runs.undoFailure());
     if (tasks != null) {
-      out.flag(runs.isReduced());
+      out.u8((runs.isReduced() ? REDUCED : 0) + (runs.hasDroppedEffects() ? DROPPED_EFFECTS : 0));
       out.varint(runs.undone().size());
       runs.undone().forEach(out::text);
       write(out, runs.stopped(), tasks);
@@ -201,11 +207,14 @@ final class NestedCodec {
     ChunkedList<byte[]> results = readBytes(in);
     NestedRuns runs =
         NestedRuns.of(items, labels).restored(next, open, held, readFailure(in), readFailure(in));
-    return tasks == null
-        ? runs.withResults(results, false)
-        : runs.withResults(results, in.flag())
-            .withUndone(in.list(1, in::text))
-            .with(readStopped(in, tasks));
+    if (tasks == null) {
+      return runs.withResults(results, false);
+    }
+    int flags = in.varintIn(0, REDUCED + DROPPED_EFFECTS);
+    return ((flags & DROPPED_EFFECTS) == 0 ? runs : runs.withDroppedEffects())
+        .withResults(results, (flags & REDUCED) != 0)
+        .withUndone(in.list(1, in::text))
+        .with(readStopped(in, tasks));
   }
 
   private static void write(

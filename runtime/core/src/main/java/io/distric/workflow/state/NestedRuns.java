@@ -30,6 +30,7 @@ public final class NestedRuns {
   private ChunkedList<byte[]> results = ChunkedList.empty();
   private long resultBytes;
   private boolean reduced;
+  private boolean droppedEffects;
   private Event.@Nullable Failure failure;
   private Event.@Nullable Failure undoFailure;
   private StoppedRuns stopped = StoppedRuns.NONE;
@@ -106,6 +107,11 @@ public final class NestedRuns {
     return reduced;
   }
 
+  /** Whether instances whose state was dropped may have had effects. */
+  public boolean hasDroppedEffects() {
+    return droppedEffects;
+  }
+
   /** The first failure of a nested instance, or null. */
   public Event.@Nullable Failure failure() {
     return failure;
@@ -121,7 +127,7 @@ public final class NestedRuns {
     return stopped;
   }
 
-  /** Idempotency keys of the instances, at any depth, that were undone since the last retry. */
+  /** Idempotency keys of the instances and tasks, at any depth, undone since the last retry. */
   public ChunkedList<String> undone() {
     return undone;
   }
@@ -211,11 +217,15 @@ public final class NestedRuns {
     return undoFailure == null ? change(copy -> copy.undoFailure = problem) : this;
   }
 
+  public NestedRuns withDroppedEffects() {
+    return change(copy -> copy.droppedEffects = true);
+  }
+
   public NestedRuns with(StoppedRuns instances) {
     return change(copy -> copy.stopped = instances);
   }
 
-  /** Returns the progress with more keys of instances that were undone. */
+  /** Returns the progress with more keys of instances or tasks that were undone. */
   public NestedRuns withUndone(List<String> keys) {
     return keys.isEmpty() ? this : change(copy -> keys.forEach(copy::addUndone));
   }
@@ -251,6 +261,7 @@ public final class NestedRuns {
     copy.results = results;
     copy.resultBytes = resultBytes;
     copy.reduced = reduced;
+    copy.droppedEffects = droppedEffects;
     copy.failure = failure;
     copy.undoFailure = undoFailure;
     copy.stopped = stopped;

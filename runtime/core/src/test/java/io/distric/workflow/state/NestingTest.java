@@ -64,6 +64,18 @@ final class NestingTest {
   }
 
   @Test
+  void shouldGiveNewKeysToAnOptionalChildThatWasUndoneInPart() {
+    Story story = new Story(new Random(95660994643855L), "a repeat starts again", true);
+    story.pausing = true;
+    story.run();
+  }
+
+  @Test
+  void shouldNotEndAsCompensatedAfterARoundWithEffectsWasCancelledAtOnce() {
+    new Story(new Random(96053750680569L), "a round is cancelled at once").run();
+  }
+
+  @Test
   void shouldEndRandomWorkflowsAndAgreeAfterRestoresAndReplays() {
     // given
     long seed = Long.getLong("distric.seed", System.nanoTime());
