@@ -182,6 +182,16 @@ final class Blocks {
     return instance.failedTask < 0 && error != null && error.code().equals(INTERRUPTED);
   }
 
+  /**
+   * Returns whether a step of {@code on_failure} has begun inside a block. Such a step stays as it
+   * is when its instance is undone later: a second run would have the keys of the first.
+   */
+  static boolean ranOnFailure(InstanceDraft instance, PlanNode node) {
+    return node.part() == PlanNode.Part.ON_FAILURE
+        && instance.header.isInBlock()
+        && instance.begun(node.ordinal());
+  }
+
   /** Returns whether a wait around an instance has got one of the signals in its undo_on. */
   static boolean isUndone(InstanceDraft instance) {
     Nesting nesting = instance.header.nesting;

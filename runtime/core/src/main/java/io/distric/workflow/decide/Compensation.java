@@ -129,7 +129,7 @@ final class Compensation {
     int number = runs.stopped().nextUndo();
     instance.tasks[ordinal] =
         instance.task(ordinal).with(runs.with(runs.stopped().repeatingBelow(number)));
-    instance.decision.followUps.add(new FollowUp.RepeatUndo(instance.id(), ordinal, number));
+    instance.decision.followUps.add(new FollowUp.RepeatUndo(instance.id(), ordinal, number, false));
   }
 
   /**
@@ -142,7 +142,8 @@ final class Compensation {
     Event.Failure open = new Event.Failure(COMPENSATION_FAILED, "the undo tasks have not ended");
     runs = runs.with(runs.stopped().with(number, run.withUndoFailure(open)));
     instance.tasks[ordinal] = instance.task(ordinal).with(runs.reopened(run.id()));
-    instance.decision.followUps.add(new FollowUp.RepeatUndo(instance.id(), ordinal, number));
+    boolean first = run.undoFailure() == null;
+    instance.decision.followUps.add(new FollowUp.RepeatUndo(instance.id(), ordinal, number, first));
   }
 
   /** Returns whether an undo can start. If not, records that it has failed. */
@@ -268,7 +269,7 @@ final class Compensation {
     for (PlanNode node : instance.plan.nodes) {
       TaskState task = instance.tasks[node.ordinal()];
       int undo = undo(node);
-      if (task == null || task.order() <= order) {
+      if (task == null || task.order() <= order || Blocks.ranOnFailure(instance, node)) {
         continue;
       }
       boolean undoes = undo >= 0 && (!undoesOnlyNested(instance) || instance.tasks[undo] != null);
@@ -310,7 +311,7 @@ final class Compensation {
     int failed = 0;
     for (PlanNode node : instance.plan.nodes) {
       TaskState task = instance.tasks[node.ordinal()];
-      if (task != null && couldNotUndo(node, task)) {
+      if (task != null && couldNotUndo(node, task) && !Blocks.ranOnFailure(instance, node)) {
         failed += undoFailures(task);
         first = first < 0 || task.order() < instance.task(first).order() ? node.ordinal() : first;
       }

@@ -222,6 +222,12 @@ final class Flow {
   /** Starts the steps of {@code on_failure}, after compensation. */
   static void beginOnFailure(InstanceDraft instance) {
     instance.phase = Phase.ON_FAILURE;
+    for (PlanNode node : instance.plan.nodes) {
+      if (Blocks.ranOnFailure(instance, node)) {
+        finishAfterFailure(instance);
+        return;
+      }
+    }
     begin(instance, Part.ON_FAILURE);
     finishIfAllEnded(instance, Part.ON_FAILURE);
   }
@@ -362,6 +368,10 @@ final class Flow {
         return;
       }
     }
+    finishAfterFailure(instance);
+  }
+
+  private static void finishAfterFailure(InstanceDraft instance) {
     instance.finish(instance.compensating ? Status.COMPENSATED : Status.FAILED, null);
   }
 }

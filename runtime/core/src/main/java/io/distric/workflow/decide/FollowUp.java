@@ -80,8 +80,12 @@ sealed interface FollowUp {
   /** Undoes the tasks of a nested instance that has completed. */
   record Undo(UUID instance, String reason) implements FollowUp {}
 
-  /** Repeats the failed undo tasks of a nested instance, see {@link StoppedRun}. */
-  record RepeatUndo(UUID instance, int ordinal, int number) implements FollowUp {}
+  /**
+   * Repeats the failed undo tasks of a nested instance, see {@link StoppedRun}.
+   *
+   * @param first whether no undo of the instance has been tried, which occurs only in a block
+   */
+  record RepeatUndo(UUID instance, int ordinal, int number, boolean first) implements FollowUp {}
 
   /**
    * Brings the mark of an instance in line with the pauses, see {@link PauseMarks}.

@@ -66,7 +66,7 @@ final class NestedStarts {
       Flow.start(outer.decision.draft(header));
     } else {
       outer.tasks[ordinal] = task.with(runs.with(runs.stopped().with(start.number(), null)));
-      resume(outer.decision, stopped, header);
+      resume(outer.decision, stopped, header, false);
     }
   }
 
@@ -80,13 +80,15 @@ final class NestedStarts {
       Compensation.undoNext(outer);
     } else {
       outer.tasks[undo.ordinal()] = outer.task(undo.ordinal()).with(runs.reopened(stopped.id()));
-      resume(outer.decision, stopped, header);
+      resume(outer.decision, stopped, header, undo.first());
     }
   }
 
-  private static void resume(Decision decision, StoppedRun stopped, InstanceHeader header) {
+  private static void resume(
+      Decision decision, StoppedRun stopped, InstanceHeader header, boolean firstUndo) {
     Resets resets = new Resets(decision.context, stopped.toState(header));
-    InstanceState reset = stopped.undoFailure() == null ? resets.unfinished() : resets.undos();
+    InstanceState reset =
+        stopped.undoFailure() == null ? resets.unfinished() : resets.undos(firstUndo);
     InstanceDraft draft = new InstanceDraft(decision, reset, null);
     decision.drafts.add(draft);
     Flow.retry(draft);

@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the state from which a retry continues an instance. The steps of {@code on_failure}
- * always run again. Used once, on the apply thread.
+ * Computes the state from which a retry continues an instance. Each retry runs the steps of {@code
+ * on_failure} again. Used once, on the apply thread.
  */
 final class Resets {
 
@@ -176,9 +176,16 @@ final class Resets {
         header, Phase.MAIN, false, null, -1, renumber(tasks), tasks, failed.signals, past);
   }
 
-  /** Returns the state in which only the undo tasks run again that have not succeeded. */
-  InstanceState undos() {
+  /**
+   * Returns the state in which only the undo tasks run again that have not succeeded.
+   *
+   * @param first whether this is the first undo of an instance in a block, and so no retry
+   */
+  InstanceState undos(boolean first) {
     for (PlanNode node : header.plan.nodes) {
+      if (first && node.part() == Part.ON_FAILURE) {
+        continue;
+      }
       TaskState task = tasks[node.ordinal()];
       NestedRuns runs = task == null ? null : task.runs();
       if (task != null && (isFailedUndo(node, task) || node.part() == Part.ON_FAILURE)) {

@@ -87,7 +87,7 @@ final class Retries {
     if (next != null) {
       UnrecordedAnswer.add(state.values, decision, failed.header, verdict);
       Resets resets = new Resets(decision.context, next);
-      Flow.retry(decision.draft(undoes ? resets.undos() : resets.unfinishedAnd(anew)));
+      Flow.retry(decision.draft(undoes ? resets.undos(false) : resets.unfinishedAnd(anew)));
     }
   }
 

@@ -7,10 +7,11 @@ import io.distric.workflow.TestWorld;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Effects and undos of nested instances count also after their state was dropped. */
+/** Effects and undos of nested instances count also after these instances have ended. */
 final class DroppedRunsTest {
 
   private static final String TRIP =
@@ -86,6 +87,34 @@ final class DroppedRunsTest {
 
     // then
     assertEquals(status + " declined", world.status());
+  }
+
+  @Test
+  void shouldNotRunOnFailureAgainWhenAWaitUndoesAFailedChild() {
+    // given
+    TestWorld world =
+        new TestWorld(
+            """
+            workflow main {
+              wait end: signal("paid") with { undo_on: ["paid"] } while {
+                workflow other: child with { optional: true }
+              }
+            }
+            workflow child {
+              task book: shop.call undo { task cancel: shop.call }
+              task pay: shop.call after book
+              on failure { task alarm: shop.call }
+            }
+            """);
+    world.failing.put("pay", "declined");
+    world.start("{}");
+
+    // when
+    world.run(new Command.SendSignal(world.instance(), "paid", TestWorld.json("{}"), "ann"));
+
+    // then
+    assertEquals("completed", world.status());
+    assertEquals(List.of("book", "pay", "alarm", "cancel"), world.requests);
   }
 
   @ParameterizedTest
