@@ -206,6 +206,7 @@ final class Flow {
     String effects =
         notUndone.isEmpty() ? "" : "; these tasks were not undone: " + String.join(", ", notUndone);
     instance.error = new Event.Failure(cause.code(), message + effects, cause.details());
+    NestedUndos.collectFromOpen(instance);
     for (PlanNode node : instance.plan.nodes) {
       cancelIfOpen(instance, node);
     }

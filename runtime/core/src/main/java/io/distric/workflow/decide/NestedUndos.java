@@ -5,11 +5,13 @@ import io.distric.api.Status;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
+import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.TaskState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,13 +43,54 @@ final class NestedUndos {
     return keys;
   }
 
-  /** Includes the keys of the undo tasks, because a new effect needs a new undo. */
+  /**
+   * Records what the open nested instances have undone so far. An instance that ends at once does
+   * not receive their reports.
+   */
+  static void collectFromOpen(InstanceDraft ending) {
+    if (!ending.context.has(EngineFeature.KEYS_AFTER_PARTIAL_UNDOS)) {
+      return;
+    }
+    for (int i = 0; i < ending.tasks.length; i++) {
+      TaskState task = ending.tasks[i];
+      NestedRuns runs = task == null ? null : task.runs();
+      if (task != null && runs != null) {
+        ending.tasks[i] = task.with(runs.withUndone(keysOfOpen(ending.decision, runs)));
+      }
+    }
+  }
+
+  private static List<String> keysOfOpen(Decision decision, NestedRuns runs) {
+    List<@Nullable UUID> ids = new ArrayList<>(runs.open());
+    if (runs.hasHeld()) {
+      // Compensation works on the last held instance.
+      ids.add(runs.held().get(runs.held().size() - 1));
+    }
+    List<String> keys = new ArrayList<>(0);
+    for (UUID id : ids) {
+      InstanceState state = id == null ? null : decision.instances.get(id);
+      if (state != null && state.phase != InstanceState.Phase.HELD) {
+        InstanceDraft nested = new InstanceDraft(decision, state);
+        collectFromOpen(nested);
+        keys.addAll(keys(nested.tasks));
+        keys.addAll(keysOfUndoneTasks(nested));
+      }
+    }
+    return keys;
+  }
+
+  /**
+   * Includes the keys of the undo tasks, because a new effect needs a new undo. A running undo
+   * counts, because its worker can still finish it.
+   */
   private static List<String> keysOfUndoneTasks(InstanceDraft ending) {
     List<String> keys = new ArrayList<>(0);
     for (PlanNode node : ending.plan.nodes) {
       if (node.work() instanceof PlanNode.RunTask task && task.undo() >= 0) {
         TaskState undo = ending.tasks[task.undo()];
-        if (undo != null && undo.stage() == TaskState.Stage.COMPLETED) {
+        if (undo != null
+            && (undo.stage() == TaskState.Stage.COMPLETED
+                || undo.stage() == TaskState.Stage.RUNNING)) {
           keys.add(IdempotencyKeys.place(ending.header, node));
           keys.add(IdempotencyKeys.place(ending.header, ending.plan.node(task.undo())));
         }

@@ -90,6 +90,38 @@ final class DroppedRunsTest {
   }
 
   @Test
+  void shouldGiveNewKeysToABlockWhoseUndoEndedWithItsInstance() {
+    // given: the last undo task waits for its next attempt
+    TestWorld world =
+        new TestWorld(
+            """
+            workflow main { workflow other: child }
+            workflow child {
+              task pay: shop.call
+              on failure {
+                wait end: signal("paid") with { undo_on: ["paid"] } while {
+                  task warn: shop.call undo {
+                    task calm: shop.call with { retry: { attempts: 2, on: ["down"] } }
+                  }
+                  task lock: shop.call after warn undo { task unlock: shop.call }
+                }
+              }
+            }
+            """);
+    world.failing.putAll(Map.of("pay", "declined", "calm", "down"));
+    world.start("{}");
+    world.run(new Command.SendSignal(world.instance(), "paid", TestWorld.json("{}"), "ann"));
+    UUID child = world.rig.engine.view().inOrder().get(1).header.id();
+    world.run(new Command.CancelInstance(child, "stop", false));
+
+    // when
+    world.retry(null);
+
+    // then
+    assertEquals(List.of("warn", "lock", "unlock", "lock"), world.effects);
+  }
+
+  @Test
   void shouldNotRunOnFailureAgainWhenAWaitUndoesAFailedChild() {
     // given
     TestWorld world =
