@@ -73,11 +73,11 @@ final class DroppedRunsTest {
     String main =
         """
         workflow main {
-          foreach each: n in [1] with { optional: true } { %s  wait long: 1d }
+          foreach each: n in [1] with { optional: true } { STEPS  wait long: 1d }
           workflow other: trip after each
         }
         """;
-    TestWorld world = new TestWorld(main.formatted(steps) + TRIP, level);
+    TestWorld world = new TestWorld(main.replace("STEPS", steps) + TRIP, level);
     world.failing.put("pay", "declined");
     world.start("{}");
     UUID element = world.rig.engine.view().inOrder().get(1).header.id();
