@@ -58,6 +58,10 @@ final class EntrancesTest {
       this.options = options;
     }
 
+    String refused() {
+      return refused;
+    }
+
     String word() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -142,6 +146,7 @@ final class EntrancesTest {
           pauseWorkflow resumeWorkflow pauseInstance
           limitTasks removeTaskLimit finishUpgrade releaseCluster createWebhook deleteWebhook createToken
           revokeToken createTicket Subscribe openStream
+          createNamespace placeNamespace limitNamespace deleteNamespace
           """
               .strip()
               .split("\\s+"));
@@ -235,6 +240,8 @@ final class EntrancesTest {
     // when
     Set<String> known = new TreeSet<>(WITHOUT_INSTANCES);
     ENTRANCES.forEach(entrance -> known.add(entrance.operation));
+    // NamespaceEndpointTest has its rows.
+    known.add("sendToNamespaceEndpoint");
 
     // then
     assertEquals(operations, known, "add a row for each operation that reaches instances");

@@ -167,6 +167,15 @@ final class OpenApiAnswersTest {
       200 GET /api/v1/sources
       200 GET /api/v1/endpoints
       404 POST /hooks/none {}
+      201 POST /api/v1/namespaces {"name": "team"}
+      409 POST /api/v1/namespaces {"name": "team"}
+      200 POST /api/v1/namespaces/team/limit {"rate_per_second": 10}
+      200 POST /api/v1/namespaces/team/place {"coordinators": ["WORKER"]}
+      200 GET /api/v1/namespaces
+      200 GET /api/v1/cluster/status
+      200 GET /api/v1/audit
+      404 POST /hooks/team/none {}
+      404 DELETE /api/v1/namespaces/none?confirm=none
       """;
 
   /** Operations that need keys: {@code AccessTest} compares their responses. */
