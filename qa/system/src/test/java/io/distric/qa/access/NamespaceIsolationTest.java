@@ -137,6 +137,7 @@ final class NamespaceIsolationTest {
                 id ->
                     assertEquals(
                         body.contains(id) && request.contains(id), body.contains(id), shown));
+        assertFalse(body.contains("namespace=\"" + other.name + "\""), shown);
         assertFalse(body.contains("namespace\":\"" + other.name + "\""), shown);
       }
       if (each.operation().equals("listNamespaces")) {

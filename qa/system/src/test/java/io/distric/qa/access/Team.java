@@ -1,6 +1,7 @@
 package io.distric.qa.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
@@ -103,6 +104,7 @@ final class Team {
     LocalCluster.await(
         "the bulk action",
         () -> !call("GET /bulk-actions/" + id("BULK")).body().contains("\"running\""));
+    assertFalse(call("GET /bulk-actions/" + id("BULK")).body().contains("revoked"));
     String webhook =
         "{\"url\": \"%s/%s\", \"types\": [\"node.conflict\"]}".formatted(node.node().url(), mark);
     ids.put("WEBHOOK", json("POST /webhooks " + webhook).getString("webhook_id"));

@@ -72,6 +72,7 @@ public enum OperationScope {
       resumeSchedule runSchedule
       listTaskLimits limitTasks removeTaskLimit listWebhooks createWebhook deleteWebhook
       listTokens createToken revokeToken listAudit distric.v1.Coordinators/Connect
+      distric.v1.Coordinators/ConnectNamespace
       """);
 
   private static final Map<String, OperationScope> BY_OPERATION = new HashMap<>();

@@ -5,6 +5,8 @@ import io.distric.access.NamespaceInfo;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.verticle.http.InputEnd;
+import io.distric.verticle.http.KeyGate;
+import io.distric.verticle.http.NamespaceHeader;
 import io.distric.verticle.http.Refused;
 import io.distric.verticle.ingest.batch.CollectedReplies;
 import io.distric.verticle.ingest.batch.IngestParts;
@@ -163,7 +165,7 @@ final class FrameConnection implements FrameReader.Receiver {
   private void identify(int id, MultiMap headers) {
     authorization = headers.get("authorization");
     apiKey = headers.get("x-api-key");
-    String chosen = headers.get("namespace");
+    String chosen = NamespaceHeader.of(headers);
     Problem refusal = admit(chosen);
     if (refusal != null) {
       fail(id, refusal);
@@ -209,7 +211,8 @@ final class FrameConnection implements FrameReader.Receiver {
     // The namespace can have moved, or opened again.
     parts = port.partsOf(namespace);
     reader.use(parts.pending().memory());
-    Client client = parts.gate().requireSender(client());
+    KeyGate gate = parts.gate();
+    Client client = gate.requireSender(gate.admit(client(), NamespaceHeader.of(headers)));
     MessageBody body = port.read(parts, client, frame.body(), headers);
     long bytes = PendingTable.OVERHEAD * body.size() + frame.body().length;
     waitingBytes += bytes;
