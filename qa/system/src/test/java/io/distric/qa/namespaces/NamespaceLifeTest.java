@@ -58,7 +58,7 @@ final class NamespaceLifeTest {
     assertStatus(204, fraud.delete(0, "fraud"));
 
     // then
-    assertRefused(404, "namespace_not_found", fraud.get(0, "/api/v1/instances"));
+    assertRefused(404, "no namespace 'fraud'", fraud.get(0, "/api/v1/instances"));
     LocalCluster.await("no data", () -> fraud.folders(1).isEmpty() && fraud.folders(2).isEmpty());
 
     // when: a coordinator misses a deletion, and the next creation

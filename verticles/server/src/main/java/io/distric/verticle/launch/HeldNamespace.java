@@ -273,6 +273,9 @@ final class HeldNamespace {
     } else if (running != null) {
       running.closeWithoutHandOver();
     }
+    if (running != null) {
+      LOG.info("Namespace '{}' is closed", name);
+    }
     DataFolder data = folder;
     if (data == null) {
       return;

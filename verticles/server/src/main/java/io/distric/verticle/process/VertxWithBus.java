@@ -13,7 +13,8 @@ final class VertxWithBus extends VertxWrapper {
 
   VertxWithBus(VertxInternal shared) {
     super(shared);
-    bus = new EventBusImpl(shared);
+    // The producers of a bus ask its Vert.x for the bus to which they send.
+    bus = new EventBusImpl(this);
     bus.start(Promise.promise());
     LocalCodec.register(bus);
   }
