@@ -32,7 +32,7 @@ final class OwnResourcesTest {
     write("secrets/pay/token", "of-pay");
     write("secrets/pay2/token", "of-pay2");
     write("settings/closed.yaml", "execute: {httpPrivateAllowed: false}");
-    write("teams/early/a.distric", "rule early { when n == 1  emit seen {} }");
+    write("teams/early/a.distric", "rule early { when n == 1  emit \"seen\" }");
     node =
         SharedNode.start(
             dir,
@@ -134,7 +134,7 @@ final class OwnResourcesTest {
     body(200, node.get("early", "/rules/early"));
 
     // when
-    write("teams/late/a.distric", "rule late { when n == 1  emit seen {} }");
+    write("teams/late/a.distric", "rule late { when n == 1  emit \"seen\" }");
 
     // then
     LocalCluster.await(
@@ -148,7 +148,7 @@ final class OwnResourcesTest {
   void shouldLabelTheMetricsOfANamespaceUntilItIsDeleted() throws Exception {
     // given
     node.create("short");
-    node.apply("short", "rule hidden { when n == 1  emit seen {} }");
+    node.apply("short", "rule hidden { when n == 1  emit \"seen\" }");
     String own = node.key("short", "viewer");
     String other = node.key("pay", "viewer");
     String ofDefault = node.key("default", "viewer");

@@ -48,7 +48,7 @@ record SharedNode(LocalNode node) implements AutoCloseable {
   /** Creates a key of a namespace. */
   String key(String namespace, String role) throws IOException, InterruptedException {
     String token = "{\"client\": \"%s\", \"roles\": [\"%s\"]}".formatted(role + "-key", role);
-    return body(201, post(namespace, "/tokens", token)).getString("key");
+    return body(200, post(namespace, "/tokens", token)).getString("key");
   }
 
   void apply(String namespace, String rules) throws IOException, InterruptedException {

@@ -1,0 +1,57 @@
+package io.distric.verticle.diagnosis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class NamespaceFindingsTest {
+
+  @Test
+  void shouldReportALostMajorityButNotOneLostCoordinator() {
+    assertEquals(List.of(), findings("ready", "", "n1"));
+    assertEquals(
+        List.of(
+            "namespace 'pay' has no majority: of its coordinators [n1, n2, n3], [n1, n3] do not"
+                + " answer"),
+        findings("ready", "", "n1", "n3", "n4"));
+  }
+
+  @Test
+  void shouldReportAMoveThatCannotEndOrTakesLong() {
+    String gauge = "distric_namespace_unsettled_seconds{namespace=\"%s\"} %d";
+
+    assertEquals(List.of(), findings("moving", gauge.formatted("pay", 60)));
+    assertEquals(List.of(), findings("moving", gauge.formatted("pay2", 900)));
+    assertEquals(
+        List.of("namespace 'pay' has been moving for 15 minutes"),
+        findings("moving", gauge.formatted("pay", 900)));
+    assertEquals(
+        List.of("namespace 'pay' is moving, but its coordinators [n2] do not answer"),
+        findings("moving", "", "n2"));
+  }
+
+  @Test
+  void shouldNotCountTheMetricsOfOtherNamespacesForDefault() {
+    Metrics metrics = Metrics.parse("dead 1\ndead{namespace=\"pay\"} 5");
+
+    assertEquals(1, metrics.sum("dead"));
+  }
+
+  private static List<String> findings(String state, String metrics, String... failed) {
+    JsonObject pay =
+        JsonObject.of(
+            "name", "pay", "state", state, "coordinators", JsonArray.of("n1", "n2", "n3"));
+    JsonArray nodes = new JsonArray();
+    for (String node : failed) {
+      nodes.add(JsonObject.of("node_id", node, "status", "failed"));
+    }
+    JsonObject cluster = JsonObject.of("namespaces", JsonArray.of(pay));
+    Diagnosis.Report report =
+        new Diagnosis.Report(
+            "n5", new JsonObject(), cluster, nodes, new JsonArray(), Metrics.parse(metrics));
+    return NamespaceFindings.of(List.of(report)).stream().map(Finding::what).toList();
+  }
+}
