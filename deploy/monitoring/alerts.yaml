@@ -16,7 +16,7 @@ groups:
         annotations:
           summary: "replicated log {{ $labels.group }} does not run on {{ $labels.instance }}"
       - alert: DistricLogWithoutLeader
-        expr: max by (group) (distric_log_leader) == 0
+        expr: max by (namespace, group) (distric_log_leader) == 0
         for: 30s
         labels: {severity: critical}
         annotations:
@@ -34,31 +34,31 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not apply the files of its watched folder"
       - alert: DistricMessagesRefused
-        expr: sum by (instance, limit) (rate(distric_messages_shed_total[5m])) > 1
+        expr: sum by (namespace, instance, limit) (rate(distric_messages_shed_total[5m])) > 1
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} refuses messages because of the limit {{ $labels.limit }}"
       - alert: DistricTasksWaitForWorkers
-        expr: sum(max by (partition) (distric_tasks_ready)) > 0 and max(distric_workers_running) >= max(distric_workers_slots)
+        expr: sum by (namespace) (max by (namespace, partition) (distric_tasks_ready)) > 0 and max by (namespace) (distric_workers_running) >= max by (namespace) (distric_workers_slots)
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} tasks wait, because all workers are busy"
       - alert: DistricTaskTypeWithoutWorker
-        expr: sum(max by (partition) (distric_tasks_ready)) > 0 and max(distric_workers_running) < max(distric_workers_slots)
+        expr: sum by (namespace) (max by (namespace, partition) (distric_tasks_ready)) > 0 and max by (namespace) (distric_workers_running) < max by (namespace) (distric_workers_slots)
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} tasks wait although workers have free slots"
       - alert: DistricTasksStuck
-        expr: sum by (instance) (distric_tasks_stuck) > 0
+        expr: sum by (namespace, instance) (distric_tasks_stuck) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} tasks of {{ $labels.instance }} run after their time limit and occupy its slots"
       - alert: DistricFailedInstances
-        expr: sum(increase(distric_instances_ended_total{status="failed"}[15m])) > 10
+        expr: sum by (namespace) (increase(distric_instances_ended_total{status="failed"}[15m])) > 10
         for: 0m
         labels: {severity: warning}
         annotations:
@@ -76,44 +76,44 @@ groups:
         annotations:
           summary: "the history database of {{ $labels.instance }} is {{ $value }} s behind"
       - alert: DistricWebhookFails
-        expr: max(distric_webhooks_failing) > 0
+        expr: max by (namespace) (distric_webhooks_failing) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} webhooks cannot deliver their events"
       - alert: DistricSourceFails
-        expr: max by (source) (distric_source_failing) > 0
+        expr: max by (namespace, source) (distric_source_failing) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: "messages from {{ $labels.source }} cannot be read"
       - alert: DistricSourceBehind
         # Many messages wait, or their number has not fallen for ten minutes.
-        expr: sum by (source) (distric_source_lag) > 10000 or sum by (source) (distric_source_lag > 0 and resets(distric_source_lag[10m]) == 0)
+        expr: sum by (namespace, source) (distric_source_lag) > 10000 or sum by (namespace, source) (distric_source_lag > 0 and resets(distric_source_lag[10m]) == 0)
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} messages from {{ $labels.source }} wait to be read"
       - alert: DistricSourceDropsMessages
-        expr: sum by (source) (increase(distric_source_dropped_total[10m])) > 0
+        expr: sum by (namespace, source) (increase(distric_source_dropped_total[10m])) > 0
         for: 0m
         labels: {severity: warning}
         annotations:
           summary: "messages from {{ $labels.source }} with QoS 0 were dropped"
       - alert: DistricWindowMemoryLow
-        expr: max(distric_window_bytes) > 0.9 * max(distric_window_limit_bytes)
+        expr: max by (namespace) (distric_window_bytes) > 0.9 * max by (namespace) (distric_window_limit_bytes)
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "time windows use more than 90 % of facts.windowBytesMax"
       - alert: DistricWindowsDropKeys
-        expr: max(increase(distric_window_evicted_total[10m])) > 0
+        expr: max by (namespace) (increase(distric_window_evicted_total[10m])) > 0
         for: 0m
         labels: {severity: critical}
         annotations:
           summary: "time windows drop keys, so that some counts are too low"
       - alert: DistricIdsForgottenEarly
-        expr: min by (limit) (distric_ids_forgotten_age > 0)
+        expr: min by (namespace, limit) (distric_ids_forgotten_age > 0)
         for: 0m
         labels: {severity: warning}
         annotations:

@@ -146,7 +146,7 @@ final class BudgetTest {
 
   private static FrameClient connect(String namespace) throws Exception {
     String key = node.key(namespace, "client");
-    FrameClient client = FrameClient.open(node.node().node());
+    FrameClient client = FrameClient.connect(node.node().node());
     client.send(1, FrameClient.HELLO, "x-api-key: " + key, "");
     FrameClient.Answer hello = client.read();
     assertEquals(200, hello.status(), hello::body);

@@ -1,6 +1,5 @@
 package io.distric.qa.namespaces;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.qa.fixtures.LocalCluster;
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
@@ -38,11 +38,8 @@ record SharedNode(LocalNode node) implements AutoCloseable {
   }
 
   void delete(String name) throws IOException, InterruptedException {
-    URI url = URI.create(node.node().url() + "/api/v1/namespaces/" + name + "?confirm=" + name);
-    HttpRequest request = HttpRequest.newBuilder(url).header("X-API-Key", ADMIN).DELETE().build();
-    try (HttpClient client = HttpClient.newHttpClient()) {
-      assertEquals(204, client.send(request, BodyHandlers.ofString()).statusCode());
-    }
+    HttpRequest.Builder request = request("/namespaces/" + name + "?confirm=" + name).DELETE();
+    assertEquals(204, exchange("default", request).statusCode());
   }
 
   /** Creates a key of a namespace. */
@@ -74,12 +71,26 @@ record SharedNode(LocalNode node) implements AutoCloseable {
 
   private HttpResponse<String> post(String namespace, String path, String type, String text)
       throws IOException, InterruptedException {
-    return node.post(
-        "/api/v1" + path, type, text.getBytes(UTF_8), "X-API-Key", ADMIN, "Namespace", namespace);
+    return exchange(
+        namespace, request(path).header("Content-Type", type).POST(BodyPublishers.ofString(text)));
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(URI.create(node.node().url() + "/api/v1" + path));
+  }
+
+  /** Uses a new connection, because a namespace that closes ends those that have used it. */
+  private static HttpResponse<String> exchange(String namespace, HttpRequest.Builder request)
+      throws IOException, InterruptedException {
+    try (HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+      return client.send(
+          request.headers("X-API-Key", ADMIN, "Namespace", namespace).build(),
+          BodyHandlers.ofString());
+    }
   }
 
   HttpResponse<String> get(String namespace, String path) throws IOException, InterruptedException {
-    return node.get("/api/v1" + path, "X-API-Key", ADMIN, "Namespace", namespace);
+    return exchange(namespace, request(path));
   }
 
   /** Returns the value of a series of the node's metrics; -1 if there is none. */
