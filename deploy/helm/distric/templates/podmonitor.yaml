@@ -22,6 +22,9 @@ spec:
       {{- if eq $component "coordinator" }}
       authorization:
         credentials: {name: {{ $root.Values.podMonitor.keySecret | default $root.Values.keys.secret }}, key: http-key}
+      # Prometheus renames the label of DistriC's namespaces, because Kubernetes has one with this name.
+      metricRelabelings:
+        - {sourceLabels: [exported_namespace], regex: "(.+)", targetLabel: namespace, replacement: "{{ $root.Release.Namespace }}/$1"}
       {{- end }}
       {{- if dig "http" "tls" (dig "http" "tls" false $root.Values.config) $values.config }}
       scheme: https
