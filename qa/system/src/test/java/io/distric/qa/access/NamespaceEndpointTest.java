@@ -22,16 +22,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The guards of {@link EntrancesTest} also hold at {@code /hooks/NAMESPACE/NAME}. */
 final class NamespaceEndpointTest {
 
-  private static final String ENDPOINT =
-      """
-      endpoint %1$s { verify hmac_sha256(secret("hook"), header: "X-Sig", encoding: "base64")  roles ["%2$s"] }
-      """;
-  private static final String RULES =
-      """
-      rule start_%1$s { when start == "%1$s"  run %1$s { id: id } }
-      rule answer_%1$s { when answer == "%1$s"  signal %1$s.ok with { key: id } }
-      """;
-
   @TempDir private static Path dir;
   private static LocalNode node;
   private static Client team;
@@ -45,11 +35,20 @@ final class NamespaceEndpointTest {
     admin.namespaces().create("team");
     StringBuilder catalog = new StringBuilder();
     for (String name : List.of("sam", "maria", "otto")) {
-      catalog.append(ENDPOINT.formatted(name, name.equals("otto") ? "other" : "finance"));
+      catalog.append(
+          """
+          endpoint %1$s { verify hmac_sha256(secret("hook"), header: "X-Sig", encoding: "base64")  roles ["%2$s"] }
+          """
+              .formatted(name, name.equals("otto") ? "other" : "finance"));
     }
     for (Guard guard : Guard.values()) {
       catalog.append(guard.workflow(guard.word(), "key input.id"));
-      catalog.append(RULES.formatted(guard.word()));
+      catalog.append(
+          """
+          rule start_%1$s { when start == "%1$s"  run %1$s { id: id } }
+          rule answer_%1$s { when answer == "%1$s"  signal %1$s.ok with { key: id } }
+          """
+              .formatted(guard.word()));
     }
     team = admin.inNamespace("team");
     team.catalog().apply(Definition.language(catalog.toString()));

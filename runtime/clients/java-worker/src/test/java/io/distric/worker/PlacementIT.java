@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("all")
 final class PlacementIT {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(120);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private final CountDownLatch started = new CountDownLatch(1);
   private final CountDownLatch placed = new CountDownLatch(1);
