@@ -102,14 +102,15 @@ final class HttpsTest {
   void shouldKeepACertificateInItsNamespace() throws Exception {
     // given
     authority.sign("pay", "dns:pay.example.com");
-    authority.sign("shop", "dns:shop.apps.example.com");
+    authority.sign("outsider", "dns:shop.apps.example.com");
 
     // when
     Answer own = send("pay", "", HttpVersion.HTTP_1_1);
     Answer inDefault = send("pay", "", HttpVersion.HTTP_1_1, Map.of("namespace", "default"));
-    Answer inPay = send("shop", "", HttpVersion.HTTP_1_1, Map.of("namespace", "pay"));
+    Answer inPay = send("outsider", "", HttpVersion.HTTP_1_1, Map.of("namespace", "pay"));
 
     // then
+    // The node has no such namespace, which only a client with a role in it learns.
     assertEquals(List.of(404, 403, 403), List.of(own.status(), inDefault.status(), inPay.status()));
   }
 
