@@ -6,9 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.protobuf.DescriptorProtos.DescriptorProto;
-import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.distric.qa.fixtures.GrpcClient;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.admin.NodeRoutes;
@@ -40,6 +37,9 @@ final class NamespaceIsolationTest {
 
   /** They show nothing of a namespace that the client may not use, so they ignore its header. */
   private static final Set<String> FOR_ALL = Set.of("getLiveness", "listNamespaces");
+
+  /** The Protobuf descriptors of a file pay.proto with an empty message Pay. */
+  private static final String DESCRIPTORS = "\n\022\n\tpay.proto\"\005\n\003Pay";
 
   private record Case(String operation, int status, String request) {}
 
@@ -155,14 +155,7 @@ final class NamespaceIsolationTest {
     for (Map.Entry<String, String> id : other.ids.entrySet()) {
       request = request.replace(id.getKey(), id.getValue());
     }
-    FileDescriptorProto.Builder file =
-        FileDescriptorProto.newBuilder()
-            .setName("pay.proto")
-            .addMessageType(DescriptorProto.newBuilder().setName("Pay"));
-    // So short a descriptor has only ASCII bytes.
-    return request.replace(
-        "DESCRIPTORS",
-        FileDescriptorSet.newBuilder().addFile(file).build().toByteString().toStringUtf8());
+    return request.replace("DESCRIPTORS", DESCRIPTORS);
   }
 
   private static List<Case> cases() throws IOException {
