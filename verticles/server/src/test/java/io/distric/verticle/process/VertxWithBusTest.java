@@ -1,0 +1,30 @@
+package io.distric.verticle.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import io.vertx.core.eventbus.EventBus;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+final class VertxWithBusTest {
+
+  @Test
+  void shouldKeepTheMessagesOfAProducerOnItsOwnBus() throws Exception {
+    // given
+    EventLoops loops = EventLoops.start(1);
+    try {
+      EventBus own = loops.scoped().vertx().eventBus();
+      CompletableFuture<String> receiver = new CompletableFuture<>();
+      loops.vertx().eventBus().localConsumer("work", _ -> receiver.complete("shared"));
+      own.localConsumer("work", _ -> receiver.complete("own"));
+
+      // when
+      own.sender("work").write("message").await();
+
+      // then
+      assertEquals("own", receiver.get(60, TimeUnit.SECONDS));
+    } finally {
+      loops.close();
+    }
+  }
+}
