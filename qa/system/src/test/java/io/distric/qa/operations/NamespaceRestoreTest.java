@@ -1,0 +1,191 @@
+package io.distric.qa.operations;
+
+import static io.distric.qa.fixtures.LocalCluster.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.qa.fixtures.LocalCluster;
+import io.distric.qa.fixtures.LocalNode;
+import io.distric.verticle.cli.Console;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Backs up, restores and recovers clusters with namespaces, and single namespaces. */
+final class NamespaceRestoreTest {
+
+  private static final String CATALOG =
+      """
+      rules:
+        - {id: echo, when: n is present, actions: [{workflow: echo}]}
+      workflows:
+        - {id: echo, tasks: [{id: echo, task: core.echo}]}
+      """;
+
+  private static final String KEY = "dk_0123456789abcdef0123456789abcdef";
+  private static final String[] WITH_KEY = {"http.insecure", "false", "http.key", KEY};
+
+  @TempDir private Path dir;
+
+  @Test
+  void shouldRestoreOneNamespaceWhileTheOthersRun() throws Exception {
+    try (LocalNode node = LocalNode.start(dir, CATALOG, WITH_KEY)) {
+      // given
+      create(node, "pay", "", 2);
+      create(node, "pay2", "", 1);
+      Path backup = dir.resolve("pay.backup");
+      run(node, 0, "backup create " + backup + " --namespace pay");
+      send(node, "pay", 2);
+      String restore =
+          "backup restore " + backup + " --namespace pay --data " + dir.resolve("data");
+
+      // when
+      run(0, restore);
+      run(0, restore + " --as copy --hold");
+
+      // then: the name pay is taken, so that only the copy appears
+      awaitInstances(node, "copy", 2);
+      awaitInstances(node, "pay", 3);
+      assertEquals(503, post(node, "copy", 5).statusCode());
+      run(node, 0, "cluster release --namespace copy");
+      send(node, "copy", 5);
+
+      // when
+      run(node, 0, "namespace delete pay --confirm pay");
+
+      // then
+      awaitInstances(node, "pay", 2);
+      send(node, "pay", 7);
+      awaitInstances(node, "pay2", 1);
+      run(node, 0, "audit verify");
+    }
+  }
+
+  @Test
+  @Tag("all")
+  void shouldRestoreTheNamespacesOfOtherCoordinatorsWithTheirKeys() throws Exception {
+    // given
+    Path backup = dir.resolve("cluster.backup");
+    String key;
+    try (LocalCluster cluster = LocalCluster.start(dir.resolve("old"), CATALOG, WITH_KEY)) {
+      LocalNode node = cluster.node(0);
+      create(node, "pay", " --on n0,n1,n2", 2);
+      create(node, "pay2", " --on n2", 3);
+      String created = run(node, 0, "token create ci --namespace pay2 --role viewer");
+      key = Pattern.compile("dk_\\w+").matcher(created).results().findFirst().orElseThrow().group();
+      assertTrue(run(node, 0, "backup create " + backup).contains("default, pay, pay2"));
+      cluster.stop(2);
+      String failed = run(node, -1, "backup create " + dir.resolve("incomplete.backup"));
+      assertTrue(failed.contains("namespace 'pay2'"), failed);
+      assertFalse(Files.exists(dir.resolve("incomplete.backup")));
+    }
+
+    // when
+    run(0, "backup restore " + backup + " --node-id n0 --data " + dir.resolve("new/n0/data"));
+
+    // then
+    try (LocalCluster cluster = LocalCluster.start(dir.resolve("new"), CATALOG, WITH_KEY)) {
+      LocalNode node = cluster.node(2);
+      awaitInstances(node, "pay", 2);
+      awaitInstances(node, "pay2", 3);
+      assertEquals(3, instances(node.get("/api/v1/instances", "X-API-Key", key)));
+      run(node, 0, "namespace place pay --on n1,n2");
+      send(node, "pay", 9);
+      awaitInstances(node, "pay", 3);
+      run(node, 0, "audit verify");
+    }
+  }
+
+  @Test
+  @Tag("all")
+  void shouldRecoverTheNamespacesOfACoordinatorAndReportTheOthers() throws Exception {
+    // given
+    try (LocalCluster cluster = LocalCluster.start(dir, CATALOG, WITH_KEY)) {
+      create(cluster.node(0), "pay", " --on n0,n1,n2", 2);
+      create(cluster.node(0), "lost", " --on n1", 1);
+      run(cluster.node(0), 0, "backup create " + dir.resolve("cluster.backup"));
+    }
+    Path data = dir.resolve("n0/data");
+
+    // when
+    run(0, "cluster recover --accept-loss --data " + data);
+
+    // then
+    try (LocalNode node = LocalNode.start(dir.resolve("n0"), CATALOG, WITH_KEY)) {
+      awaitInstances(node, "pay", 2);
+      send(node, "pay", 9);
+      assertEquals(503, get(node, "lost").statusCode());
+      String findings = run(node, 1, "doctor");
+      assertTrue(findings.contains("lost"), findings);
+      run(node, 0, "namespace delete lost --confirm lost");
+      run(
+          0,
+          "backup restore " + dir.resolve("cluster.backup") + " --namespace lost --data " + data);
+      awaitInstances(node, "lost", 1);
+    }
+    try (LocalNode node = LocalNode.start(dir.resolve("n0"), CATALOG, WITH_KEY)) {
+      awaitInstances(node, "pay", 3);
+      awaitInstances(node, "lost", 1);
+    }
+  }
+
+  private void create(LocalNode node, String name, String options, int messages) throws Exception {
+    await(
+        "the creation of " + name,
+        () -> new Console().run("namespace create " + name + options + at(node)) == 0);
+    Path rules = Files.createDirectories(dir.resolve("rules"));
+    Files.writeString(rules.resolve("echo.yaml"), CATALOG);
+    run(node, 0, "apply -f " + rules + " --namespace " + name);
+    for (int n = 0; n < messages; n++) {
+      send(node, name, n);
+    }
+  }
+
+  private static void send(LocalNode node, String namespace, int n) {
+    await("message " + n + " in " + namespace, () -> post(node, namespace, n).statusCode() == 202);
+  }
+
+  private static HttpResponse<String> post(LocalNode node, String namespace, int n)
+      throws IOException, InterruptedException {
+    String message = new JsonObject().put("message_id", "m" + n).put("n", n).encode();
+    return node.send(message, "X-API-Key", KEY, "Namespace", namespace);
+  }
+
+  private static HttpResponse<String> get(LocalNode node, String namespace)
+      throws IOException, InterruptedException {
+    return node.get("/api/v1/instances?status=completed", "X-API-Key", KEY, "Namespace", namespace);
+  }
+
+  private static void awaitInstances(LocalNode node, String namespace, int count) {
+    await(count + " instances in " + namespace, () -> instances(get(node, namespace)) == count);
+  }
+
+  private static int instances(HttpResponse<String> answer) {
+    return answer.statusCode() == 200
+        ? LocalNode.object(answer).getJsonArray("instances").size()
+        : -1;
+  }
+
+  private static String at(LocalNode node) {
+    return " --url " + node.node().url() + " --key " + KEY;
+  }
+
+  private static String run(LocalNode node, int code, String command) {
+    return run(code, command + at(node));
+  }
+
+  /** Runs a command, and returns its output. The exit code -1 stands for any failure. */
+  private static String run(int code, String command) {
+    Console console = new Console();
+    int exit = console.run(command);
+    assertTrue(code < 0 ? exit > 0 : exit == code, exit + ": " + console.out() + console.err());
+    return console.out() + console.err();
+  }
+}
