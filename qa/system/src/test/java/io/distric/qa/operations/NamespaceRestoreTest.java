@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -113,17 +114,22 @@ final class NamespaceRestoreTest {
       run(cluster.node(0), 0, "backup create " + dir.resolve("cluster.backup"));
     }
     Path data = dir.resolve("n0/data");
+    String incomplete = UUID.randomUUID().toString();
+    Files.createDirectories(data.resolve("namespaces").resolve(incomplete));
+    run(2, "cluster recover --accept-loss --namespace pay --data " + data);
 
-    // when
+    // when: the second call stands for the repetition of an interrupted one
+    String recovered = run(0, "cluster recover --accept-loss --data " + data);
     run(0, "cluster recover --accept-loss --data " + data);
 
     // then
+    assertTrue(recovered.contains(incomplete + " was not recovered"), recovered);
     try (LocalNode node = LocalNode.start(dir.resolve("n0"), CATALOG, WITH_KEY)) {
       awaitInstances(node, "pay", 2);
       send(node, "pay", 9);
       assertEquals(503, get(node, "lost").statusCode());
       String findings = run(node, 1, "doctor");
-      assertTrue(findings.contains("lost"), findings);
+      assertTrue(findings.contains("namespace 'lost' has no majority"), findings);
       run(node, 0, "namespace delete lost --confirm lost");
       run(
           0,

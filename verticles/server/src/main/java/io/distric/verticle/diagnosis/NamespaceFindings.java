@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,19 +34,29 @@ final class NamespaceFindings {
             .filter(node -> !"active".equals(node.getString("status")))
             .map(node -> node.getString("node_id"))
             .collect(Collectors.toSet());
+    // After a recovery, the list can name coordinators that the cluster does not have.
+    Set<Object> members =
+        objects(first.cluster().getJsonArray("groups", new JsonArray()))
+            .flatMap(group -> group.getJsonArray("members", new JsonArray()).stream())
+            .collect(Collectors.toSet());
+    Predicate<String> absent =
+        node -> inactive.contains(node) || (!members.isEmpty() && !members.contains(node));
     List<Finding> findings = new ArrayList<>();
     objects(first.cluster().getJsonArray("namespaces", new JsonArray()))
         .filter(namespace -> !"default".equals(namespace.getString("name")))
-        .forEach(namespace -> check(namespace, inactive, reports, findings));
+        .forEach(namespace -> check(namespace, absent, reports, findings));
     return findings;
   }
 
   private static void check(
-      JsonObject namespace, Set<String> inactive, List<Report> reports, List<Finding> findings) {
+      JsonObject namespace,
+      Predicate<String> absent,
+      List<Report> reports,
+      List<Finding> findings) {
     String name = namespace.getString("name");
     List<String> wanted =
         namespace.getJsonArray("coordinators").stream().map(Object::toString).toList();
-    List<String> missing = wanted.stream().filter(inactive::contains).toList();
+    List<String> missing = wanted.stream().filter(absent).toList();
     String state = namespace.getString("state");
     double seconds = highest(reports, "distric_namespace_unsettled_seconds", name);
     if (state.equals("ready") && !missing.isEmpty() && 2 * missing.size() >= wanted.size()) {
@@ -54,7 +65,8 @@ final class NamespaceFindings {
               true,
               "namespace '%s' has no majority: of its coordinators %s, %s do not answer"
                   .formatted(name, wanted, missing),
-              "start them again; see 'Recovery from faults' in docs/operations.md"));
+              "start them again. If their data is lost, delete the namespace, and restore it; see"
+                  + " 'Backup and restore' in docs/namespaces.md"));
     } else if (!state.equals("ready") && !missing.isEmpty()) {
       findings.add(
           new Finding(

@@ -83,6 +83,11 @@ public final class ClusterCommand implements CliCommand {
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
+    if (verb == Verb.recover && node.hasNamespaceOption()) {
+      throw CliException.usage(
+          "cluster recover changes the whole data folder, with all its namespaces; leave out"
+              + " --namespace");
+    }
     return switch (verb) {
       case recover -> new Recovery(terminal, output).run(node.data(), acceptLoss);
       case nodes -> print(terminal, cluster().members());
