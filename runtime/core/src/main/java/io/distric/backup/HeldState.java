@@ -8,6 +8,8 @@ import io.distric.command.Hold;
 import io.distric.partition.DefinitionReader;
 import io.distric.replica.LogMachine;
 import io.distric.workflow.PartitionEngine;
+import io.distric.workflow.state.InstanceDisk;
+import io.distric.workflow.state.InstanceFiles;
 import io.distric.workflow.state.UnknownLevelException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,9 +21,12 @@ final class HeldState {
 
   private HeldState() {}
 
-  /** Reads a state, and returns the changed one. */
-  static LogMachine.Snapshot of(int partition, InputStream state) throws IOException {
-    PartitionEngine engine = new PartitionEngine(partition, DefinitionReader::read);
+  /** Reads a state, and returns the changed one, which needs the files until it is written. */
+  static LogMachine.Snapshot of(int partition, InputStream state, InstanceFiles files)
+      throws IOException {
+    InstanceDisk disk = new InstanceDisk(files, Runtime.getRuntime().maxMemory() / 2);
+    PartitionEngine engine =
+        new PartitionEngine(partition, DefinitionReader::read, PartitionEngine.LEVEL_MAX, disk);
     try {
       engine.restore(state);
     } catch (DamagedBytesException | UnknownLevelException unreadable) {

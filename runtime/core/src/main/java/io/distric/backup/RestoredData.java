@@ -5,6 +5,7 @@ import io.distric.replica.LogMachine;
 import io.distric.replica.RestoredLogs;
 import io.distric.storage.DurableFile;
 import io.distric.storage.JournalCopy;
+import io.distric.workflow.state.InstanceFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -53,11 +54,13 @@ final class RestoredData {
       String log = name.substring(BackupFile.LOGS.length());
       BackupInfo.Position at = info.logs().get(log);
       if (at != null) {
-        LogMachine.Snapshot state =
-            hold && log.startsWith(PARTITION)
-                ? HeldState.of(partition(log), content)
-                : content::transferTo;
-        RestoredLogs.write(member, log, at.term(), at.index(), state);
+        try (InstanceFiles files = InstanceFiles.open(folder.resolve("instances"))) {
+          LogMachine.Snapshot state =
+              hold && log.startsWith(PARTITION)
+                  ? HeldState.of(partition(log), content, files)
+                  : content::transferTo;
+          RestoredLogs.write(member, log, at.term(), at.index(), state);
+        }
       }
       return;
     }

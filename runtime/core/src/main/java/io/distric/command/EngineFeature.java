@@ -393,7 +393,13 @@ public enum EngineFeature {
    * Workflows can have {@code allow}, waits {@code separate}, and expressions can read {@code
    * instance.started_by}. Moves, retries and cancellations cannot avoid an approval.
    */
-  GUARDS(7);
+  GUARDS(7),
+
+  /**
+   * Waiting instances leave the heap. No result depends on this, but a leader then admits more
+   * instances than a replica of an older release can hold.
+   */
+  INSTANCES_ON_DISK(7);
 
   /** The level of a new partition, before its first leader raises it. */
   public static final int LEVEL_MIN = 1;

@@ -18,8 +18,8 @@ import java.util.List;
  * @param openInstancesMax maximum number of open workflow instances in a partition; further
  *     messages get status 429
  * @param openBytesMax maximum memory for the open workflow instances of a partition, including
- *     their messages, results and running tasks; further messages get status 429. Partitions share
- *     a percentage
+ *     their messages, results and running tasks; further messages get status 429. A waiting
+ *     instance moves to disk, and then counts about 150 bytes. Partitions share a percentage
  * @param proposalTimeout maximum time to wait until a log entry is applied; if it passes, clients
  *     get a response with {@code "outcome": "unknown"}. Requests wait as long for a new leader
  * @param dedupWindow maximum time for which the ids of accepted messages are remembered, to
@@ -46,7 +46,7 @@ public record CoordinateConfig(
     @Default("256Ki") int entryBytesMax,
     @Default("4096") int entryCommandsMax,
     @Default("131072") int queueMax,
-    @Default("2000000") int openInstancesMax,
+    @Default("20000000") int openInstancesMax,
     @Default(HeapBudget.OPEN_INSTANCES) MemorySize openBytesMax,
     @Default("10s") Duration proposalTimeout,
     @Default("24h") Duration dedupWindow,

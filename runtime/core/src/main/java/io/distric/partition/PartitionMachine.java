@@ -13,6 +13,7 @@ import io.distric.workflow.InstanceLists;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.decide.Applied;
 import io.distric.workflow.state.EngineGauges;
+import io.distric.workflow.state.InstanceFiles;
 import io.distric.workflow.state.MovePreview;
 import io.distric.workflow.state.StateView;
 import io.distric.workflow.state.UnknownLevelException;
@@ -23,6 +24,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
 import org.jspecify.annotations.Nullable;
@@ -41,11 +44,17 @@ public final class PartitionMachine implements LogMachine {
   private boolean leads;
   private long term;
 
+  /** Whether a snapshot is being read, which can keep the lock for a minute. */
+  private volatile boolean restores;
+
   /** The state before a fault. Queries read it until the log is replayed up to its index. */
   private @Nullable StateView viewBeforeReplay;
 
   /** The lists of the same state. */
   private @Nullable InstanceLists listsBeforeReplay;
+
+  /** Keeps the waiting instances of the same state on disk. */
+  private InstanceFiles.@Nullable Hold filesBeforeReplay;
 
   private long indexBeforeReplay;
 
@@ -86,6 +95,7 @@ public final class PartitionMachine implements LogMachine {
     if (viewBeforeReplay == null && engine.gauges().index() > 0) {
       viewBeforeReplay = engine.view();
       listsBeforeReplay = engine.lists();
+      filesBeforeReplay = engine.holdFiles();
       indexBeforeReplay = engine.gauges().index();
     }
     journal.reopen();
@@ -94,7 +104,8 @@ public final class PartitionMachine implements LogMachine {
 
   @Override
   public String fault() {
-    return journal.failure();
+    String failure = journal.failure();
+    return failure.isEmpty() ? engine.fault() : failure;
   }
 
   @Override
@@ -119,15 +130,33 @@ public final class PartitionMachine implements LogMachine {
   @Override
   public synchronized Snapshot snapshot() {
     StateView view = engine.view();
+    InstanceFiles.Hold files = engine.holdFiles();
     return out -> {
-      journal.sync();
-      view.writeTo(out);
+      try (files) {
+        journal.sync();
+        view.writeTo(out);
+      }
     };
+  }
+
+  /** See {@link PartitionEngine#moveWaiting}. Blocks, so that event loops must not call it. */
+  public boolean moveWaiting(long now) {
+    if (restores) {
+      return false;
+    }
+    synchronized (this) {
+      return engine.moveWaiting(now);
+    }
   }
 
   @Override
   public synchronized void restore(long index, InputStream in) throws IOException {
-    engine.restore(in);
+    restores = true;
+    try {
+      engine.restore(in);
+    } finally {
+      restores = false;
+    }
     dropOldView(index);
     journal.restored(index);
     if (listener != null) {
@@ -142,12 +171,37 @@ public final class PartitionMachine implements LogMachine {
     reportLeadership();
   }
 
-  /** The assignments of the tasks that run in some worker sessions. Any thread. */
-  public synchronized List<Assignment> running(Set<String> sessions) {
-    return engine.running(sessions);
+  /**
+   * Passes the assignments of the tasks that run in some worker sessions to a receiver, in order
+   * with the calls of the {@link Listener}. Any thread.
+   *
+   * @param blocking runs the query if it may have to read the disk; else it runs at once
+   * @param later calls the receiver after such a query; it must return quickly
+   */
+  public void running(
+      Set<String> sessions,
+      Executor blocking,
+      Executor later,
+      Consumer<List<Assignment>> receiver) {
+    runningInHeap(sessions)
+        .ifPresentOrElse(
+            receiver, () -> blocking.execute(() -> passRunning(sessions, later, receiver)));
   }
 
-  /** See {@link PartitionEngine#sessionOf}. */
+  /** The input of a nested task can need the instance that contains it, which can be on disk. */
+  private synchronized Optional<List<Assignment>> runningInHeap(Set<String> sessions) {
+    return engine.memory().instancesOnDisk() == 0
+        ? Optional.of(engine.running(sessions))
+        : Optional.empty();
+  }
+
+  private synchronized void passRunning(
+      Set<String> sessions, Executor later, Consumer<List<Assignment>> receiver) {
+    List<Assignment> running = engine.running(sessions);
+    later.execute(() -> receiver.accept(running));
+  }
+
+  /** See {@link PartitionEngine#sessionOf}. Can read the disk, so event loops must not call it. */
   public synchronized Optional<String> sessionOf(UUID task) {
     return engine.sessionOf(task);
   }
@@ -210,6 +264,10 @@ public final class PartitionMachine implements LogMachine {
     if (index >= indexBeforeReplay) {
       viewBeforeReplay = null;
       listsBeforeReplay = null;
+      if (filesBeforeReplay != null) {
+        filesBeforeReplay.close();
+        filesBeforeReplay = null;
+      }
     }
   }
 

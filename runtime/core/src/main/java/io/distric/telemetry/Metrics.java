@@ -135,6 +135,12 @@ public final class Metrics {
   /** Gauge: memory of the open workflow instances in bytes, by tag {@link #PARTITION}. */
   public static final String INSTANCES_BYTES = "distric.instances.bytes";
 
+  /** Gauge: open workflow instances that wait on disk, by tag {@link #PARTITION}. */
+  public static final String INSTANCES_ON_DISK = "distric.instances.on.disk";
+
+  /** Gauge: size of the files of waiting instances in bytes, by tag {@link #PARTITION}. */
+  public static final String INSTANCES_DISK_BYTES = "distric.instances.disk.bytes";
+
   /** Counter: ended workflow instances, by tag {@link #STATUS}. */
   public static final String INSTANCES_ENDED = "distric.instances.ended";
 

@@ -17,7 +17,10 @@ import io.distric.workflow.plan.ParseCache;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.EngineGauges;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.InstanceDisk;
+import io.distric.workflow.state.InstanceFiles;
 import io.distric.workflow.state.InstanceIds;
+import io.distric.workflow.state.InstanceMemory;
 import io.distric.workflow.state.InstanceRecords;
 import io.distric.workflow.state.MovePreview;
 import io.distric.workflow.state.Outcome;
@@ -30,6 +33,7 @@ import io.distric.workflow.state.UnknownLevelException;
 import io.distric.workflow.state.WorkerRef;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -61,8 +65,10 @@ public final class PartitionEngine {
   private final int partition;
   private final WorkflowLanguage language;
   private final int levelMax;
+  private final @Nullable InstanceDisk disk;
   private volatile EngineState state;
   private volatile EngineGauges gauges;
+  private volatile InstanceMemory memory;
   private @Nullable StateView lastView;
 
   /**
@@ -81,15 +87,27 @@ public final class PartitionEngine {
    *     release
    */
   public PartitionEngine(int partition, WorkflowLanguage language, int levelMax) {
+    this(partition, language, levelMax, null);
+  }
+
+  /**
+   * Creates an engine without instances.
+   *
+   * @param disk gets the waiting instances; null: they stay in the heap
+   */
+  public PartitionEngine(
+      int partition, WorkflowLanguage language, int levelMax, @Nullable InstanceDisk disk) {
+    this.disk = disk;
     this.partition = partition;
     this.language = new ParseCache(language);
     this.levelMax = levelMax;
     this.state = empty();
     this.gauges = EngineGauges.of(state);
+    this.memory = state.waiting.memory();
   }
 
   private EngineState empty() {
-    EngineState fresh = new EngineState(language);
+    EngineState fresh = new EngineState(language, disk);
     // Only snapshots contain these numbers, see EngineState.slots.
     Arrays.fill(fresh.slots, (byte) partition);
     return fresh;
@@ -97,6 +115,7 @@ public final class PartitionEngine {
 
   /** Deletes the whole state. */
   public void reset() {
+    state.waiting.retire();
     replaceState(empty());
   }
 
@@ -108,19 +127,61 @@ public final class PartitionEngine {
    * @param entry the decoded entry
    * @throws UnknownLevelException if the entry raises the engine level above the supported one; the
    *     state is unchanged
+   * @throws UncheckedIOException if there is a {@link #fault}; the entry may be partly applied
    */
   public Applied apply(long index, Entry entry) {
     requireKnownLevel(entry);
+    state.waiting.requireUsable();
     EntryProcessor processor = new EntryProcessor(partition, language, state, index, entry);
     Applied applied = atLevel(processor::run);
+    // Code that tolerates exceptions may have continued after a failed read.
+    state.waiting.requireUsable();
+    state.waiting.move();
     replaceState(state);
     return applied;
+  }
+
+  /**
+   * Moves a few instances that have waited for long to the disk, and frees space there. Returns
+   * whether to call it again at once. A failure becomes the {@link #fault}.
+   *
+   * @param now current time in milliseconds since the epoch
+   */
+  public boolean moveWaiting(long now) {
+    try {
+      return fault().isEmpty() && state.waiting.maintain(now);
+    } catch (UncheckedIOException _) {
+      return false;
+    } finally {
+      lastView = null;
+      memory = state.waiting.memory();
+    }
+  }
+
+  /**
+   * Returns why the files of waiting instances have failed, or an empty text. The engine then
+   * applies no entry until it is reset or restored. Any thread.
+   */
+  public String fault() {
+    UncheckedIOException failure = state.waiting.failure();
+    return failure == null ? "" : String.valueOf(failure.getMessage());
+  }
+
+  /** Keeps the files that the current {@link #view} and {@link #lists} read. Null: no files. */
+  public InstanceFiles.@Nullable Hold holdFiles() {
+    return disk == null ? null : disk.files().hold();
+  }
+
+  /** Returns the memory that the open instances take on this node. Any thread. */
+  public InstanceMemory memory() {
+    return memory;
   }
 
   private void replaceState(EngineState next) {
     state = next;
     lastView = null;
     gauges = EngineGauges.of(next);
+    memory = next.waiting.memory();
   }
 
   /** Calls a function whose expressions have the meaning of the engine level. */
@@ -221,7 +282,17 @@ public final class PartitionEngine {
    *     is unchanged
    */
   public void restore(InputStream in) throws IOException {
-    replaceState(new SnapshotReader(in, language, levelMax).read());
+    EngineState restored = empty();
+    EngineState unused = restored;
+    try {
+      new SnapshotReader(in, restored, levelMax).read();
+      unused = state;
+      replaceState(restored);
+    } catch (UncheckedIOException filesFailed) {
+      throw new IOException(filesFailed.getMessage(), filesFailed);
+    } finally {
+      unused.waiting.retire();
+    }
   }
 
   /** Returns key figures of the state after the last entry. Any thread. */
@@ -288,7 +359,7 @@ public final class PartitionEngine {
 
   /**
    * Returns the open instance of a workflow with a business key: if there are several, the oldest
-   * one that has started. Null if there is none. Any thread.
+   * one that has started. Null if there is none.
    */
   public @Nullable UUID withKey(String workflow, String businessKey) {
     return state.keys.find(workflow, businessKey);

@@ -38,6 +38,7 @@ final class EngineBenchmark {
   private long bytes;
 
   private EngineBenchmark() {
+    rig.diskLanguage = null;
     encoder.begin(EntryCodec.FORMAT_2);
   }
 

@@ -18,6 +18,7 @@ import io.distric.workflow.decide.Applied;
 import io.distric.workflow.plan.BadDefinitionException;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.EngineGauges;
+import io.distric.workflow.state.InstanceDisk;
 import io.distric.workflow.state.Outcome;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** An engine with a test log, a test clock and a worker. */
 public final class EngineRig {
@@ -50,6 +52,12 @@ public final class EngineRig {
   public PartitionEngine engine;
   public long now = START;
   public List<Entry.SlotReservation> reservations = List.of(WORKER);
+
+  /**
+   * The language of the {@link DiskReplica}, which must be that of the engine; null: no replica.
+   */
+  public @Nullable WorkflowLanguage diskLanguage = language();
+
   private int messages;
 
   public EngineRig(FlowSketch... flows) {
@@ -67,7 +75,12 @@ public final class EngineRig {
 
   /** Creates an engine at the highest engine level. */
   static PartitionEngine newEngine(WorkflowLanguage language) {
-    PartitionEngine engine = new PartitionEngine(0, language);
+    return newEngine(language, null);
+  }
+
+  /** Creates an engine at the highest engine level, whose waiting instances move to a disk. */
+  public static PartitionEngine newEngine(WorkflowLanguage language, @Nullable InstanceDisk disk) {
+    PartitionEngine engine = new PartitionEngine(0, language, PartitionEngine.LEVEL_MAX, disk);
     Command raise = new Command.RaiseLevel(PartitionEngine.LEVEL_MAX);
     engine.apply(0, new Entry(0, 0, List.of(), List.of(), List.of(raise)));
     return engine;
@@ -100,7 +113,10 @@ public final class EngineRig {
   Applied apply(Entry entry) {
     byte[] bytes = EntryCodec.encode(entry, EntryCodec.FORMAT_2);
     log.add(bytes);
-    Applied applied = engine.apply(log.size(), EntryCodec.decode(ByteBuffer.wrap(bytes)));
+    Applied applied =
+        diskLanguage != null
+            ? DiskReplica.apply(engine, diskLanguage, log.size(), bytes)
+            : engine.apply(log.size(), EntryCodec.decode(ByteBuffer.wrap(bytes)));
     gauges.add(engine.gauges());
     return applied;
   }

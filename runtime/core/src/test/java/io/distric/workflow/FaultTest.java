@@ -91,7 +91,7 @@ final class FaultTest {
   @Test
   void shouldFailAnInstanceAfterAnInternalErrorDuringAReport() {
     // given
-    rig.engine = EngineRig.newEngine(new Poisoned(rig.language()));
+    rig.engine = EngineRig.newEngine(poisoned());
     Assignment a = only(rig.start("condition", "{}"));
     Applied beside = rig.start("condition", "{}");
 
@@ -112,7 +112,7 @@ final class FaultTest {
   @Test
   void shouldUndoTheOtherTasksAfterAnInternalError() {
     // given
-    rig.engine = EngineRig.newEngine(new Poisoned(rig.language()));
+    rig.engine = EngineRig.newEngine(poisoned());
     Applied second = rig.complete(only(rig.start("saga", "{}")), "{}");
 
     // when
@@ -131,7 +131,7 @@ final class FaultTest {
   @Test
   void shouldUndoCompletedTasksAfterAnInternalErrorInAnInput() {
     // given
-    rig.engine = EngineRig.newEngine(new Poisoned(rig.language()));
+    rig.engine = EngineRig.newEngine(poisoned());
     Applied second = rig.complete(only(rig.start("undone_input", "{}")), "{}");
 
     // when
@@ -151,7 +151,7 @@ final class FaultTest {
   @Test
   void shouldRejectACommandAfterAnInternalErrorAtLevel1() {
     // given
-    rig.engine = new PartitionEngine(0, new Poisoned(rig.language()));
+    rig.engine = new PartitionEngine(0, poisoned());
     Assignment a = only(rig.start("condition", "{}"));
     byte[] before = withoutIndex(rig.engine);
 
@@ -170,7 +170,7 @@ final class FaultTest {
   @Test
   void shouldEndAnInstanceAfterAnInternalErrorInAnInput() {
     // given
-    rig.engine = EngineRig.newEngine(new Poisoned(rig.language()));
+    rig.engine = EngineRig.newEngine(poisoned());
     Applied started = rig.start("input", "{}");
     Applied beside = rig.start("condition", "{}");
 
@@ -190,7 +190,7 @@ final class FaultTest {
   @Test
   void shouldEndAnInstanceWithoutCompensationAtLevel1() {
     // given
-    rig.engine = new PartitionEngine(0, new Poisoned(rig.language()));
+    rig.engine = new PartitionEngine(0, poisoned());
     Applied second = rig.complete(only(rig.start("undone_input", "{}")), "{}");
 
     // when
@@ -241,7 +241,7 @@ final class FaultTest {
   @Test
   void shouldNameTheStepOfAnInternalErrorAfterTheLossOfAWorker() {
     // given
-    rig.engine = EngineRig.newEngine(new Poisoned(rig.language()));
+    rig.engine = EngineRig.newEngine(poisoned());
     rig.apply(new Command.Configure(new EngineLimits(7000, 5, 0, 10, 1000, 1000, 9, 10)));
     rig.complete(only(rig.start("lost", "{}")), "\"poison\"");
 
@@ -259,7 +259,7 @@ final class FaultTest {
   @Test
   void shouldEndTheOtherTasksOfALostWorkerAfterAnInternalError() {
     // given: an internal error occurs only when both tasks are lost
-    rig.engine = new PartitionEngine(0, new Poisoned(rig.language()));
+    rig.engine = new PartitionEngine(0, poisoned());
     rig.apply(new Command.RaiseLevel(2));
     rig.apply(new Command.Configure(new EngineLimits(7000, 5, 0, 10, 1000, 1000, 9, 10)));
     Applied second = rig.complete(only(rig.start("lost_beside", "{}")), "\"poison\"");
@@ -279,7 +279,7 @@ final class FaultTest {
   @Test
   void shouldReportTheEarlierFailureWithAnInternalError() {
     // given
-    rig.engine = EngineRig.newEngine(new Poisoned(rig.language()));
+    rig.engine = EngineRig.newEngine(poisoned());
     Applied second = rig.complete(only(rig.start("late", "{}")), "{}");
     Applied third = rig.complete(only(second), "\"poison\"");
     Applied failed = rig.fail(only(third), "broken", false);
@@ -301,7 +301,7 @@ final class FaultTest {
   @Test
   void shouldReportAnExceededDeadlineWithAnInternalError() {
     // given
-    rig.engine = EngineRig.newEngine(new Poisoned(rig.language()));
+    rig.engine = EngineRig.newEngine(poisoned());
     rig.complete(only(rig.start("deadline", "{}")), "\"poison\"");
 
     // when
@@ -318,7 +318,7 @@ final class FaultTest {
   @Test
   void shouldNotReportTheEarlierFailureAtLevel1() {
     // given
-    rig.engine = new PartitionEngine(0, new Poisoned(rig.language()));
+    rig.engine = new PartitionEngine(0, poisoned());
     Applied second = rig.complete(only(rig.start("late", "{}")), "{}");
     Applied third = rig.complete(only(second), "\"poison\"");
     rig.fail(only(third), "broken", false);
@@ -334,7 +334,7 @@ final class FaultTest {
   @Test
   void shouldNotStoreAResultAboveTheLimitAfterAnInternalError() {
     // given
-    rig.engine = EngineRig.newEngine(new Poisoned(rig.language()));
+    rig.engine = EngineRig.newEngine(poisoned());
     rig.apply(new Command.Configure(new EngineLimits(7000, 5, 1, 10, 1000, 1000, 0, 10)));
     Applied second = rig.complete(only(rig.start("large", "{}")), "\"poison\"");
 
@@ -369,5 +369,10 @@ final class FaultTest {
             .map(i -> i.id() + " " + i.status() + " " + i.tasks().toString().replaceAll("@.*", ""))
             .toList()
             .toString());
+  }
+
+  private WorkflowLanguage poisoned() {
+    rig.diskLanguage = new Poisoned(rig.language());
+    return new Poisoned(rig.language());
   }
 }

@@ -62,8 +62,14 @@ final class SimulatedCluster {
     this.pauses = new SimulatedPauses(random);
     this.effects = new BlockEffects(rig.workflows.values());
     this.workers = new SimulatedWorkers(random, network, this);
-    for (int i = 0; i < REPLICAS; i++) {
-      replicas.add(new SimulatedReplica(rig::newEngine, log, this::onApplied));
+    replicas.add(new SimulatedReplica(rig::newEngine, log, this::onApplied));
+    // The second replica has all instances on disk that can move, and the third one has some.
+    for (long heapBytesMax : List.of(0L, 64L << 10)) {
+      replicas.add(
+          new SimulatedReplica(
+              () -> EngineRig.newEngine(rig.language(), DiskReplica.disk(heapBytesMax)),
+              log,
+              this::onApplied));
     }
     leader = replicas.getFirst();
     repeat(20, this::propose);

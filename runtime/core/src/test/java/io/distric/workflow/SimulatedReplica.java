@@ -62,6 +62,7 @@ final class SimulatedReplica {
   }
 
   void restart() {
+    engine.reset();
     engine = start.get();
     try {
       engine.restore(new ByteArrayInputStream(snapshot));

@@ -264,8 +264,8 @@ public final class EntryProcessor {
     // limit for follow-ups, this loop would start a long queue of instances in one entry.
     int end = followed + FollowUps.ENTRY_MAX;
     for (int fired = 0; fired < state.limits.timersPerAdvance() && followed < end; fired++) {
-      InstanceState instance = state.timers.first();
-      if (instance == null || instance.header.timerKey > state.now) {
+      InstanceState instance = state.firstDue();
+      if (instance == null) {
         break;
       }
       if (!pauses.changesBeforeTimer(instance)) {
@@ -413,6 +413,8 @@ public final class EntryProcessor {
             return decision;
           });
     } catch (RuntimeException | StackOverflowError fault) {
+      // Only this replica has a failing disk, so the failure must not become a result.
+      state.waiting.requireUsable();
       Decision incomplete = Objects.requireNonNull(last.get());
       incomplete.fault = fault;
       return incomplete;

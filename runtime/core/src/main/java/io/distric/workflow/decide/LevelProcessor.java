@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /** Raises the engine level of a partition. */
 final class LevelProcessor {
@@ -20,22 +21,17 @@ final class LevelProcessor {
   private LevelProcessor() {}
 
   /** Gives open instances the plans of the new level, as a replica has them after a restart. */
-  @SuppressWarnings("ReferenceEquality") // a plan that does not depend on the level stays the same
   static void raise(Decision decision, EngineState state, int level) {
     if (level <= state.level) {
       return;
     }
     SortedMap<DefinitionTable.Key, DefinitionTable.Use> plans = state.definitions.plansAt(level);
     List<InstanceState> instances = new ArrayList<>();
-    for (InstanceState open : state.instances.all()) {
+    for (InstanceState open : state.instances.withPlan(old -> changed(plans, old) != null)) {
+      WorkflowPlan plan = changed(plans, open.header.plan);
       // A valid plan is the same at all levels that have nested instances.
-      if (open.header.nesting != null) {
-        continue;
-      }
-      WorkflowPlan old = open.header.plan;
-      DefinitionTable.Use use = plans.get(new DefinitionTable.Key(old.workflow, old.version));
-      if (use != null && use.plan != null && use.plan != old) {
-        instances.add(open.with(open.header.movedTo(use.plan, TaggedFields.NONE, false)));
+      if (plan != null && open.header.nesting == null) {
+        instances.add(open.with(open.header.movedTo(plan, TaggedFields.NONE, false)));
       }
     }
     decision.change(
@@ -46,6 +42,14 @@ final class LevelProcessor {
     if (EngineFeature.DECISION_TASKS.isIn(level) && !state.has(EngineFeature.DECISION_TASKS)) {
       markOwnTaskTypes(decision, state, TaskOwners.LATER_TYPES, TaskOwners.laterUndecided());
     }
+  }
+
+  /** Returns the plan that replaces another one, or null. */
+  @SuppressWarnings("ReferenceEquality") // a plan that does not depend on the level stays the same
+  private static @Nullable WorkflowPlan changed(
+      SortedMap<DefinitionTable.Key, DefinitionTable.Use> plans, WorkflowPlan old) {
+    DefinitionTable.Use use = plans.get(new DefinitionTable.Key(old.workflow, old.version));
+    return use == null || use.plan == old || old.body != null ? null : use.plan;
   }
 
   /** Workflows of older releases cannot mean the built-in tasks that begin with this level. */

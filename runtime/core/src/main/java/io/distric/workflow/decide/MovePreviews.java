@@ -125,7 +125,6 @@ final class MovePreviews {
   }
 
   private boolean isDue(EngineState trial) {
-    InstanceState first = trial.timers.first();
-    return trial.pauses.isSpreading() || (first != null && first.header.timerKey <= now);
+    return trial.pauses.isSpreading() || trial.timers.next() <= now;
   }
 }

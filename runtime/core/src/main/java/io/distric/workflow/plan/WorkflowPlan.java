@@ -82,7 +82,7 @@ public final class WorkflowPlan {
   private final LinkedHashMap<Options, Resolved> resolved = new LinkedHashMap<>();
 
   /** The last result of {@link #resolved}, because most instances have the same options. */
-  private Resolved last;
+  private volatile Resolved last;
 
   WorkflowPlan(
       Workflow source,
@@ -175,12 +175,15 @@ public final class WorkflowPlan {
    */
   public record Resolved(Options options, TaskPolicy[] policies) {}
 
-  /** Returns the task policies for the options of a rule action. */
+  /** Returns the task policies for the options of a rule action. Any thread. */
   @SuppressWarnings("ReferenceEquality") // a shortcut before the deep comparison
   public Resolved resolved(Options options) {
-    if (last.options == options || last.options.equals(options)) {
-      return last;
-    }
+    Resolved recent = last;
+    return recent.options == options || recent.options.equals(options) ? recent : lookUp(options);
+  }
+
+  /** The thread that writes a snapshot also gets here, when it reads instances from the disk. */
+  private synchronized Resolved lookUp(Options options) {
     Resolved known = resolved.get(options);
     if (known == null) {
       known = resolve(options);

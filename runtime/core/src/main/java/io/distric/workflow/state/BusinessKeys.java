@@ -3,23 +3,33 @@ package io.distric.workflow.state;
 import io.distric.command.KeyLimit;
 import io.distric.command.KeyLimit.OnRunning;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The open instances that have a business key. A rule can limit how many instances with the same
  * workflow and key run at once; the version of the workflow does not matter. Snapshots do not
- * contain this index, because it is computed from the instances. Confined to the apply thread,
- * except for {@link #find}.
+ * contain this index, because it is computed from the instances. Confined to the apply thread.
+ *
+ * <p>An instance is either in a sorted map, or, if it is on disk and there is room, in {@link
+ * StoredKeys}. Each search combines the two.
  */
 public final class BusinessKeys {
 
-  private final ConcurrentSkipListMap<Position, InstanceHeader> instances =
-      new ConcurrentSkipListMap<>();
+  private final InstanceTable table;
+  private final NavigableMap<Position, UUID> instances = new TreeMap<>();
+  private final StoredKeys stored = new StoredKeys();
+
+  BusinessKeys(InstanceTable table) {
+    this.table = table;
+  }
 
   /** Started instances come before those that wait. Ordinals define the order. */
   private enum Stage {
@@ -67,11 +77,10 @@ public final class BusinessKeys {
       remove(after);
       return;
     }
-    instances.put(Position.of(after), after.header);
-    // Afterwards, so that other threads always find the instance.
     if (before != null && Stage.of(before) != Stage.of(after)) {
       remove(before);
     }
+    instances.put(Position.of(after), after.header.id());
   }
 
   /** Removes an instance with a key. */
@@ -79,35 +88,49 @@ public final class BusinessKeys {
     instances.remove(Position.of(instance));
   }
 
-  /** Returns the oldest instance that has started, else the oldest one that waits. Any thread. */
+  /** Notes that an instance has moved to the disk. */
+  void leaveHeap(InstanceState instance, StoredInstance onDisk) {
+    String key = instance.header.start.key();
+    if (key != null && instance.phase != InstanceState.Phase.HELD && stored.add(onDisk, key)) {
+      remove(instance);
+    }
+  }
+
+  /** Notes that an instance is in the heap again. */
+  void enterHeap(InstanceState instance, StoredInstance onDisk) {
+    if (onDisk.keyHash != 0) {
+      stored.remove(onDisk);
+      put(null, instance);
+    }
+  }
+
+  /** Returns the oldest instance that has started, else the oldest one that waits. */
   public @Nullable UUID find(String workflow, String key) {
-    List<InstanceHeader> open = between(workflow, key, Stage.STARTED, Stage.DELAYED, 1);
-    return open.isEmpty() ? null : open.getFirst().id();
+    List<UUID> open = between(workflow, key, Stage.STARTED, Stage.DELAYED, 1);
+    return open.isEmpty() ? null : open.getFirst();
   }
 
   /** Returns the first open instances with a key, in the order of {@link #find}. */
   public List<InstanceHeader> first(String workflow, String key, int max) {
-    return between(workflow, key, Stage.STARTED, Stage.DELAYED, max);
+    return headers(between(workflow, key, Stage.STARTED, Stage.DELAYED, max));
   }
 
   /**
    * Returns the newest open instances with a key that were created before a number, newest first.
    */
   List<InstanceHeader> newest(String workflow, String key, long sequenceEnd, int max) {
-    List<InstanceHeader> found = new ArrayList<>();
+    NavigableMap<Long, UUID> found = new TreeMap<>();
     for (Stage stage : Stage.values()) {
-      instances
-          .subMap(
-              new Position(workflow, key, stage, Long.MIN_VALUE),
-              new Position(workflow, key, stage, sequenceEnd))
-          .descendingMap()
-          .values()
-          .stream()
-          .limit(max)
-          .forEach(found::add);
+      Position from = new Position(workflow, key, stage, Long.MIN_VALUE);
+      Position to = new Position(workflow, key, stage, sequenceEnd);
+      take(instances.subMap(from, true, to, false).descendingMap(), max)
+          .forEach((position, id) -> found.put(position.sequence, id));
     }
-    found.sort(Comparator.comparingLong(instance -> -instance.sequence));
-    return found.subList(0, Math.min(max, found.size()));
+    InstanceState onDisk = onDisk(workflow, key);
+    if (onDisk != null && onDisk.header.sequence < sequenceEnd) {
+      found.put(onDisk.header.sequence, onDisk.header.id());
+    }
+    return headers(found.descendingMap().values().stream().limit(max).toList());
   }
 
   /**
@@ -120,13 +143,13 @@ public final class BusinessKeys {
     if (limit == null || limit.onRunning() != OnRunning.SKIP) {
       return null;
     }
-    List<InstanceHeader> open =
+    List<UUID> open =
         new ArrayList<>(between(instance, Stage.STARTED, Stage.DELAYED, limit.parallel()));
     others.stream()
         .filter(other -> other.plan.workflow.equals(instance.plan.workflow))
         .filter(other -> keyOf(instance).equals(other.start.key()))
-        .forEach(open::add);
-    return open.size() < limit.parallel() ? null : open.getFirst().id();
+        .forEach(other -> open.add(other.id()));
+    return open.size() < limit.parallel() ? null : open.getFirst();
   }
 
   /**
@@ -134,12 +157,12 @@ public final class BusinessKeys {
    * batch, and one that is postponed, besides those that a rule is about to cancel.
    */
   public List<InstanceHeader> movable(InstanceHeader like) {
-    return between(like, Stage.MOVABLE, Stage.MOVABLE, Integer.MAX_VALUE);
+    return headers(between(like, Stage.MOVABLE, Stage.MOVABLE, Integer.MAX_VALUE));
   }
 
   /** Returns the instance that has waited longest for others with its key, if it may start. */
   public @Nullable InstanceHeader next(String workflow, String key) {
-    List<InstanceHeader> queued = between(workflow, key, Stage.QUEUED, Stage.QUEUED, 1);
+    List<InstanceHeader> queued = headers(between(workflow, key, Stage.QUEUED, Stage.QUEUED, 1));
     return queued.isEmpty() || !mayStart(queued.getFirst()) ? null : queued.getFirst();
   }
 
@@ -149,7 +172,7 @@ public final class BusinessKeys {
     if (limit == null) {
       return true;
     }
-    List<InstanceHeader> first = between(queued, Stage.QUEUED, Stage.QUEUED, 1);
+    List<InstanceHeader> first = headers(between(queued, Stage.QUEUED, Stage.QUEUED, 1));
     return (first.isEmpty() || first.getFirst().sequence >= queued.sequence)
         && between(queued, Stage.STARTED, Stage.STARTED, limit.parallel()).size()
             < limit.parallel();
@@ -167,25 +190,50 @@ public final class BusinessKeys {
     }
     Stage from = started ? Stage.STARTED : Stage.QUEUED;
     List<InstanceHeader> others =
-        new ArrayList<>(between(instance, from, Stage.DELAYED, Integer.MAX_VALUE));
+        new ArrayList<>(headers(between(instance, from, Stage.DELAYED, Integer.MAX_VALUE)));
     others.removeIf(other -> other.sequence >= instance.sequence);
     // The newest others can stay, but must leave room for the new instance.
     return others.subList(0, Math.max(0, others.size() - limit.parallel() + 1));
   }
 
+  private List<InstanceHeader> headers(List<UUID> ids) {
+    return ids.stream().map(id -> Objects.requireNonNull(table.get(id)).header).toList();
+  }
+
   /** Returns instances with the same key. */
-  private List<InstanceHeader> between(InstanceHeader like, Stage from, Stage to, int max) {
+  private List<UUID> between(InstanceHeader like, Stage from, Stage to, int max) {
     return between(like.plan.workflow, keyOf(like), from, to, max);
   }
 
-  private List<InstanceHeader> between(String workflow, String key, Stage from, Stage to, int max) {
-    return instances
-        .subMap(
-            new Position(workflow, key, from, Long.MIN_VALUE),
-            new Position(workflow, key, to, Long.MAX_VALUE))
-        .values()
-        .stream()
-        .limit(max)
-        .toList();
+  private List<UUID> between(String workflow, String key, Stage from, Stage to, int max) {
+    Position first = new Position(workflow, key, from, Long.MIN_VALUE);
+    Position end = new Position(workflow, key, to, Long.MAX_VALUE);
+    SortedMap<Position, UUID> found = take(instances.subMap(first, end), max);
+    InstanceState onDisk = onDisk(workflow, key);
+    if (onDisk != null) {
+      found.put(Position.of(onDisk), onDisk.header.id());
+    }
+    return found.subMap(first, end).values().stream().limit(max).toList();
+  }
+
+  /** Copies the first entries. A stream would count the whole range first. */
+  private static SortedMap<Position, UUID> take(Map<Position, UUID> range, int max) {
+    SortedMap<Position, UUID> taken = new TreeMap<>();
+    Iterator<Map.Entry<Position, UUID>> entries = range.entrySet().iterator();
+    while (taken.size() < max && entries.hasNext()) {
+      Map.Entry<Position, UUID> entry = entries.next();
+      taken.put(entry.getKey(), entry.getValue());
+    }
+    return taken;
+  }
+
+  /** Returns the instance with a key that the sorted map does not have, or null. */
+  private @Nullable InstanceState onDisk(String workflow, String key) {
+    StoredInstance candidate = stored.candidate(workflow, key);
+    if (candidate == null || !candidate.plan.workflow.equals(workflow)) {
+      return null;
+    }
+    InstanceState instance = Objects.requireNonNull(table.get(candidate.high, candidate.low));
+    return key.equals(instance.header.start.key()) ? instance : null;
   }
 }

@@ -13,7 +13,8 @@ import java.util.SortedSet;
  * @param index log index of the entry
  * @param now engine time in milliseconds since the epoch
  * @param openInstances number of workflow instances that have not ended
- * @param openBytes estimated memory of the open instances, and of the cooldowns of their keys
+ * @param openBytes estimated memory of the open instances, and of the cooldowns of their keys, as
+ *     if none were on disk; see {@link InstanceMemory}
  * @param readyTasks number of tasks that wait for a free worker slot
  * @param heldTasks number of other tasks that wait for a limit of their type, without those that
  *     need certain workers
@@ -70,12 +71,7 @@ public record EngineGauges(
     long hash) {
 
   /** Estimated memory of an open instance in the index for lists, in bytes. */
-  private static final long INDEX_BYTES = 32;
-
-  /** Returns the estimated memory of the open instances and of their index, in bytes. */
-  public long openBytesWithIndex() {
-    return openBytes + INDEX_BYTES * openInstances;
-  }
+  static final long INDEX_BYTES = 32;
 
   /** Returns the number of waiting tasks that can run on every worker with their type. */
   public int plainTasks() {

@@ -6,6 +6,7 @@ import io.distric.command.EngineLimits;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowLanguage;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,17 +20,18 @@ public final class EngineState {
 
   public final StateHeader header = new StateHeader(this);
   public final OpenInstances open = new OpenInstances(this);
-  public final InstanceTable instances = new InstanceTable();
+  public final InstanceTable instances;
+  public final WaitingInstances waiting;
   public final InstanceIndex openIndex = new InstanceIndex();
   public final LabelIndex labels = new LabelIndex();
-  public final TimerHeap timers = new TimerHeap(instances);
-  public final BusinessKeys keys = new BusinessKeys();
+  public final TimerHeap timers;
+  public final BusinessKeys keys;
   public final Cooldowns cooldowns = new Cooldowns();
 
   public final TaskLimits taskLimits = new TaskLimits(SnapshotSection.TASK_LIMITS);
   public final TaskLimits connectionLimits = new TaskLimits(SnapshotSection.CONNECTION_LIMITS);
   public final Pauses pauses = new Pauses();
-  public ReadyQueue ready = new ReadyQueue(instances, taskLimits, connectionLimits);
+  public ReadyQueue ready;
   public Sessions sessions = new Sessions();
   public final DedupWindow dedup = new DedupWindow();
   public final LastingIds lastingIds = new LastingIds(dedup);
@@ -81,7 +83,19 @@ public final class EngineState {
   /** Hash of the results of all applied entries. Equal on all replicas. */
   public long hash;
 
+  /** Creates a state whose instances stay in the heap. */
   public EngineState(WorkflowLanguage language) {
+    this(language, null);
+  }
+
+  /** Creates a state whose waiting instances move to a disk, unless that is null. */
+  public EngineState(WorkflowLanguage language, @Nullable InstanceDisk disk) {
+    InstanceStore store = disk == null ? null : new InstanceStore(disk);
+    this.instances = new InstanceTable(store);
+    this.waiting = new WaitingInstances(this, disk, store);
+    this.timers = new TimerHeap(instances);
+    this.keys = new BusinessKeys(instances);
+    this.ready = new ReadyQueue(instances, taskLimits, connectionLimits);
     this.definitions = new DefinitionTable(language);
     this.deadLetters = new DeadLetters(definitions);
   }
@@ -120,17 +134,32 @@ public final class EngineState {
     return feature.isIn(level);
   }
 
-  /** Adds the tasks again, because the level determines their order in the ready queue. */
+  /**
+   * Adds the tasks again, because the level determines their order in the ready queue. At these
+   * levels, no instance is on disk.
+   */
   void refillReadyQueue() {
     ready = new ReadyQueue(instances, taskLimits, connectionLimits);
     sessions = new Sessions();
-    for (InstanceState instance : instances.all()) {
+    for (InstanceState instance : instances.inHeap()) {
       addTasks(instance);
     }
   }
 
+  /** Returns the instance whose timer is due first, or null. It is in the heap afterwards. */
+  public @Nullable InstanceState firstDue() {
+    UUID id = timers.due(now);
+    if (id == null) {
+      return null;
+    }
+    waiting.wake(id.getMostSignificantBits(), id.getLeastSignificantBits());
+    return instances.get(id);
+  }
+
   /** Adds or replaces an instance and updates its timer. */
+  @SuppressWarnings("ReferenceEquality") // the timer belongs to one header object
   void put(InstanceState state) {
+    waiting.wake(state.high, state.low);
     if (state.header.start.key() != null) {
       keys.put(instances.get(state.high, state.low), state);
     }
@@ -138,10 +167,15 @@ public final class EngineState {
     openIndex.put(old, state);
     labels.replace(old, state);
     pauses.replace(old, state);
+    waiting.replace(old, state);
+    if (old != null && old.header != state.header) {
+      timers.remove(old.header);
+    }
     timers.set(state.header, state.due());
   }
 
   void remove(InstanceHeader instance) {
+    waiting.wake(instance.high, instance.low);
     InstanceState last =
         instance.start.key() == null ? null : instances.get(instance.high, instance.low);
     if (last != null) {
@@ -152,8 +186,9 @@ public final class EngineState {
       openIndex.remove(removed);
       labels.replace(removed, null);
       pauses.replace(removed, null);
+      waiting.replace(removed, null);
+      timers.remove(removed.header);
     }
-    timers.remove(instance);
     definitions.closed(instance);
   }
 

@@ -15,7 +15,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The constant properties of an instance, and its positions in two derived structures. */
-public final class InstanceHeader {
+public final class InstanceHeader implements TimerHeap.Timed {
 
   /** Estimated memory of an instance without its JSON, in bytes. */
   private static final long OVERHEAD = 400;
@@ -73,7 +73,7 @@ public final class InstanceHeader {
   /** Position and sort key in the {@link TimerHeap}, which alone changes them. */
   int timerSlot = -1;
 
-  public long timerKey;
+  long timerKey;
 
   /** Position among the unsorted instances of the {@link InstanceIndex}, which alone changes it. */
   int unsortedPosition = -1;

@@ -136,17 +136,29 @@ public final class InstanceIndex {
     last.header.unsortedPosition = -1;
   }
 
+  /** Keeps only the id of an instance, so that its state can leave the heap. */
+  void release(InstanceState state) {
+    if (state.header.unsortedPosition >= 0) {
+      remove(state);
+      enterGroup(state);
+    }
+  }
+
   private void sort() {
     for (InstanceState state : unsorted) {
       state.header.unsortedPosition = -1;
-      if (isListed(state)) {
-        workflows
-            .computeIfAbsent(state.header.plan.workflow, _ -> new TreeMap<>(Group.ORDER))
-            .computeIfAbsent(Group.of(state), _ -> new SortedIds())
-            .add(state.high, state.low);
-      }
+      enterGroup(state);
     }
     unsorted.clear();
+  }
+
+  private void enterGroup(InstanceState state) {
+    if (isListed(state)) {
+      workflows
+          .computeIfAbsent(state.header.plan.workflow, _ -> new TreeMap<>(Group.ORDER))
+          .computeIfAbsent(Group.of(state), _ -> new SortedIds())
+          .add(state.high, state.low);
+    }
   }
 
   private void leaveGroup(InstanceState state) {

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the instances in one block of a snapshot. {@link SnapshotWriter} defines the format. */
+/** Reads the instances in one block of a snapshot, or in one record of an {@link InstanceStore}. */
 final class InstanceReader {
 
   private static final TaskState.Stage[] STAGES = TaskState.Stage.values();
@@ -50,7 +50,19 @@ final class InstanceReader {
    * @param state contains the workflow definitions, and the instances that were read earlier
    */
   InstanceState read(EngineState state) {
-    InstanceHeader header = header(state);
+    return read(header(new InSnapshot(state)));
+  }
+
+  /** Reads the record of an instance on disk. Any thread. */
+  InstanceState read(StoredInstance stored) {
+    InstanceState instance = read(header(new OnDisk(stored)));
+    if (instance.high != stored.high || instance.low != stored.low) {
+      throw in.damaged("the record belongs to the instance " + instance.header.id());
+    }
+    return instance;
+  }
+
+  private InstanceState read(InstanceHeader header) {
     int phase = in.u8();
     if (phase >= PHASES.length) {
       throw in.unknown("phase " + phase + " of a workflow instance");
@@ -85,17 +97,11 @@ final class InstanceReader {
         hasNested ? NestedCodec.readAttempts(in) : AttemptHistory.NONE);
   }
 
-  private InstanceHeader header(EngineState state) {
+  private InstanceHeader header(Surroundings around) {
     UUID id = in.uuid();
     long sequence = in.varint();
     String workflow = word();
     long version = in.varint();
-    DefinitionTable.Use use = state.definitions.get(workflow, version);
-    WorkflowPlan plan = use == null ? null : use.plan;
-    if (plan == null) {
-      throw in.damaged(
-          "workflow '" + workflow + "' version " + version + " has no valid definition");
-    }
     String messageId = in.text();
     String ruleId = word();
     byte[] input = in.bytes();
@@ -107,11 +113,11 @@ final class InstanceReader {
     long deadline = in.signed();
     TaggedFields more =
         hasFields ? Repeated.read(in, fields, TaggedFields::read) : TaggedFields.NONE;
-    Nesting nesting = hasNested ? NestedCodec.readNesting(in, id, state.instances) : null;
+    Nesting nesting = hasNested ? around.readNesting(in, id) : null;
     return new InstanceHeader(
         id,
         sequence,
-        nesting == null ? plan : NestedCodec.plan(nesting, plan, state.instances),
+        around.plan(in, workflow, version, nesting),
         messageId,
         ruleId,
         input,
@@ -123,13 +129,10 @@ final class InstanceReader {
         deadline,
         more,
         nesting,
-        history(nesting, state));
+        nesting == null ? history() : around.history(nesting));
   }
 
-  private KeyHistory history(@Nullable Nesting nesting, EngineState state) {
-    if (nesting != null) {
-      return Objects.requireNonNull(state.instances.get(nesting.outer())).header.history;
-    }
+  private KeyHistory history() {
     return hasRetries ? KeyHistory.readFrom(in) : KeyHistory.NONE;
   }
 
@@ -167,5 +170,57 @@ final class InstanceReader {
 
   private String word() {
     return Repeated.read(in, words, WireReader::text);
+  }
+
+  /** Supplies the parts of an instance that its bytes only refer to. */
+  private sealed interface Surroundings {
+    @Nullable Nesting readNesting(WireReader in, UUID id);
+
+    WorkflowPlan plan(WireReader in, String workflow, long version, @Nullable Nesting nesting);
+
+    KeyHistory history(Nesting nesting);
+  }
+
+  private record InSnapshot(EngineState state) implements Surroundings {
+    @Override
+    public @Nullable Nesting readNesting(WireReader in, UUID id) {
+      return NestedCodec.readNesting(in, id, state.instances);
+    }
+
+    @Override
+    public WorkflowPlan plan(
+        WireReader in, String workflow, long version, @Nullable Nesting nesting) {
+      DefinitionTable.Use use = state.definitions.get(workflow, version);
+      WorkflowPlan plan = use == null ? null : use.plan;
+      if (plan == null) {
+        throw in.damaged(
+            "workflow '" + workflow + "' version " + version + " has no valid definition");
+      }
+      return nesting == null ? plan : NestedCodec.plan(nesting, plan, state.instances);
+    }
+
+    @Override
+    public KeyHistory history(Nesting nesting) {
+      return Objects.requireNonNull(state.instances.get(nesting.outer())).header.history;
+    }
+  }
+
+  private record OnDisk(StoredInstance stored) implements Surroundings {
+    @Override
+    public @Nullable Nesting readNesting(WireReader in, UUID id) {
+      NestedCodec.skipNesting(in);
+      return stored.nested == null ? null : stored.nested.nesting();
+    }
+
+    @Override
+    public WorkflowPlan plan(
+        WireReader in, String workflow, long version, @Nullable Nesting nesting) {
+      return stored.plan;
+    }
+
+    @Override
+    public KeyHistory history(Nesting nesting) {
+      return Objects.requireNonNull(stored.nested).history();
+    }
   }
 }

@@ -1,10 +1,13 @@
 package io.distric.workflow.state;
 
 import io.distric.workflow.plan.Mix;
+import io.distric.workflow.plan.WorkflowPlan;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * A hash table of workflow instances, with open addressing and linear probing. Its slots are in
  * pages. A copy of the table shares them until the table changes them, so that copying takes
  * microseconds even with millions of instances. Confined to the apply thread.
+ *
+ * <p>An instance can be on disk, see {@link WaitingInstances}. Reading leaves it there, and throws
+ * an {@link java.io.UncheckedIOException} if the disk fails.
  */
 public final class InstanceTable {
 
@@ -20,7 +26,7 @@ public final class InstanceTable {
   /** Binary logarithm of the maximum number of slots in a page. */
   private static final int PAGE_BITS = 10;
 
-  private @Nullable InstanceState[][] pages = pages(CAPACITY_MIN);
+  private @Nullable Slot[][] pages = pages(CAPACITY_MIN);
 
   /** For each page, whether a copy of the table may contain it. */
   private boolean[] shared = new boolean[pages.length];
@@ -31,27 +37,75 @@ public final class InstanceTable {
   private int size;
   private long bytes;
 
+  /** Null if all instances stay in the heap. */
+  private final @Nullable InstanceStore store;
+
+  /** An instance in the heap or on disk. */
+  sealed interface Slot permits InstanceState, StoredInstance {}
+
+  /** Creates a table whose instances stay in the heap. */
+  public InstanceTable() {
+    this(null);
+  }
+
+  InstanceTable(@Nullable InstanceStore store) {
+    this.store = store;
+  }
+
   int size() {
     return size;
   }
 
-  /** Returns the estimated memory of the instances in bytes. */
+  /** Returns the estimated memory of the instances in bytes, as if all were in the heap. */
   long bytes() {
     return bytes;
   }
 
   public @Nullable InstanceState get(long high, long low) {
-    return at(pages, slotOf(high, low));
+    Slot slot = slot(high, low);
+    return slot == null ? null : read(slot);
   }
 
   public @Nullable InstanceState get(UUID id) {
     return get(id.getMostSignificantBits(), id.getLeastSignificantBits());
   }
 
-  /** Adds an instance or replaces its state. Returns the previous state, or null. */
+  private InstanceState read(Slot slot) {
+    return switch (slot) {
+      case InstanceState state -> state;
+      case StoredInstance stored -> Objects.requireNonNull(store).get(stored);
+    };
+  }
+
+  /** Returns an instance unless it is on disk. */
+  @Nullable InstanceState inHeap(long high, long low) {
+    return slot(high, low) instanceof InstanceState state ? state : null;
+  }
+
+  @Nullable Slot slot(long high, long low) {
+    return at(pages, slotOf(high, low));
+  }
+
+  @Nullable Slot slot(UUID id) {
+    return slot(id.getMostSignificantBits(), id.getLeastSignificantBits());
+  }
+
+  /** Notes that an instance is on disk. */
+  void exchange(StoredInstance stored) {
+    set(slotOf(stored.high, stored.low), stored);
+  }
+
+  /** Notes that an instance is in the heap again. */
+  void exchange(InstanceState state) {
+    int slot = slotOf(state.high, state.low);
+    bytes += state.bytes - ((StoredInstance) Objects.requireNonNull(at(pages, slot))).bytes;
+    set(slot, state);
+  }
+
+  /** Adds an instance, or replaces one in the heap. Returns the previous state, or null. */
   public @Nullable InstanceState put(InstanceState state) {
     int slot = slotOf(state.high, state.low);
-    InstanceState old = at(pages, slot);
+    InstanceState old = (InstanceState) at(pages, slot);
     hashes[slot] = hash(state.high, state.low);
     set(slot, state);
     bytes += state.bytes - (old == null ? 0 : old.bytes);
@@ -61,10 +115,10 @@ public final class InstanceTable {
     return old;
   }
 
-  /** Removes an instance. Returns its state, or null if the table does not contain it. */
+  /** Removes an instance in the heap. Returns its state, or null if there is none. */
   @Nullable InstanceState remove(long high, long low) {
     int slot = slotOf(high, low);
-    InstanceState old = at(pages, slot);
+    InstanceState old = (InstanceState) at(pages, slot);
     if (old != null) {
       size--;
       bytes -= old.bytes;
@@ -79,27 +133,30 @@ public final class InstanceTable {
     int hash = hash(high, low);
     int at = hash & mask;
     while (hashes[at] != 0) {
-      if (hashes[at] == hash) {
-        InstanceState state = at(pages, at);
-        if (state != null && state.high == high && state.low == low) {
-          return at;
-        }
+      if (hashes[at] == hash && hasId(at(pages, at), high, low)) {
+        return at;
       }
       at = (at + 1) & mask;
     }
     return at;
   }
 
-  private static @Nullable InstanceState[][] pages(int capacity) {
-    int length = Math.min(capacity, 1 << PAGE_BITS);
-    return new InstanceState[capacity / length][length];
+  private static boolean hasId(@Nullable Slot slot, long high, long low) {
+    return slot instanceof InstanceState state
+        ? state.high == high && state.low == low
+        : slot instanceof StoredInstance stored && stored.high == high && stored.low == low;
   }
 
-  private static @Nullable InstanceState at(@Nullable InstanceState[][] pages, int slot) {
+  private static @Nullable Slot[][] pages(int capacity) {
+    int length = Math.min(capacity, 1 << PAGE_BITS);
+    return new Slot[capacity / length][length];
+  }
+
+  private static @Nullable Slot at(@Nullable Slot[][] pages, int slot) {
     return pages[slot >>> PAGE_BITS][slot & ((1 << PAGE_BITS) - 1)];
   }
 
-  private void set(int slot, @Nullable InstanceState state) {
+  private void set(int slot, @Nullable Slot state) {
     int page = slot >>> PAGE_BITS;
     if (shared[page]) {
       pages[page] = pages[page].clone();
@@ -108,36 +165,78 @@ public final class InstanceTable {
     pages[page][slot & ((1 << PAGE_BITS) - 1)] = state;
   }
 
-  /** Returns the current instances in any order. */
-  public List<InstanceState> all() {
-    return new Copy(pages).stream().toList();
+  /** Returns the instances in the heap, in any order. */
+  List<InstanceState> inHeap() {
+    return slots(pages).filter(InstanceState.class::isInstance).map(this::read).toList();
+  }
+
+  /** Returns the instances with certain plans, in any order. Reads no others from the disk. */
+  public List<InstanceState> withPlan(Predicate<WorkflowPlan> wanted) {
+    return slots(pages).filter(slot -> wanted.test(plan(slot))).map(this::read).toList();
+  }
+
+  private static WorkflowPlan plan(Slot slot) {
+    return switch (slot) {
+      case InstanceState state -> state.header.plan;
+      case StoredInstance stored -> stored.plan;
+    };
+  }
+
+  private static long sequence(Slot slot) {
+    return switch (slot) {
+      case InstanceState state -> state.header.sequence;
+      case StoredInstance stored -> stored.sequence;
+    };
+  }
+
+  private static Stream<Slot> slots(@Nullable Slot[][] pages) {
+    return Arrays.stream(pages).flatMap(Arrays::stream).filter(Objects::nonNull);
   }
 
   /** Returns a copy, which later changes of the table do not affect. */
   Copy copy() {
     Arrays.fill(shared, true);
-    return new Copy(pages.clone());
+    return new Copy(pages.clone(), store);
   }
 
-  /** The instances at one time. Immutable. */
-  record Copy(@Nullable InstanceState[][] pages) {
+  /** The instances at one time. Immutable. Those on disk need an {@link InstanceFiles.Hold}. */
+  record Copy(@Nullable Slot[][] pages, @Nullable InstanceStore store) {
 
     @Nullable InstanceState get(UUID id) {
       long high = id.getMostSignificantBits();
       long low = id.getLeastSignificantBits();
       int mask = pages.length * pages[0].length - 1;
       int slot = hash(high, low) & mask;
-      InstanceState state = at(pages, slot);
-      while (state != null && (state.high != high || state.low != low)) {
+      Slot found = at(pages, slot);
+      while (found != null && !hasId(found, high, low)) {
         slot = (slot + 1) & mask;
-        state = at(pages, slot);
+        found = at(pages, slot);
       }
-      return state;
+      return found == null ? null : reader().apply(found);
     }
 
-    /** Returns the instances in any order. */
-    Stream<InstanceState> stream() {
-      return Arrays.stream(pages).flatMap(Arrays::stream).filter(Objects::nonNull);
+    /** Returns the instances in the order of their creation. Reads each when it is needed. */
+    Stream<InstanceState> inOrder() {
+      Slot[] all = slots(pages).toArray(Slot[]::new);
+      long first = Arrays.stream(all).mapToLong(InstanceTable::sequence).min().orElse(0);
+      // Sorting numbers is much faster than comparing a million objects, which the processor has to
+      // load from memory again and again. The lower bits of a number are the position in the array.
+      int bits = Integer.SIZE - Integer.numberOfLeadingZeros(all.length);
+      long[] keys = new long[all.length];
+      Arrays.setAll(keys, i -> (sequence(all[i]) - first) << bits | i);
+      Arrays.sort(keys);
+      return Arrays.stream(keys)
+          .mapToObj(key -> all[(int) (key & ((1L << bits) - 1))])
+          .map(reader());
+    }
+
+    private Function<Slot, InstanceState> reader() {
+      InstanceStore.Reader records = store == null ? null : store.new Reader();
+      return slot ->
+          switch (slot) {
+            case InstanceState state -> state;
+            case StoredInstance stored -> Objects.requireNonNull(records).read(stored);
+          };
     }
   }
 
@@ -168,7 +267,7 @@ public final class InstanceTable {
   }
 
   private void grow() {
-    @Nullable InstanceState[][] from = pages;
+    @Nullable Slot[][] from = pages;
     int[] fromHashes = hashes;
     pages = pages(fromHashes.length * 2);
     shared = new boolean[pages.length];

@@ -65,6 +65,14 @@ final class NestedCodec {
     return Nesting.of(outer.header, ordinal, number, id);
   }
 
+  static void skipNesting(WireReader in) {
+    if (in.flag()) {
+      var _ = in.uuid();
+      var _ = in.varint();
+      var _ = in.varint();
+    }
+  }
+
   /** Returns the plan of a nested instance: its workflow, or the body of a loop. */
   static WorkflowPlan plan(Nesting nesting, WorkflowPlan workflow, InstanceTable instances) {
     InstanceState outer = instances.get(nesting.outer());

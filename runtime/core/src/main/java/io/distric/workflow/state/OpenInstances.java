@@ -54,11 +54,7 @@ public final class OpenInstances implements StatePart<OpenInstances.Change> {
   public void apply(Change change) {
     switch (change) {
       case Updated updated -> store(updated);
-      case Rescheduled(InstanceState before, InstanceState after) -> {
-        // The instance is not removed in between, so that other threads always find its key.
-        state.timers.remove(before.header);
-        state.put(after);
-      }
+      case Rescheduled rescheduled -> state.put(rescheduled.after);
       case Moved moved -> replace(moved.before, moved.after);
     }
   }
@@ -149,5 +145,6 @@ public final class OpenInstances implements StatePart<OpenInstances.Change> {
     state.definitions.opened(instance.header, 0);
     state.put(instance);
     state.addTasks(instance);
+    state.waiting.makeRoom();
   }
 }

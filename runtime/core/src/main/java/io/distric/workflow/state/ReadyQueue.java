@@ -244,12 +244,15 @@ public final class ReadyQueue {
   }
 
   private boolean waits(Waiting entry) {
-    InstanceState instance = instances.get(entry.high(), entry.low());
-    // A move can have given the instance fewer steps.
-    TaskState task =
-        instance == null || entry.ordinal() >= instance.tasks.length
-            ? null
-            : instance.tasks[entry.ordinal()];
-    return task != null && task.stage() == TaskState.Stage.READY && task.mark() == entry.place();
+    return switch (instances.slot(entry.high(), entry.low())) {
+      case null -> false;
+      case StoredInstance stored -> stored.isReady(entry.ordinal(), entry.place());
+      case InstanceState instance -> {
+        // A move can have given the instance fewer steps.
+        TaskState task =
+            entry.ordinal() >= instance.tasks.length ? null : instance.tasks[entry.ordinal()];
+        yield task != null && task.stage() == TaskState.Stage.READY && task.mark() == entry.place();
+      }
+    };
   }
 }

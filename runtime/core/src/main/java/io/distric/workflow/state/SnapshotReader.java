@@ -3,7 +3,6 @@ package io.distric.workflow.state;
 import io.distric.codec.DamagedBytesException;
 import io.distric.codec.WireReader;
 import io.distric.command.EngineFeature;
-import io.distric.workflow.plan.WorkflowLanguage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -23,22 +22,23 @@ public final class SnapshotReader {
   private WireReader block = new WireReader(new byte[0]);
   private InstanceReader instances = new InstanceReader(block, EngineFeature.LEVEL_MIN);
 
-  public SnapshotReader(InputStream in, WorkflowLanguage language, int levelMax) {
+  /** Creates a reader that fills an empty state. */
+  public SnapshotReader(InputStream in, EngineState empty, int levelMax) {
     this.in = in;
     this.levelMax = levelMax;
-    this.state = new EngineState(language);
+    this.state = empty;
   }
 
-  public EngineState read() throws IOException {
+  public void read() throws IOException {
     try {
-      return readState();
+      readState();
     } catch (IllegalStateException | IllegalArgumentException | IndexOutOfBoundsException e) {
       throw new DamagedBytesException(
           "the snapshot is damaged, because its parts contradict each other: " + e);
     }
   }
 
-  private EngineState readState() throws IOException {
+  private void readState() throws IOException {
     WireReader header = next();
     requireKnownFormat(header);
     state.part(SnapshotSection.HEADER).restore(this);
@@ -54,7 +54,6 @@ public final class SnapshotReader {
       readKeyedSections();
     }
     block.expectEnd();
-    return state;
   }
 
   private static void requireKnownFormat(WireReader header) {

@@ -7,7 +7,6 @@ import io.distric.command.EngineFeature;
 import io.distric.command.EngineLimits;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The engine level, the limits and the counters of a state. Their format is fixed, so a new value
@@ -55,11 +54,7 @@ public final class StateHeader implements StatePart<StateHeader.Change> {
     boolean keepsQueue = state.has(EngineFeature.CONNECTIONS);
     state.level = raised.level;
     state.definitions.level(raised.level, raised.definitions);
-    for (InstanceState next : raised.instances) {
-      // The timer belongs to the old header.
-      state.timers.remove(Objects.requireNonNull(state.instances.get(next.high, next.low)).header);
-      state.put(next);
-    }
+    raised.instances.forEach(state::put);
     if (!keepsQueue && state.has(EngineFeature.OLDEST_INSTANCE_FIRST)) {
       state.refillReadyQueue();
     }

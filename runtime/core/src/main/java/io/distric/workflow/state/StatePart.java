@@ -63,7 +63,7 @@ public interface StatePart<C> {
     /** Returns a copy of a table. The instances are written in the order of their creation. */
     static Copy of(InstanceTable instances) {
       InstanceTable.Copy copy = instances.copy();
-      return new Copy(instances.size(), snapshot -> snapshot.instances(StateView.inOrder(copy)));
+      return new Copy(instances.size(), snapshot -> snapshot.instances(copy.inOrder().iterator()));
     }
 
     /** Returns a record for each element of a map: its key, and then its value. */

@@ -3,18 +3,17 @@ package io.distric.workflow.state;
 import io.distric.api.InstanceRecord;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.Arrays;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.IntStream;
 
 /**
  * A read-only view of the state after one log entry. Immutable, so that any thread can use it. It
  * shares data with the engine instead of copying it: objects are immutable, and logs are only
- * appended to.
+ * appended to. To read it after later entries, take an {@link InstanceFiles.Hold} together with it.
  */
 public final class StateView {
 
@@ -47,7 +46,11 @@ public final class StateView {
 
   /** Writes a snapshot of the state, without a checksum. */
   public void writeTo(OutputStream out) throws IOException {
-    new SnapshotWriter(out).write(this);
+    try {
+      new SnapshotWriter(out).write(this);
+    } catch (UncheckedIOException unreadable) {
+      throw new IOException(unreadable.getMessage(), unreadable);
+    }
   }
 
   /** Returns the open instance or dead letter with an id, if there is one. */
@@ -57,24 +60,11 @@ public final class StateView {
 
   /** Returns the dead letters in the order of their creation. */
   List<InstanceState> deadLetters() {
-    return inOrder(failed);
+    return failed.inOrder().toList();
   }
 
   /** Returns the open instances in the order of their creation. */
   List<InstanceState> inOrder() {
-    return inOrder(open);
-  }
-
-  static List<InstanceState> inOrder(InstanceTable.Copy instances) {
-    InstanceState[] all = instances.stream().toArray(InstanceState[]::new);
-    long first = Arrays.stream(all).mapToLong(state -> state.header.sequence).min().orElse(0);
-    // Sorting numbers is much faster than comparing a million objects, which the processor has to
-    // load from memory again and again. The lower bits of a number are the position in the array.
-    int bits = Integer.SIZE - Integer.numberOfLeadingZeros(all.length);
-    return IntStream.range(0, all.length)
-        .mapToLong(i -> (all[i].header.sequence - first) << bits | i)
-        .sorted()
-        .mapToObj(key -> all[(int) (key & ((1L << bits) - 1))])
-        .toList();
+    return open.inOrder().toList();
   }
 }

@@ -1,6 +1,7 @@
 package io.distric.workflow.state;
 
 import java.util.Arrays;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +16,11 @@ public final class TimerHeap {
   private static final int CAPACITY_MIN = 64;
 
   private final InstanceTable instances;
-  private @Nullable InstanceHeader[] heap = new InstanceHeader[CAPACITY_MIN];
+  private @Nullable Timed[] heap = new Timed[CAPACITY_MIN];
   private int size;
+
+  /** An instance with its position and sort key. The key of one on disk is always exact. */
+  sealed interface Timed permits InstanceHeader, StoredInstance {}
 
   TimerHeap(InstanceTable instances) {
     this.instances = instances;
@@ -26,7 +30,8 @@ public final class TimerHeap {
   void set(InstanceHeader instance, long due) {
     if (instance.timerSlot < 0) {
       if (due != Long.MAX_VALUE) {
-        insert(instance, due);
+        instance.timerKey = due;
+        insert(instance);
       }
       return;
     }
@@ -36,35 +41,39 @@ public final class TimerHeap {
     }
   }
 
-  void remove(InstanceHeader instance) {
-    int slot = instance.timerSlot;
+  /** Adds an instance on disk if it has a timer. */
+  void add(StoredInstance instance) {
+    if (instance.timerKey != Long.MAX_VALUE) {
+      insert(instance);
+    }
+  }
+
+  @SuppressWarnings("ReferenceEquality") // the heap has this very object
+  void remove(Timed instance) {
+    int slot = slot(instance);
     if (slot < 0) {
       return;
     }
-    instance.timerSlot = -1;
-    InstanceHeader last = at(--size);
+    setSlot(instance, -1);
+    Timed last = at(--size);
     heap[size] = null;
     if (last != instance) {
       place(last, slot);
       siftDown(slot);
-      siftUp(last.timerSlot);
+      siftUp(slot(last));
     }
   }
 
   /** Returns the time of the first timer, or {@link Long#MAX_VALUE} if there is none. */
-  long next() {
-    InstanceState first = first();
-    return first == null ? Long.MAX_VALUE : first.header.timerKey;
-  }
-
-  /** Returns the instance with the first timer, or null. */
-  public @Nullable InstanceState first() {
+  public long next() {
     while (size > 0) {
-      InstanceHeader top = at(0);
-      InstanceState state = instances.get(top.high, top.low);
+      if (!(at(0) instanceof InstanceHeader top)) {
+        return key(at(0));
+      }
+      InstanceState state = instances.inHeap(top.high, top.low);
       long due = state == null ? Long.MAX_VALUE : state.due();
       if (due == top.timerKey) {
-        return state;
+        return due;
       }
       if (due == Long.MAX_VALUE) {
         remove(top);
@@ -73,23 +82,27 @@ public final class TimerHeap {
         siftDown(0);
       }
     }
-    return null;
+    return Long.MAX_VALUE;
   }
 
-  private void insert(InstanceHeader instance, long due) {
+  /** Returns the id of the instance with the first timer if that is due at a time, else null. */
+  @Nullable UUID due(long now) {
+    return next() > now || size == 0 ? null : new UUID(high(at(0)), low(at(0)));
+  }
+
+  private void insert(Timed instance) {
     if (size == heap.length) {
       heap = Arrays.copyOf(heap, size * 2);
     }
-    instance.timerKey = due;
     place(instance, size++);
-    siftUp(instance.timerSlot);
+    siftUp(size - 1);
   }
 
   private void siftUp(int from) {
     int slot = from;
-    InstanceHeader moving = at(slot);
+    Timed moving = at(slot);
     while (slot > 0) {
-      InstanceHeader parent = at((slot - 1) >>> 1);
+      Timed parent = at((slot - 1) >>> 1);
       if (!before(moving, parent)) {
         break;
       }
@@ -101,7 +114,7 @@ public final class TimerHeap {
 
   private void siftDown(int from) {
     int slot = from;
-    InstanceHeader moving = at(slot);
+    Timed moving = at(slot);
     while (2 * slot + 1 < size) {
       int child = 2 * slot + 1;
       if (child + 1 < size && before(at(child + 1), at(child))) {
@@ -116,13 +129,13 @@ public final class TimerHeap {
     place(moving, slot);
   }
 
-  private void place(InstanceHeader instance, int slot) {
+  private void place(Timed instance, int slot) {
     heap[slot] = instance;
-    instance.timerSlot = slot;
+    setSlot(instance, slot);
   }
 
-  private InstanceHeader at(int slot) {
-    InstanceHeader instance = heap[slot];
+  private Timed at(int slot) {
+    Timed instance = heap[slot];
     if (instance == null) {
       throw new IllegalStateException(
           "internal error: position " + slot + " of " + size + " timers is empty");
@@ -130,11 +143,39 @@ public final class TimerHeap {
     return instance;
   }
 
-  private static boolean before(InstanceHeader one, InstanceHeader other) {
-    if (one.timerKey != other.timerKey) {
-      return one.timerKey < other.timerKey;
+  private static boolean before(Timed one, Timed other) {
+    if (key(one) != key(other)) {
+      return key(one) < key(other);
     }
-    int high = Long.compare(one.high, other.high);
-    return high < 0 || (high == 0 && one.low < other.low);
+    int high = Long.compare(high(one), high(other));
+    return high < 0 || (high == 0 && low(one) < low(other));
+  }
+
+  private static long key(Timed timed) {
+    return timed instanceof InstanceHeader header
+        ? header.timerKey
+        : ((StoredInstance) timed).timerKey;
+  }
+
+  private static long high(Timed timed) {
+    return timed instanceof InstanceHeader header ? header.high : ((StoredInstance) timed).high;
+  }
+
+  private static long low(Timed timed) {
+    return timed instanceof InstanceHeader header ? header.low : ((StoredInstance) timed).low;
+  }
+
+  private static int slot(Timed timed) {
+    return timed instanceof InstanceHeader header
+        ? header.timerSlot
+        : ((StoredInstance) timed).timerSlot;
+  }
+
+  private static void setSlot(Timed timed, int slot) {
+    if (timed instanceof InstanceHeader header) {
+      header.timerSlot = slot;
+    } else {
+      ((StoredInstance) timed).timerSlot = slot;
+    }
   }
 }

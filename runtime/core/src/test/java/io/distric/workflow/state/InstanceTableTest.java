@@ -61,7 +61,7 @@ final class InstanceTableTest {
     for (UUID id : ids) {
       assertSame(model.get(id), copy.get(id));
     }
-    assertEquals(model.size(), copy.stream().count());
+    assertEquals(model.size(), copy.inOrder().count());
     assertNull(copy.get(new UUID(7, 7)));
   }
 
@@ -72,16 +72,16 @@ final class InstanceTableTest {
     List<UUID> ids = IntStream.range(0, 3000).mapToObj(i -> new UUID(0, i)).toList();
     ids.subList(0, 2000).forEach(id -> table.put(state(id)));
     InstanceTable.Copy copy = table.copy();
-    List<InstanceState> before = copy.stream().toList();
+    List<InstanceState> before = copy.inOrder().toList();
 
     // when
     ids.subList(0, 500).forEach(id -> table.remove(0, id.getLeastSignificantBits()));
     ids.subList(500, 3000).forEach(id -> table.put(state(id)));
 
     // then
-    assertEquals(before, copy.stream().toList());
+    assertEquals(before, copy.inOrder().toList());
     before.forEach(state -> assertSame(state, copy.get(state.header.id())));
-    assertEquals(2500, table.all().size());
+    assertEquals(2500, table.inHeap().size());
     assertNull(copy.get(ids.getLast()));
   }
 

@@ -115,11 +115,9 @@ final class SnapshotFormatTest {
   }
 
   private InstanceHeader onlyInstance(byte[] snapshot) throws IOException {
-    EngineState state =
-        new SnapshotReader(
-                new ByteArrayInputStream(snapshot), rig.language(), PartitionEngine.LEVEL_MAX)
-            .read();
-    return state.instances.all().getFirst().header;
+    EngineState state = new EngineState(rig.language());
+    new SnapshotReader(new ByteArrayInputStream(snapshot), state, PartitionEngine.LEVEL_MAX).read();
+    return state.instances.inHeap().getFirst().header;
   }
 
   /** Returns a snapshot with a section that has two records. */

@@ -71,11 +71,12 @@ final class CoordinateMeters {
     gauge(Metrics.COORDINATE_QUEUE, leader, PartitionLeader::queued);
     gauge(Metrics.ENTRIES_INFLIGHT, leader, PartitionLeader::inflight);
     gauge(Metrics.INSTANCES_OPEN, leader, it -> it.state().openInstances());
-    gauge(Metrics.INSTANCES_BYTES, leader, it -> it.state().openBytesWithIndex());
     gauge(Metrics.TASKS_READY, leader, it -> it.state().readyTasks());
   }
 
   void registerGauges(PartitionMachine machine, InstantSource clock) {
+    gauge(Metrics.INSTANCES_BYTES, machine, it -> it.engine().memory().heapBytes());
+    gauge(Metrics.INSTANCES_ON_DISK, machine, it -> it.engine().memory().instancesOnDisk());
     gauge(Metrics.DEAD_LETTERS, machine, it -> it.gauges().deadLetters());
     gauge(Metrics.DEAD_LETTER_BYTES, machine, it -> it.gauges().deadLetterBytes());
     gauge(Metrics.PAUSES, machine, it -> it.engine().pauses().named().size());

@@ -173,7 +173,7 @@ public final class CoordinateVerticle extends VerticleBase {
                 catalogs, machine.engine()::connectionLimits, config.coordinate().partitions()),
             clock,
             replies,
-            new Outbox(bus, partition, workers, clock, catalogs),
+            new Outbox(vertx, context, partition, workers, clock, catalogs),
             meters,
             engineLevel);
     ForwardedMessages forwarded = new ForwardedMessages(bus, partition, catalogs, machine, replies);
@@ -273,12 +273,14 @@ public final class CoordinateVerticle extends VerticleBase {
               .onSuccess(reply -> message.reply(reply.body(), Delivery.LOCAL))
               .onFailure(failure -> message.fail(status(failure), failure.getMessage()));
       case OperatorCommands batch -> leader.add(new Work.Operations(batch, message));
-      case ReportBatch batch -> {
-        ReportBatch limited =
-            new ResultMemory(StorageLimits.openBytesMax(config.coordinate()))
-                .limit(ScopedReports.limit(batch, machine::sessionOf), leader.openBytes());
-        leader.add(new Work.Reports(limited, message));
-      }
+      case ReportBatch batch ->
+          ScopedReports.limit(batch, machine::sessionOf, context)
+              .map(
+                  own ->
+                      new ResultMemory(StorageLimits.openBytesMax(config.coordinate()))
+                          .limit(own, leader.openBytes()))
+              .onSuccess(limited -> leader.add(new Work.Reports(limited, message)))
+              .onFailure(failure -> message.fail(RELAY_FAILED, failure.getMessage()));
       default -> throw new IllegalArgumentException(message.body().getClass().getName());
     }
   }

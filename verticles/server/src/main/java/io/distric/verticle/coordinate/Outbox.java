@@ -10,12 +10,16 @@ import io.distric.protocol.EventBatch;
 import io.distric.protocol.TaskReferences;
 import io.distric.verticle.Delivery;
 import io.distric.workflow.decide.Applied;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Executors;
 
 /**
  * Sends the effects of applied log entries: events to subscribers, and assignments and
@@ -23,6 +27,7 @@ import java.util.UUID;
  */
 final class Outbox {
 
+  private final Context context;
   private final EventBus bus;
   private final int partition;
   private final Workers workers;
@@ -30,9 +35,15 @@ final class Outbox {
   private final CurrentConnections connections;
 
   Outbox(
-      EventBus bus, int partition, Workers workers, EngineClock clock, CatalogReference catalogs) {
+      Vertx vertx,
+      Context context,
+      int partition,
+      Workers workers,
+      EngineClock clock,
+      CatalogReference catalogs) {
     this.connections = new CurrentConnections(catalogs);
-    this.bus = bus;
+    this.context = context;
+    this.bus = vertx.eventBus();
     this.partition = partition;
     this.workers = workers;
     this.clock = clock;
@@ -97,9 +108,18 @@ final class Outbox {
 
   private void sendRunning(
       List<String> sessions, PartitionMachine machine, long term, boolean mayWait) {
+    machine.running(
+        Set.copyOf(sessions),
+        query -> context.executeBlocking(Executors.callable(query)),
+        result -> context.runOnContext(event -> result.run()),
+        running -> sendRunning(sessions, running, term, mayWait));
+  }
+
+  private void sendRunning(
+      List<String> sessions, List<Assignment> running, long term, boolean mayWait) {
     Map<String, Orders> bySession = new LinkedHashMap<>();
     sessions.forEach(session -> bySession.put(session, new Orders()));
-    for (Assignment assignment : machine.running(bySession.keySet())) {
+    for (Assignment assignment : running) {
       Orders orders = bySession.get(assignment.session());
       if (orders != null && workers.started(assignment) != null) {
         add(assignment, orders, mayWait);

@@ -135,7 +135,7 @@ final class PartitionLeader {
 
   /** Memory of open instances, with the task results that wait for the log. */
   long openBytes() {
-    return state.openBytesWithIndex() + queue.resultBytes();
+    return machine.engine().memory().heapBytes() + queue.resultBytes();
   }
 
   /** Queues commands for the next log entry. */

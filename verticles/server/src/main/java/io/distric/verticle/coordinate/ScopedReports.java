@@ -3,6 +3,8 @@ package io.distric.verticle.coordinate;
 import io.distric.command.Command;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.WorkerHello;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -16,13 +18,18 @@ final class ScopedReports {
   /**
    * Returns the reports that go into the log.
    *
-   * @param sessions returns the session that has the last attempt of a task
+   * @param sessions returns the session that has the last attempt of a task; it can read the disk
    */
-  static ReportBatch limit(ReportBatch batch, Function<UUID, Optional<String>> sessions) {
+  static Future<ReportBatch> limit(
+      ReportBatch batch, Function<UUID, Optional<String>> sessions, Context context) {
     String scope = WorkerHello.scopeOf(batch.session());
-    if (scope.isEmpty()) {
-      return batch;
-    }
+    return scope.isEmpty()
+        ? Future.succeededFuture(batch)
+        : context.executeBlocking(() -> own(batch, scope, sessions));
+  }
+
+  private static ReportBatch own(
+      ReportBatch batch, String scope, Function<UUID, Optional<String>> sessions) {
     List<Command> own =
         batch.reports().stream()
             .filter(it -> task(it).flatMap(sessions).filter(at -> at.endsWith(scope)).isPresent())

@@ -32,6 +32,7 @@ import io.distric.verticle.StorageLimits;
 import io.distric.verticle.link.ReplicaReport;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.state.EngineGauges;
+import io.distric.workflow.state.InstanceDisk;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -61,6 +62,7 @@ public final class Partitions implements AutoCloseable {
   private final List<FileJournal> journals = new ArrayList<>();
   private final List<PartitionMachine> machines = new ArrayList<>();
 
+  private final WaitingFiles waiting = new WaitingFiles();
   private final FactsMachine facts = new FactsMachine();
   private final AtomicBoolean noting = new AtomicBoolean();
   private final DataFolder data;
@@ -89,7 +91,8 @@ public final class Partitions implements AutoCloseable {
       throws IOException {
     Partitions partitions = new Partitions(folder, config.journal().listScanMax(), engineLevelMax);
     for (int p = 0; p < config.coordinate().partitions(); p++) {
-      PartitionEngine engine = new PartitionEngine(p, DefinitionReader::read, engineLevelMax);
+      InstanceDisk disk = partitions.waiting.open(folder.dir(), p, config.coordinate(), registry);
+      PartitionEngine engine = new PartitionEngine(p, DefinitionReader::read, engineLevelMax, disk);
       // Unlike the wall clock, engine time does not jump when somebody sets a wrong time.
       InstantSource clock = () -> Instant.ofEpochMilli(engine.gauges().now());
       // If there is a database, expired events are kept until they have been copied to it.
@@ -115,6 +118,7 @@ public final class Partitions implements AutoCloseable {
       throws IOException {
     int partitions = config.coordinate().partitions();
     for (int p = 0; p < partitions; p++) {
+      WaitingFiles.deleteOld(folder.dir(), p);
       Path dir = folder.journal(p);
       if (Files.exists(dir)) {
         long bytesMax = bytesMax(dir, partitions, bytes(dir), missing);
@@ -124,11 +128,13 @@ public final class Partitions implements AutoCloseable {
   }
 
   /**
-   * Deletes old segments of the journals, and notes the engine level. Call it regularly.
+   * Moves waiting instances, deletes old segments of the journals, and notes the engine level. Call
+   * it regularly.
    *
    * @param missing number of bytes to free; 0 if the disk has enough space
    */
   public void retain(DataFolder folder, long missing) throws IOException {
+    machines.forEach(WaitingFiles::move);
     for (FileJournal journal : journals) {
       journal.retain(bytesMax(folder.dir(), size(), journal.bytes(), missing));
     }
@@ -302,8 +308,9 @@ public final class Partitions implements AutoCloseable {
 
   /** Whether a partition refuses messages because of the number or size of its open instances. */
   public boolean isFull(int partition, CoordinateConfig config) {
-    EngineGauges state = machine(partition).gauges();
-    return StorageLimits.ofPartition(config, state.openInstances(), state.openBytesWithIndex())
+    PartitionEngine engine = machine(partition).engine();
+    return StorageLimits.ofPartition(
+            config, engine.gauges().openInstances(), engine.memory().heapBytes())
         != null;
   }
 
@@ -356,6 +363,7 @@ public final class Partitions implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    waiting.close();
     if (database != null) {
       database.close();
     }

@@ -1,0 +1,211 @@
+package io.distric.workflow.state;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.lang.ref.WeakReference;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The folder with the waiting instances of a partition. Its files, the <i>segments</i>, are a
+ * cache: they are never forced to the disk, and no later process reads them. A <i>location</i> has
+ * the number of a segment in its upper half, and an offset in its lower half. Thread-safe.
+ */
+public final class InstanceFiles implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(InstanceFiles.class);
+
+  private static final int SEGMENT_BYTES = 64 << 20;
+  private static final String SUFFIX = ".instances";
+
+  final Path folder;
+
+  /** A segment of this size gets no more records. */
+  final int segmentBytes;
+
+  private final Map<Integer, Segment> segments = new ConcurrentSkipListMap<>();
+  private final AtomicLong bytes = new AtomicLong();
+
+  /** Segments that only earlier states need, in the order of their retirement. */
+  private final Deque<Segment> retired = new ArrayDeque<>();
+
+  /** A hold that its owner has dropped ends with a garbage collection. */
+  private final List<WeakReference<Hold>> holds = new ArrayList<>();
+
+  private long deleted;
+  private int created;
+  private boolean closed;
+
+  private InstanceFiles(Path folder, int segmentBytes) {
+    this.folder = folder;
+    this.segmentBytes = segmentBytes;
+  }
+
+  /** Deletes the files of an earlier process. The folder is created with the first record. */
+  public static InstanceFiles open(Path folder) throws IOException {
+    return open(folder, SEGMENT_BYTES);
+  }
+
+  /** Opens the folder with another size of segments, in bytes. */
+  public static InstanceFiles open(Path folder, int segmentBytes) throws IOException {
+    if (Files.isDirectory(folder)) {
+      try (DirectoryStream<Path> old = Files.newDirectoryStream(folder, "*" + SUFFIX)) {
+        for (Path file : old) {
+          Files.delete(file);
+        }
+      }
+    }
+    return new InstanceFiles(folder, segmentBytes);
+  }
+
+  /** Returns the size of all files in bytes. */
+  public long bytes() {
+    return bytes.get();
+  }
+
+  /** Keeps the files that the current state needs, so that a view of it can be read later. */
+  public synchronized Hold hold() {
+    Hold hold = new Hold(deleted + retired.size());
+    holds.add(new WeakReference<>(hold));
+    return hold;
+  }
+
+  /** Keeps files from being deleted until it is closed. */
+  public final class Hold implements AutoCloseable {
+
+    /** Number of segments that were retired before the hold. It does not need them. */
+    private final long unneeded;
+
+    private Hold(long unneeded) {
+      this.unneeded = unneeded;
+    }
+
+    @Override
+    public void close() {
+      synchronized (InstanceFiles.this) {
+        holds.removeIf(hold -> hold.refersTo(this));
+        deleteRetired();
+      }
+    }
+  }
+
+  synchronized Segment create() throws IOException {
+    if (closed) {
+      throw new IOException("the files are closed");
+    }
+    Files.createDirectories(folder);
+    int number = created++;
+    Segment segment = new Segment(number, folder.resolve(number + SUFFIX));
+    segments.put(number, segment);
+    return segment;
+  }
+
+  /** Returns the segment of a location. */
+  Segment segment(long location) throws IOException {
+    Segment segment = segments.get(number(location));
+    if (segment == null) {
+      throw new IOException("segment " + number(location) + " was deleted");
+    }
+    return segment;
+  }
+
+  static int number(long location) {
+    return (int) (location >>> Integer.SIZE);
+  }
+
+  static int offset(long location) {
+    return (int) location;
+  }
+
+  /** Deletes a segment as soon as all current holds have ended. */
+  synchronized void retire(Segment segment) {
+    retired.add(segment);
+    deleteRetired();
+  }
+
+  /** Deletes the retired segments that no hold needs. */
+  synchronized void deleteRetired() {
+    long unneeded = Long.MAX_VALUE;
+    holds.removeIf(hold -> hold.refersTo(null));
+    for (WeakReference<Hold> reference : holds) {
+      Hold hold = reference.get();
+      unneeded = hold == null ? unneeded : Math.min(unneeded, hold.unneeded);
+    }
+    while (!retired.isEmpty() && deleted < unneeded) {
+      delete(retired.remove());
+      deleted++;
+    }
+  }
+
+  private void delete(Segment segment) {
+    if (segments.remove(segment.number) == null) {
+      return;
+    }
+    bytes.addAndGet(-segment.size);
+    try {
+      segment.close();
+      Files.deleteIfExists(segment.path);
+    } catch (IOException failed) {
+      LOG.warn("{} stays until the next start of the node: {}", segment.path, failed.toString());
+    }
+  }
+
+  /** Deletes all files. */
+  @Override
+  public synchronized void close() {
+    closed = true;
+    segments.values().forEach(this::delete);
+  }
+
+  /** A file that is only appended to. An interrupt would close a channel for all threads. */
+  final class Segment {
+    final int number;
+    final Path path;
+    private final RandomAccessFile file;
+    volatile int size;
+
+    /** Size of the records that the current state needs. Only its {@link InstanceStore} uses it. */
+    int liveBytes;
+
+    private Segment(int number, Path path) throws IOException {
+      this.number = number;
+      this.path = path;
+      this.file = new RandomAccessFile(path.toFile(), "rw");
+    }
+
+    long location(int offset) {
+      return (long) number << Integer.SIZE | offset;
+    }
+
+    /** Returns the location of the first byte. */
+    synchronized long append(byte[] records, int length) throws IOException {
+      int offset = size;
+      file.seek(offset);
+      file.write(records, 0, length);
+      size = offset + length;
+      bytes.addAndGet(length);
+      return location(offset);
+    }
+
+    synchronized byte[] read(int offset, int length) throws IOException {
+      byte[] read = new byte[length];
+      file.seek(offset);
+      file.readFully(read);
+      return read;
+    }
+
+    private synchronized void close() throws IOException {
+      file.close();
+    }
+  }
+}

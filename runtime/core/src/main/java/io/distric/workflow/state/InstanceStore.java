@@ -1,0 +1,280 @@
+package io.distric.workflow.state;
+
+import io.distric.codec.DamagedBytesException;
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import io.distric.command.EngineFeature;
+import io.distric.workflow.state.InstanceFiles.Segment;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes, reads and compacts the records of the instances that one state has on disk. A record has
+ * its length, a checksum, and the instance in the form of a snapshot, which begins with its id.
+ * Confined to the apply thread, except for {@link #failure} and {@link Reader}.
+ *
+ * <p>A failed read is final: this state cannot process further entries as the other replicas do.
+ */
+final class InstanceStore {
+
+  /** Size of the length and the checksum. */
+  private static final int HEAD_BYTES = 8;
+
+  /** Number of bytes that are read at once for a snapshot or a step of the compaction. */
+  static final int CHUNK_BYTES = 64 << 10;
+
+  private static final long CACHE_BYTES_MAX = 8 << 20;
+  private static final int CACHE_PARTS = 64;
+
+  private final InstanceFiles files;
+  private final SortedMap<Integer, Segment> segments = new TreeMap<>();
+
+  /** The instances that were read last, the least recent first. */
+  private final LinkedHashMap<StoredInstance, InstanceState> cache = new LinkedHashMap<>();
+
+  private final long cacheBytesMax;
+  private long cacheBytes;
+
+  /** The segment that gets new records, or null. */
+  private @Nullable Segment current;
+
+  /** The segment whose records are being copied, or null, and the offset of the next record. */
+  private @Nullable Segment compacted;
+
+  private int compactedTo;
+  private volatile @Nullable UncheckedIOException failure;
+
+  InstanceStore(InstanceDisk disk) {
+    this.files = disk.files();
+    this.cacheBytesMax = Math.min(CACHE_BYTES_MAX, disk.heapBytesMax() / CACHE_PARTS);
+  }
+
+  /** Returns why the state is unusable, or null. Any thread. */
+  @Nullable UncheckedIOException failure() {
+    return failure;
+  }
+
+  /** Makes the state unusable, and returns the exception to throw. */
+  UncheckedIOException fail(String attempt, Exception cause) {
+    UncheckedIOException failed =
+        new UncheckedIOException(
+            attempt
+                + " in '"
+                + files.folder
+                + "' failed ("
+                + cause
+                + "); check the disk. The node creates these files again from its log",
+            cause instanceof IOException io ? io : new IOException(cause));
+    failure = failed;
+    return failed;
+  }
+
+  /** Writes instances. If this fails, nothing has changed. */
+  List<StoredInstance> write(List<InstanceState> instances) throws IOException {
+    WireWriter out = new WireWriter(512 * instances.size());
+    InstanceWriter writer = new InstanceWriter(out, EngineFeature.LEVEL_MAX);
+    int[] starts = new int[instances.size() + 1];
+    for (int i = 0; i < instances.size(); i++) {
+      out.i64(0);
+      writer.write(instances.get(i));
+      writer.forgetRepeated();
+      starts[i + 1] = out.size();
+      int length = out.size() - starts[i];
+      ByteBuffer.wrap(out.buffer(), starts[i], HEAD_BYTES)
+          .putInt(length)
+          .putInt(checksum(out.buffer(), starts[i], length));
+    }
+    long location = append(out);
+    List<StoredInstance> stored = new ArrayList<>(instances.size());
+    for (int i = 0; i < instances.size(); i++) {
+      stored.add(
+          new StoredInstance(instances.get(i), location + starts[i], starts[i + 1] - starts[i]));
+    }
+    return stored;
+  }
+
+  private static int checksum(byte[] bytes, int start, int length) {
+    CRC32C checksum = new CRC32C();
+    checksum.update(bytes, start + HEAD_BYTES, length - HEAD_BYTES);
+    return (int) checksum.getValue();
+  }
+
+  private long append(WireWriter records) throws IOException {
+    Segment segment = current == null ? files.create() : current;
+    segments.put(segment.number, segment);
+    current = null;
+    try {
+      long location = segment.append(records.buffer(), records.size());
+      segment.liveBytes += records.size();
+      current = segment.size < files.segmentBytes ? segment : null;
+      return location;
+    } finally {
+      retireIfEmpty(segment);
+    }
+  }
+
+  /** Returns an instance, which stays on disk. Two calls can return different objects. */
+  InstanceState get(StoredInstance stored) {
+    InstanceState instance = cache.get(stored);
+    if (instance == null) {
+      instance = new Reader().read(stored);
+      cacheBytes += stored.bytes;
+    }
+    cache.putLast(stored, instance);
+    // The last instance stays even if it is large, because each of its nested ones may read it.
+    int sizeMin = cacheBytesMax == 0 ? 0 : 1;
+    while (cacheBytes > cacheBytesMax && cache.size() > sizeMin) {
+      cacheBytes -= cache.pollFirstEntry().getKey().bytes;
+    }
+    return instance;
+  }
+
+  /** Frees the record of an instance that is in the heap again. Earlier views still read it. */
+  void release(StoredInstance stored) {
+    if (cache.remove(stored) != null) {
+      cacheBytes -= stored.bytes;
+    }
+    Segment segment = Objects.requireNonNull(segments.get(InstanceFiles.number(stored.location)));
+    segment.liveBytes -= stored.length;
+    retireIfEmpty(segment);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // a segment has no value
+  private void retireIfEmpty(Segment segment) {
+    if (segment.liveBytes == 0 && segment != current) {
+      segments.remove(segment.number);
+      compacted = segment == compacted ? null : compacted;
+      files.retire(segment);
+    }
+  }
+
+  /** Gives up all files, because the state is replaced. */
+  void retire() {
+    segments.values().forEach(files::retire);
+    segments.clear();
+    current = null;
+    compacted = null;
+  }
+
+  /**
+   * Copies the next needed records out of a segment that is less than half used. Returns the number
+   * of bytes that it has read; 0 if there is no such segment.
+   *
+   * @throws IOException if the copy cannot be written; nothing has changed
+   */
+  int compact(InstanceTable table) throws IOException {
+    Segment from = compacted == null ? sparsest() : compacted;
+    if (from == null) {
+      return 0;
+    }
+    int start = compacted == null ? 0 : compactedTo;
+    WireWriter out = new WireWriter(CHUNK_BYTES);
+    List<StoredInstance> needed = new ArrayList<>();
+    int end;
+    try {
+      end = collect(from, start, table, out, needed);
+    } catch (IOException unreadable) {
+      throw fail("reading the file " + from.path.getFileName(), unreadable);
+    }
+    long location = needed.isEmpty() ? 0 : append(out);
+    for (StoredInstance stored : needed) {
+      stored.location = location;
+      location += stored.length;
+    }
+    compacted = from;
+    compactedTo = end;
+    from.liveBytes -= out.size();
+    retireIfEmpty(from);
+    return end - start;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // a segment has no value
+  private @Nullable Segment sparsest() {
+    Segment sparsest = null;
+    for (Segment segment : segments.values()) {
+      if (segment != current
+          && segment.liveBytes < segment.size / 2
+          && (sparsest == null || segment.liveBytes < sparsest.liveBytes)) {
+        sparsest = segment;
+      }
+    }
+    return sparsest;
+  }
+
+  /** Collects the needed records of one chunk, and returns the offset after the chunk. */
+  private int collect(
+      Segment from, int start, InstanceTable table, WireWriter out, List<StoredInstance> needed)
+      throws IOException {
+    int left = from.size - start;
+    int first = ByteBuffer.wrap(from.read(start, Integer.BYTES)).getInt();
+    byte[] chunk = from.read(start, Math.min(left, Math.max(first, CHUNK_BYTES)));
+    int at = 0;
+    while (at + HEAD_BYTES <= chunk.length) {
+      int length = ByteBuffer.wrap(chunk).getInt(at);
+      if (at > 0 && length > chunk.length - at) {
+        break;
+      }
+      if (table.slot(verified(chunk, at, length).uuid()) instanceof StoredInstance stored
+          && stored.location == from.location(start + at)) {
+        out.raw(chunk, at, length);
+        needed.add(stored);
+      }
+      at += length;
+    }
+    return start + at;
+  }
+
+  /** Returns the content of a record. */
+  private static WireReader verified(byte[] bytes, int start, int length) throws IOException {
+    ByteBuffer head = ByteBuffer.wrap(bytes);
+    if (length <= HEAD_BYTES
+        || length > bytes.length - start
+        || head.getInt(start) != length
+        || head.getInt(start + Integer.BYTES) != checksum(bytes, start, length)) {
+      throw new IOException("a record has a wrong length or checksum");
+    }
+    return new WireReader(bytes, start + HEAD_BYTES, length - HEAD_BYTES);
+  }
+
+  /** Reads instances on one thread. While their records are neighbours, it reads ahead. */
+  final class Reader {
+    private byte[] chunk = {};
+    private long chunkLocation;
+
+    /** The location after the last record. */
+    private long next = -1;
+
+    InstanceState read(StoredInstance stored) {
+      try {
+        return new InstanceReader(record(stored), EngineFeature.LEVEL_MAX).read(stored);
+      } catch (IOException | DamagedBytesException unreadable) {
+        String id = new UUID(stored.high, stored.low).toString();
+        throw fail("reading the waiting instance " + id, unreadable);
+      }
+    }
+
+    private WireReader record(StoredInstance stored) throws IOException {
+      long location = stored.location;
+      if (location < chunkLocation || location + stored.length > chunkLocation + chunk.length) {
+        Segment segment = files.segment(location);
+        int offset = InstanceFiles.offset(location);
+        boolean follows = next >= 0 && location >= next && location - next < CHUNK_BYTES / 8;
+        int ahead = follows ? Math.min(CHUNK_BYTES, segment.size - offset) : 0;
+        chunk = segment.read(offset, Math.max(stored.length, ahead));
+        chunkLocation = location;
+      }
+      next = location + stored.length;
+      return verified(chunk, (int) (location - chunkLocation), stored.length);
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package io.distric.workflow.state;
+
+import io.distric.workflow.plan.WorkflowPlan;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What stays in the heap of an instance on disk. Together with its record it gives the whole
+ * instance: reading needs neither the outer instance nor the definitions, which can be ahead of it
+ * in the middle of a log entry. There are millions of these objects, so each field counts.
+ */
+final class StoredInstance implements InstanceTable.Slot, TimerHeap.Timed {
+
+  private static final long[] NONE_READY = {};
+
+  final long high;
+  final long low;
+  final long sequence;
+  final WorkflowPlan plan;
+
+  /** Null if the instance is not nested. */
+  final @Nullable Nested nested;
+
+  /** The ordinal and the position in the queue of each ready task, one after the other. */
+  private final long[] ready;
+
+  /** The value of {@link InstanceState#bytes}. */
+  final int bytes;
+
+  /** Size of the record in bytes. */
+  final int length;
+
+  /** Position of the record, see {@link InstanceFiles}. Compaction changes it during snapshots. */
+  volatile long location;
+
+  /** Time of the first timer, or {@link Long#MAX_VALUE}. */
+  final long timerKey;
+
+  /** Position in the {@link TimerHeap}, which alone changes it. */
+  int timerSlot = -1;
+
+  /** Hash and chain of {@link StoredKeys}, which alone changes them. 0: not in that index. */
+  int keyHash;
+
+  @Nullable StoredInstance nextKey;
+
+  /** The properties that a nested instance takes from its outer one. */
+  record Nested(Nesting nesting, KeyHistory history) {}
+
+  StoredInstance(InstanceState state, long location, int length) {
+    InstanceHeader header = state.header;
+    this.high = state.high;
+    this.low = state.low;
+    this.sequence = header.sequence;
+    this.plan = header.plan;
+    this.nested = header.nesting == null ? null : new Nested(header.nesting, header.history);
+    this.bytes = Math.toIntExact(state.bytes);
+    this.length = length;
+    this.location = location;
+    this.timerKey = state.due();
+    this.ready = ready(state);
+  }
+
+  private static long[] ready(InstanceState state) {
+    long[] ready = NONE_READY;
+    for (int ordinal = 0; ordinal < state.tasks.length; ordinal++) {
+      TaskState task = state.tasks[ordinal];
+      if (task != null && task.stage() == TaskState.Stage.READY) {
+        ready = Arrays.copyOf(ready, ready.length + 2);
+        ready[ready.length - 2] = ordinal;
+        ready[ready.length - 1] = task.mark();
+      }
+    }
+    return ready;
+  }
+
+  int readyTasks() {
+    return ready.length / 2;
+  }
+
+  /** Returns whether a task is ready, and has a position in the queue. */
+  boolean isReady(int ordinal, long place) {
+    for (int i = 0; i < ready.length; i += 2) {
+      if (ready[i] == ordinal && ready[i + 1] == place) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
