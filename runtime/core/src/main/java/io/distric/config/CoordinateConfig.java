@@ -19,7 +19,7 @@ import java.util.List;
  *     messages get status 429
  * @param openBytesMax maximum memory for the open workflow instances of a partition, including
  *     their messages, results and running tasks; further messages get status 429. A waiting
- *     instance moves to disk, and then counts about 150 bytes. Partitions share a percentage
+ *     instance moves to disk, and then counts about 180 bytes. Partitions share a percentage
  * @param proposalTimeout maximum time to wait until a log entry is applied; if it passes, clients
  *     get a response with {@code "outcome": "unknown"}. Requests wait as long for a new leader
  * @param dedupWindow maximum time for which the ids of accepted messages are remembered, to

@@ -43,8 +43,10 @@ public final class WaitingInstances {
   /** A record and the rest of its segment must fit into an {@code int}. */
   private static final long INSTANCE_BYTES_MAX = 512 << 20;
 
-  /** Memory of a {@link StoredInstance}, with its slots in the table, timers and keys. */
-  private static final long STORED_BYTES = 112;
+  /**
+   * Memory of a {@link StoredInstance}, with its slots in the table, timers and keys, under ZGC.
+   */
+  private static final long STORED_BYTES = 144;
 
   /** Memory of a {@link Nesting}, or of a key or pause in its index, without the texts. */
   private static final long PART_BYTES = 180;
