@@ -51,6 +51,10 @@ record BannedUse(Pattern use, Pattern where, List<String> except, String instead
               "^verticles/.*src/main/",
               "confine the state to one context, so that it needs no lock"),
           ban(
+              "owner\\(\\)\\s*\\.eventBus\\(",
+              "/src/main/",
+              "this is the bus of the namespace default; take the bus from the verticle's vertx"),
+          ban(
               "\\.getenv\\(",
               "/src/main/",
               "use io.distric.config",

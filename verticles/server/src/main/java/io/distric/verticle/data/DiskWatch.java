@@ -6,9 +6,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -28,7 +29,7 @@ public final class DiskWatch implements BooleanSupplier {
 
   private final Path dir;
   private final long freeSpaceMin;
-  private final List<Retention> retentions = new CopyOnWriteArrayList<>();
+  private final Map<Retention, Semaphore> retentions = new ConcurrentHashMap<>();
   private volatile boolean full;
   private volatile long free = Long.MAX_VALUE;
 
@@ -83,13 +84,16 @@ public final class DiskWatch implements BooleanSupplier {
         });
   }
 
-  /** Lets each check delete old data of a namespace. Closing the result ends this. */
+  /**
+   * Lets each check delete old data of a namespace. Closing the result ends this, and waits for a
+   * deletion that has begun.
+   */
   public AutoCloseable add(Retention retention) {
-    retentions.add(retention);
+    Semaphore turn = new Semaphore(1);
+    retentions.put(retention, turn);
     return () -> {
-      synchronized (retention) {
-        retentions.remove(retention);
-      }
+      retentions.remove(retention);
+      turn.acquireUninterruptibly();
     };
   }
 
@@ -99,15 +103,16 @@ public final class DiskWatch implements BooleanSupplier {
     return nowFull;
   }
 
-  private void retain(Retention retention) {
+  private void retain(Retention retention, Semaphore turn) {
+    if (!turn.tryAcquire()) {
+      return;
+    }
     try {
-      synchronized (retention) {
-        if (retentions.contains(retention)) {
-          retention.run(missing());
-        }
-      }
+      retention.run(missing());
     } catch (IOException | RuntimeException failed) {
       LOG.warn("Deleting old data in {} failed, and is tried again: {}", dir, failed.toString());
+    } finally {
+      turn.release();
     }
   }
 
