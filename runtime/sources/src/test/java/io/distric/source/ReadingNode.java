@@ -1,5 +1,7 @@
 package io.distric.source;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.distric.config.ConfigLoader;
 import io.distric.verticle.launch.Node;
 import io.vertx.core.json.JsonArray;
@@ -82,13 +84,37 @@ public final class ReadingNode implements AutoCloseable {
         .orElseThrow();
   }
 
+  /** Creates a namespace that accepts some messages per second. */
+  public void createNamespace(String name, int rate) throws IOException, InterruptedException {
+    String body = JsonObject.of("name", name, "rate_per_second", rate).encode();
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(node.url() + "/api/v1/namespaces"))
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(body))
+            .build();
+    var response = client.send(request, BodyHandlers.ofString());
+    assertEquals(201, response.statusCode(), response::body);
+  }
+
+  /** Returns the response to a GET request in a namespace. */
+  public JsonObject getIn(String namespace, String path) {
+    return new JsonObject(text(path, namespace));
+  }
+
   private JsonObject get(String path) {
     return new JsonObject(text(path));
   }
 
   private String text(String path) {
+    return text(path, "default");
+  }
+
+  private String text(String path, String namespace) {
     try {
-      HttpRequest request = HttpRequest.newBuilder(URI.create(node.url() + path)).build();
+      HttpRequest request =
+          HttpRequest.newBuilder(URI.create(node.url() + path))
+              .header("Namespace", namespace)
+              .build();
       return client.send(request, BodyHandlers.ofString()).body();
     } catch (IOException | InterruptedException failed) {
       throw new AssertionError(failed);

@@ -80,6 +80,7 @@ final class OwnResourcesTest {
       // then
       assertEquals(List.of("of-default", "of-pay", "of-pay2"), received);
       assertTrue(ofNode.contains("create the file " + dir.resolve("secrets/pay/only")), ofNode);
+      assertFalse(ofNode.contains("DISTRIC_SECRET_"), ofNode);
       assertTrue(subfolder.contains("the secret 'pay' is missing"), subfolder);
       assertTrue(closed.contains("httpPrivateAllowed"), closed);
     } finally {

@@ -1,6 +1,7 @@
 package io.distric.source.mqtt;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.config.ConfigLoader;
 import io.distric.config.MessageRate;
@@ -8,8 +9,11 @@ import io.distric.config.Scope;
 import io.distric.source.MemoryNode;
 import io.distric.source.ReadingNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -47,6 +51,37 @@ final class MqttNamespacesTest {
     // then
     assertEquals(List.of("{\"n\": 1}"), plain.contents());
     assertEquals(List.of("{\"n\": 1}"), fraud.contents());
+  }
+
+  @Test
+  void shouldReadAllMessagesAtTheRateOfTheNamespace() throws Exception {
+    // given
+    String rules =
+        "rule all { when n > 0  run work {} }  workflow work { task echo: core.echo {} }";
+    Path teams = Files.createDirectories(dir.resolve("teams/fraud")).getParent();
+    Files.writeString(teams.resolve("fraud/a.distric"), rules);
+    Map<String, String> config =
+        Map.of("namespaces.configDir", teams.toString(), "namespaces.catalogDir", teams.toString());
+    try (MosquittoBroker broker = new MosquittoBroker(dir, "allow_anonymous true");
+        ReadingNode node = new ReadingNode(dir, rules, config)) {
+      Files.writeString(
+          teams.resolve("fraud.yaml"), "mqtt: {url: '%s', topics: pay}".formatted(broker.url()));
+      node.createNamespace("fraud", 5);
+      assertTrue(
+          ReadingNode.await(() -> node.getIn("fraud", "/api/v1/sources").encode().contains(READS)));
+      long start = System.nanoTime();
+
+      // when
+      broker.publish("pay", Collections.nCopies(20, "{\"n\": 1}").toArray(String[]::new));
+
+      // then: 5 at once, and 5 in each further second
+      assertTrue(
+          ReadingNode.await(
+              () ->
+                  node.getIn("fraud", "/api/v1/instances").getJsonArray("instances").size() == 20));
+      assertTrue(System.nanoTime() - start > Duration.ofMillis(2900).toNanos());
+      assertEquals(List.of(), node.instances());
+    }
   }
 
   private static MqttSource source(MemoryNode node, MosquittoBroker broker, Scope scope)
