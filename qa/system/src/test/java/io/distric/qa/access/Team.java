@@ -145,7 +145,8 @@ final class Team {
                 json("GET " + path).getMap().values().stream()
                     .filter(List.class::isInstance)
                     .toList()));
-    state.put("/windows", json("GET /windows/seen?key=pay").getValue("values", "missing"));
+    state.put(
+        "/windows", Objects.requireNonNull(json("GET /windows/seen?key=pay").getValue("values")));
     state.put("/webhooks", own("/webhooks", "webhooks", "webhook_id"));
     state.put("/tokens", own("/tokens", "tokens", "token_id"));
     state.put("/audit", own("/audit?limit=1000", "records", "what"));

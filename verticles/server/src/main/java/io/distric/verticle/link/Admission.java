@@ -8,7 +8,6 @@ import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.WorkerMessage;
 import io.distric.security.NodeTls;
 import io.distric.verticle.GrpcResponses;
-import io.distric.verticle.http.NamespaceHeader;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.nio.charset.StandardCharsets;
@@ -97,7 +96,7 @@ final class Admission {
     Client client = clients.apply(request);
     // Only the gate knows which namespace this is, and which one a key belongs to.
     boolean forGate =
-        NamespaceHeader.of(request.headers()) != null || (client != null && client.isOutside());
+        request.headers().contains(NamespaceStreams.NAME) || (client != null && client.isOutside());
     return hasClusterKey(request) && !forGate ? WITH_CLUSTER_KEY : client;
   }
 
