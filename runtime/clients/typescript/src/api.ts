@@ -4084,8 +4084,6 @@ export interface components {
             kind?: "catalog" | "keys" | "action";
             /** @description namespace that the change concerns; absent: default */
             namespace?: string;
-            /** @description true: the record concerns another namespace, and only admins of the cluster see its content */
-            hidden?: boolean;
             who: string;
             what: string;
             from: string;
