@@ -3,6 +3,7 @@ package io.distric.qa.namespaces;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -29,10 +30,12 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
+import java.net.http.WebSocketHandshakeException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -222,6 +225,33 @@ final class ForwardingTest {
 
     // then
     assertEquals(400, response.statusCode(), response::body);
+  }
+
+  @Test
+  void shouldNotUseDefaultForARequestThatNamesAnotherNamespace() throws Exception {
+    // when
+    HttpResponse<String> misspelt = post("//api/v1/catalog", CATALOG, ADMIN, "Namespace", "pay");
+    HttpResponse<String> probe = other.get("/health/ready", "Namespace", "pay");
+
+    // then
+    assertEquals(403, misspelt.statusCode(), misspelt::body);
+    assertEquals(401, probe.statusCode(), probe::body);
+  }
+
+  @Test
+  void shouldPassOnTheRefusalOfAWebSocket() {
+    // given
+    URI uri = URI.create(other.node().url().replace("http", "ws") + "/api/v1/none");
+    WebSocket.Builder socket = CLIENT.newWebSocketBuilder().header("X-API-Key", key);
+
+    // when
+    Throwable refusal =
+        assertThrows(
+            CompletionException.class, () -> socket.buildAsync(uri, new SocketAnswers()).join());
+
+    // then
+    assertEquals(
+        404, ((WebSocketHandshakeException) refusal.getCause()).getResponse().statusCode());
   }
 
   @Test

@@ -8,6 +8,8 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.time.Duration;
 import java.util.HashMap;
@@ -33,6 +35,9 @@ public final class Entrances<E extends Entrance> {
 
   /** By the id of the namespace, because a new one can have the name of one that still closes. */
   private final Map<String, Guest> guests = new HashMap<>();
+
+  /** The open connections that a guest has used. */
+  private final Set<HttpConnection> watched = new HashSet<>();
 
   /**
    * Creates the entrances with that of the namespace {@code default}.
@@ -67,11 +72,16 @@ public final class Entrances<E extends Entrance> {
   /**
    * Returns the entrance of a namespace, or null if this node does not serve it.
    *
-   * @param connection is shut down when the namespace closes, so that its streams end; null: the
-   *     caller asks again for each message
+   * @param request its connection is shut down when the namespace closes, so that its streams end;
+   *     null: the caller asks again for each message
    * @throws Refused if there is no such namespace
    */
-  public @Nullable E find(String name, @Nullable HttpConnection connection) throws Refused {
+  public @Nullable E find(String name, @Nullable HttpServerRequest request) throws Refused {
+    HttpConnection connection = request == null ? null : request.connection();
+    if (request != null && request.version() != HttpVersion.HTTP_2) {
+      // The earlier requests of the connection have ended.
+      guests.values().forEach(guest -> guest.connections.remove(connection));
+    }
     if (name.equals(NamespaceInfo.DEFAULT)) {
       return ofDefault;
     }
@@ -81,6 +91,18 @@ public final class Entrances<E extends Entrance> {
     }
     Guest guest = guests.get(namespace.id());
     return guest == null ? null : guest.enter(connection);
+  }
+
+  private void watch(HttpConnection connection) {
+    if (watched.add(connection)) {
+      ((ConnectionBase) connection)
+          .closeFuture()
+          .onComplete(
+              _ -> {
+                watched.remove(connection);
+                guests.values().forEach(guest -> guest.connections.remove(connection));
+              });
+    }
   }
 
   /** Returns the other coordinators that serve a namespace. */
@@ -128,8 +150,9 @@ public final class Entrances<E extends Entrance> {
     }
 
     E enter(@Nullable HttpConnection connection) {
-      if (connection != null && connections.add(connection)) {
-        ((ConnectionBase) connection).closeFuture().onComplete(_ -> connections.remove(connection));
+      if (connection != null) {
+        connections.add(connection);
+        watch(connection);
       }
       return entrance;
     }

@@ -20,8 +20,9 @@ import java.util.Set;
  *
  * @param request of the client; paused
  * @param onward to the other coordinator
+ * @param onEnd runs at least once when the connection to it is not used any more
  */
-record ForwardedRequest(HttpServerRequest request, HttpClientRequest onward) {
+record ForwardedRequest(HttpServerRequest request, HttpClientRequest onward, Runnable onEnd) {
 
   private static final int SWITCHING_PROTOCOLS = 101;
   private static final int NO_CONTENT = 204;
@@ -34,13 +35,14 @@ record ForwardedRequest(HttpServerRequest request, HttpClientRequest onward) {
   void send() {
     if (request.response().closed()) {
       var _ = onward.reset();
+      onEnd.run();
       return;
     }
     copy(request.headers(), onward.headers());
     request.response().closeHandler(_ -> onward.reset());
     onward.exceptionHandler(_ -> broken());
     onward.response().onSuccess(this::answer).onFailure(_ -> broken());
-    if ("websocket".equalsIgnoreCase(request.getHeader(HttpHeaders.UPGRADE))) {
+    if (opensWebSocket()) {
       onward
           .putHeader(HttpHeaders.CONNECTION, "upgrade")
           .putHeader(HttpHeaders.UPGRADE, "websocket");
@@ -50,6 +52,10 @@ record ForwardedRequest(HttpServerRequest request, HttpClientRequest onward) {
     onward.setChunked(hasBodyOfUnknownLength());
     // A body that breaks off must not look complete.
     request.pipe().endOnFailure(false).to(onward).onFailure(_ -> onward.reset());
+  }
+
+  private boolean opensWebSocket() {
+    return "websocket".equalsIgnoreCase(request.getHeader(HttpHeaders.UPGRADE));
   }
 
   private boolean hasBodyOfUnknownLength() {
@@ -79,7 +85,7 @@ record ForwardedRequest(HttpServerRequest request, HttpClientRequest onward) {
       response
           .putHeader(HttpHeaders.CONNECTION, "upgrade")
           .putHeader(HttpHeaders.UPGRADE, "websocket");
-      NetSocket far = answer.netSocket().pause();
+      NetSocket far = answer.netSocket().pause().closeHandler(_ -> onEnd.run());
       request.resume();
       request.toNetSocket().onSuccess(near -> join(near, far)).onFailure(_ -> far.close());
       return;
@@ -96,9 +102,20 @@ record ForwardedRequest(HttpServerRequest request, HttpClientRequest onward) {
       // A node that stops would wait for the end of the stream.
       request.connection().shutdownHandler(_ -> onward.reset());
     }
-    answer.pipe().endOnFailure(false).to(response).onFailure(_ -> broken());
-    if (request.headers().contains(HttpHeaders.UPGRADE)) {
+    answer
+        .pipe()
+        .endOnFailure(false)
+        .to(response)
+        .onSuccess(_ -> answered())
+        .onFailure(_ -> broken());
+  }
+
+  private void answered() {
+    onEnd.run();
+    if (opensWebSocket()) {
+      // The upgrade was refused. Its request never ends, so the pool would keep the connection.
       request.resume();
+      var _ = onward.connection().close();
     }
   }
 
@@ -109,6 +126,7 @@ record ForwardedRequest(HttpServerRequest request, HttpClientRequest onward) {
   }
 
   private void broken() {
+    onEnd.run();
     HttpServerResponse response = request.response();
     if (response.ended() || response.closed()) {
       return;

@@ -23,6 +23,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,7 @@ final class Forwarding {
   private static final String HEADER = "distric-forwarded";
 
   private static final int CONNECT_MILLIS_MAX = 1000;
+  private static final int CHECK_MILLIS = 3000;
 
   /** Shorter than the time after which a server closes an idle connection. */
   private static final int KEEP_ALIVE_SECONDS = 3;
@@ -75,33 +78,48 @@ final class Forwarding {
       @Override
       public SocketAddress remoteAddress() {
         return SocketAddress.inetSocketAddress(
-            new InetSocketAddress(InetAddress.ofLiteral(address), 0));
+            new InetSocketAddress(InetAddress.ofLiteral(address.replaceFirst("%.*", "")), 0));
       }
     };
   }
 
-  /** Sends a request to the first of some coordinators that accepts a connection. */
-  void send(HttpServerRequest request, String namespace, List<Holder> holders) {
+  /**
+   * Sends a request to the first coordinator of its namespace that accepts a connection.
+   *
+   * @param serving returns the coordinators that serve the namespace at the moment
+   */
+  void send(HttpServerRequest request, String namespace, Supplier<List<Holder>> serving) {
     request.pause();
-    String address = Objects.requireNonNullElse(ClientAddress.of(request), "0.0.0.0");
+    List<Holder> holders = serving.get();
     // The requests of a connection take the same way, so that they see each other's changes.
     int first = System.identityHashCode(request.connection());
     Future<HttpClientRequest> opened = Future.failedFuture("no coordinator was tried");
     for (int i = 0; i < holders.size(); i++) {
       Holder holder = holders.get(Math.floorMod(first + i, holders.size()));
-      opened = opened.recover(_ -> open(holder, request));
+      BooleanSupplier serves = () -> serving.get().contains(holder);
+      opened =
+          opened.recover(_ -> open(holder, request).onSuccess(it -> copy(request, it, serves)));
     }
-    opened
-        .onSuccess(
-            onward -> {
-              onward.putHeader(HEADER, addresses.write(address, request.uri()));
-              new ForwardedRequest(request, onward).send();
-            })
-        .onFailure(
+    opened.onFailure(
+        _ -> {
+          request.resume();
+          HttpResponses.problem(request, Directory.unreachable(namespace));
+        });
+  }
+
+  private void copy(HttpServerRequest request, HttpClientRequest onward, BooleanSupplier serves) {
+    String address = Objects.requireNonNullElse(ClientAddress.of(request), "0.0.0.0");
+    onward.putHeader(HEADER, addresses.write(address, request.uri()));
+    // A coordinator that hangs, or whose machine has vanished, does not close its connections.
+    long timer =
+        vertx.setPeriodic(
+            CHECK_MILLIS,
             _ -> {
-              request.resume();
-              HttpResponses.problem(request, Directory.unreachable(namespace));
+              if (!serves.getAsBoolean()) {
+                var _ = onward.connection().close();
+              }
             });
+    new ForwardedRequest(request, onward, () -> vertx.cancelTimer(timer)).send();
   }
 
   private Future<HttpClientRequest> open(Holder holder, HttpServerRequest request) {

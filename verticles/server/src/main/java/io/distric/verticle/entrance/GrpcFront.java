@@ -28,7 +28,7 @@ public record GrpcFront(KeyGate gate, Entrances<Entrance> entrances)
     }
     try {
       String namespace = gate.select(request);
-      Entrance entrance = entrances.find(namespace, request.connection());
+      Entrance entrance = entrances.find(namespace, request);
       if (entrance == null) {
         sendElsewhere(request, namespace);
         return;

@@ -1,7 +1,5 @@
 package io.distric.verticle.entrance;
 
-import java.util.Set;
-
 import io.distric.access.NamespaceInfo;
 import io.distric.api.ProblemCode;
 import io.distric.dsl.ast.Sender;
@@ -11,6 +9,7 @@ import io.distric.verticle.http.Refused;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -65,35 +64,39 @@ public final class HttpFront implements Handler<HttpServerRequest> {
     if (path.startsWith(Sender.ENDPOINT_PREFIX)) {
       return namespaceOfEndpoint(path, request);
     }
-    if (path.startsWith("/api/") && !OF_CLUSTER.matcher(path).matches()) {
-      return gate.select(request);
-    }
-    if (request.headers().contains(HEADER) && isChecked(path, request)) {
-      // Refuses a header that contradicts the key.
-      var _ = gate.select(request);
+    if (OF_CLUSTER.matcher(path).matches()) {
+      removeChoice(path, request);
+      return NamespaceInfo.DEFAULT;
     }
     if (OF_MONITORING.contains(path)) {
       return monitored(request);
     }
-    // Otherwise an administrator who has chosen a namespace could not use these paths.
-    request.headers().remove(HEADER);
-    return NamespaceInfo.DEFAULT;
+    // Another spelling of a path, such as //api/, keeps its header, which the gate then refuses.
+    return path.startsWith("/api/") ? gate.select(request) : NamespaceInfo.DEFAULT;
   }
 
-  /** Each client may list its namespaces, whichever one it names. */
-  private static boolean isChecked(String path, HttpServerRequest request) {
+  /** Lets an administrator who has chosen a namespace use the paths of the cluster. */
+  private void removeChoice(String path, HttpServerRequest request) throws Refused {
+    // Each client may list its namespaces, whichever one it names.
     boolean lists = path.equals("/api/v1/namespaces") && !HttpMethod.POST.equals(request.method());
-    return path.startsWith("/api/") && !lists;
+    if (request.headers().contains(HEADER) && !lists) {
+      // Refuses a header that contradicts the key.
+      var _ = gate.select(request);
+    }
+    request.headers().remove(HEADER);
   }
 
-  /** The node has to report its own state also while it cannot check keys. */
   private String monitored(HttpServerRequest request) throws Refused {
+    String chosen = request.getHeader(HEADER);
+    if (chosen != null) {
+      // Without a valid key, a probe would take the state of default for that of its namespace.
+      Refused.ifPresent(gate.select(request).equals(chosen) ? null : gate.unauthorized(request));
+      return chosen;
+    }
     try {
       return gate.select(request);
-    } catch (Refused refused) {
-      if (request.headers().contains(HEADER)) {
-        throw refused;
-      }
+    } catch (Refused _) {
+      // The node has to report its own state also while it cannot check keys.
       return NamespaceInfo.DEFAULT;
     }
   }
@@ -117,13 +120,13 @@ public final class HttpFront implements Handler<HttpServerRequest> {
 
   private void pass(HttpServerRequest request, String namespace) throws Refused {
     boolean forwarded = Forwarding.isForwarded(request);
-    Entrance entrance = entrances.find(namespace, request.connection());
+    Entrance entrance = entrances.find(namespace, request);
     if (entrance != null) {
       entrance.handle(forwarded ? forwarding.withClientAddress(request) : request);
     } else if (forwarded || hasOnlyCertificate(request)) {
       throw new Refused(entrances.elsewhere(namespace, Holder::http));
     } else {
-      forwarding.send(request, namespace, entrances.holders(namespace));
+      forwarding.send(request, namespace, () -> entrances.holders(namespace));
     }
   }
 

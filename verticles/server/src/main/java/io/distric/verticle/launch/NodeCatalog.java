@@ -17,7 +17,6 @@ import io.distric.verticle.process.EventLoops;
 import io.distric.verticle.process.OpenResources;
 import io.distric.verticle.service.ClusterTable;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
 import java.io.IOException;
@@ -73,19 +72,14 @@ record NodeCatalog(
   private KnownTypes followTypes(TaskRegistry tasks, Duration lease) {
     KnownTypes known = new KnownTypes(tasks, lease, System::nanoTime);
     Vertx vertx = loops.vertx();
-    Future<Long> timer =
-        Future.future(
-            started ->
-                vertx.runOnContext(
-                    event -> {
-                      vertx
-                          .eventBus()
-                          .<WorkerHello>localConsumer(
-                              Addresses.WORKERS, hello -> known.onHeartbeat(hello.body()));
-                      long second = TimeUnit.SECONDS.toMillis(1);
-                      started.complete(vertx.setPeriodic(second, _ -> known.removeSilent()));
-                    }));
-    resources.add("list of task types", () -> timer.onSuccess(vertx::cancelTimer));
+    vertx.runOnContext(
+        event -> {
+          vertx
+              .eventBus()
+              .<WorkerHello>localConsumer(
+                  Addresses.WORKERS, hello -> known.onHeartbeat(hello.body()));
+          vertx.setPeriodic(TimeUnit.SECONDS.toMillis(1), timer -> known.removeSilent());
+        });
     return known;
   }
 

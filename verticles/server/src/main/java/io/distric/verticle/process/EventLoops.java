@@ -91,7 +91,7 @@ public final class EventLoops {
 
   /**
    * Returns the same event loops with an event bus of their own. The verticles that the result
-   * deploys reach only each other. Closing it leaves the event loops running.
+   * deploys reach only each other. Closing it ends its timers, and leaves the event loops running.
    */
   public EventLoops scoped() {
     return new EventLoops(new VertxWithBus((VertxInternal) vertx), watch);
@@ -144,7 +144,7 @@ public final class EventLoops {
    */
   public AutoCloseable deployBeside(Context other, VerticleBase verticle)
       throws IOException, InterruptedException {
-    // Vert.x adds what the verticle opens, such as its timers.
+    // Vert.x adds the clients that the verticle opens. Its timers end with the scope.
     CloseFuture open = new CloseFuture();
     ContextInternal context =
         ((VertxInternal) vertx)
@@ -219,7 +219,7 @@ public final class EventLoops {
 
   public void close() throws IOException, InterruptedException {
     if (vertx instanceof VertxWithBus scoped) {
-      scoped.closeBus();
+      scoped.closeScope();
       return;
     }
     await(vertx.close());
