@@ -86,7 +86,8 @@ GOALS = (
     ),
     Goal(
         "namespaces",
-        "share of a core for 20 idle namespaces, on a single node and on each of three coordinators",
+        "share of a core for 20 idle namespaces, on a single node and on each of three"
+        " coordinators",
         "{alone_cpu:median} and {cluster_cpu:median}",
         "at most 10 %",
         lambda it: max(it["alone_cpu"].median, it["cluster_cpu"].median) <= 10,
