@@ -73,7 +73,8 @@ test('opens a link to a namespace, with its keys and endpoints', async (t) => {
 
 test('asks before a switch drops unsaved changes', async (t) => {
   const page = await openConsole(t, browser, `${node.url}#/@fraud/rules/new/rule`, node.key);
-  await page.locator('.cm-content').fill('rule draft { when a == 1  reply { b: 2 } }');
+  await page.locator('.cm-content').press('ControlOrMeta+a');
+  await page.keyboard.insertText('rule draft { when a == 1  reply { b: 2 } }');
 
   await selector(page).selectOption('default');
   await button(page.getByRole('dialog'), 'Cancel').click();
