@@ -32,13 +32,15 @@ class NamespaceBackupTest {
   @Test
   void shouldUseTheFirstFormatOnlyWithoutNamespaces() throws IOException {
     assertEquals(
-        "format=1\n"
-            + "release=r\n"
-            + "created=2026-01-31T00:00:00Z\n"
-            + "cluster=c\n"
-            + "node=n\n"
-            + "history=true\n"
-            + "log.tasks-0=1,7\n",
+        """
+        format=1
+        release=r
+        created=2026-01-31T00:00:00Z
+        cluster=c
+        node=n
+        history=true
+        log.tasks-0=1,7
+        """,
         text(info("c", "", Map.of())));
     assertTrue(text(info("c", "", Map.of("pay", "a"))).startsWith("format=2\n"));
     assertTrue(text(info("a", "pay", Map.of())).startsWith("format=2\n"));

@@ -5,16 +5,29 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.config.ConfigLoader;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
+import io.distric.qa.fixtures.TestAuthority;
+import io.distric.security.NodeTls;
 import io.distric.verticle.cli.Console;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -139,6 +152,41 @@ final class NamespaceRestoreTest {
     try (LocalNode node = LocalNode.start(dir.resolve("n0"), CATALOG, WITH_KEY)) {
       awaitInstances(node, "pay", 3);
       awaitInstances(node, "lost", 1);
+    }
+  }
+
+  @Test
+  @Tag("all")
+  void shouldFetchANamespaceOverTlsForAnAdministratorWithACertificate() throws Exception {
+    // given
+    TestAuthority authority = new TestAuthority(dir.resolve("authority"));
+    Map<String, String> files = authority.sign("coordinator", "ip:127.0.0.1");
+    List<String> settings = new ArrayList<>(List.of(WITH_KEY));
+    files.forEach((setting, file) -> settings.addAll(List.of(setting, file)));
+    settings.addAll(List.of("tls.coordinators", "coordinator", "http.tls", "true"));
+    settings.addAll(List.of("tls.clients", "admin=ops.example.com"));
+    Map<String, String> own = new HashMap<>(authority.sign("ops", "dns:ops.example.com"));
+    own.put("tls.coordinators", "coordinator");
+    NodeTls admin = NodeTls.open(ConfigLoader.with(own)).orElseThrow();
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(
+        new KeyManager[] {admin.keyManager()}, new TrustManager[] {admin.trustManager()}, null);
+    try (LocalCluster cluster = LocalCluster.start(dir, CATALOG, settings.toArray(String[]::new));
+        HttpClient client = HttpClient.newBuilder().sslContext(tls).build()) {
+      LocalNode node = cluster.node(0);
+      String creation =
+          "namespace create pay --on n2 --authorities " + files.get("tls.authoritiesFile");
+      await("the creation", () -> new Console().run(creation + at(node)) == 0);
+
+      // when
+      HttpResponse<Path> backup =
+          client.send(
+              HttpRequest.newBuilder(URI.create(node.node().url() + "/api/v1/backup")).build(),
+              HttpResponse.BodyHandlers.ofFile(dir.resolve("cluster.backup")));
+
+      // then
+      assertEquals(200, backup.statusCode());
+      assertTrue(run(0, "backup verify " + backup.body()).contains("default, pay"));
     }
   }
 
