@@ -159,9 +159,10 @@ coordinate:
   # status 429.
   queueMax: 131072
   # Maximum number of open workflow instances in a partition; further messages get status 429.
-  openInstancesMax: 2000000
+  openInstancesMax: 20000000
   # Maximum memory for the open workflow instances of a partition, including their messages,
-  # results and running tasks; further messages get status 429. Partitions share a percentage.
+  # results and running tasks; further messages get status 429. A waiting instance moves to disk,
+  # and then counts about 180 bytes. Partitions share a percentage.
   openBytesMax: 20%
   # Maximum time to wait until a log entry is applied; if it passes, clients get a response with
   # `"outcome": "unknown"`. Requests wait as long for a new leader.
@@ -586,7 +587,8 @@ tls:
   workers: ""
   # Roles of clients without an API key, by the names in their certificates:
   # `client=*.apps.example.com, viewer=*.apps.example.com, operator=ops.example.com`. Other names,
-  # such as `finance`, allow to answer waits with this role.
+  # such as `finance`, allow to answer waits with this role. A role in another namespace than
+  # `default` is written as `NAMESPACE/ROLE`.
   clients: ""
 
 # The web console that coordinators serve at `/`.
@@ -628,7 +630,8 @@ oidc:
   # Claim with the groups of a person; dots lead into nested claims, as in `realm_access.roles`.
   groupsClaim: groups
   # Roles of the groups, as `ROLE=GROUP` separated by commas: `admin=platform, viewer=staff,
-  # finance=accounting`. The group `*` has every person and program that the provider knows.
+  # finance=accounting`. The group `*` has every person and program that the provider knows. A role
+  # in another namespace than `default` is written as `NAMESPACE/ROLE`.
   roles: ""
   # PEM file with the authorities that sign the certificate of the provider; empty: those of the
   # JDK.

@@ -28,17 +28,42 @@ public record Logins(List<Logout> logouts, long endedUntil, Map<String, String> 
   /** Prevents that one client ends the logins of all others by filling the list. */
   static final int LOGOUTS_OF_CLIENT_MAX = 32;
 
+  /** Does the same for the keys of a namespace. Their logouts do not count for the whole list. */
+  static final int LOGOUTS_OF_NAMESPACE_MAX = 500;
+
+  /** No client name has a colon. */
+  private static final String OF_NAMESPACE = "namespace:";
+
   /**
    * The end of a login. Times are milliseconds since the epoch.
    *
-   * @param client name of the client that was logged in
+   * @param client name of the client that was logged in; for a key of another namespace than {@code
+   *     default}, see {@link #of}
    * @param login id of the login; empty: all logins of the client that began until {@code beganAt}
    * @param expiresAt time from which the login is invalid anyway
    */
   public record Logout(String client, String login, long beganAt, long expiresAt) {
 
+    /**
+     * Returns the logout of a client. Keys of different namespaces can have the same client name,
+     * so it is stored as {@code namespace:NAME/CLIENT}.
+     */
+    public static Logout of(Client client, String login, long beganAt, long expiresAt) {
+      String prefix =
+          client.namespace().equals(NamespaceInfo.DEFAULT)
+              ? ""
+              : OF_NAMESPACE + client.namespace() + "/";
+      return new Logout(prefix + client.name(), login, beganAt, expiresAt);
+    }
+
+    /** Returns the beginning of the name that stands for all clients of its namespace, or "". */
+    private String namespace() {
+      return client.startsWith(OF_NAMESPACE) ? client.substring(0, client.indexOf('/') + 1) : "";
+    }
+
     private boolean includes(Logout other) {
-      return client.equals(other.client)
+      boolean ofAll = client.endsWith("/") && client.equals(other.namespace());
+      return (ofAll || client.equals(other.client))
           && (login.isEmpty() ? other.beganAt <= beganAt : login.equals(other.login));
     }
 
@@ -75,8 +100,17 @@ public record Logins(List<Logout> logouts, long endedUntil, Map<String, String> 
       all.removeAll(own);
       all.add(own.stream().reduce(logout, Logout::joined));
     }
-    long until = all.size() > LOGOUTS_MAX ? all.removeFirst().beganAt : 0;
-    return new Logins(all, Math.max(endedUntil, until), names);
+    String namespace = logout.namespace();
+    List<Logout> beside = all.stream().filter(each -> each.namespace().equals(namespace)).toList();
+    if (namespace.isEmpty() && beside.size() > LOGOUTS_MAX) {
+      all.remove(beside.getFirst());
+      return new Logins(all, Math.max(endedUntil, beside.getFirst().beganAt), names);
+    }
+    if (!namespace.isEmpty() && beside.size() > LOGOUTS_OF_NAMESPACE_MAX) {
+      all.removeIf(each -> each.namespace().equals(namespace));
+      all.add(beside.stream().reduce(new Logout(namespace, "", 0, 0), Logout::joined));
+    }
+    return new Logins(all, endedUntil, names);
   }
 
   Logins withName(String client, String name) {

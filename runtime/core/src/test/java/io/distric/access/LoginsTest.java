@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.access.Logins.Logout;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -74,5 +75,28 @@ final class LoginsTest {
 
   private static Logout logout(String client, long beganAt) {
     return new Logout(client, "login-" + beganAt, beganAt, LATE);
+  }
+
+  @Test
+  void shouldEndOnlyLoginsOfTheNamespaceThatLogsOutTooOften() {
+    // given
+    Logins logins = Logins.NONE;
+
+    // when
+    for (int i = 0; i <= Logins.LOGOUTS_MAX; i++) {
+      logins = logins.with(ofKey("pay", "c" + i % 400, "id" + i, 10), 20);
+    }
+
+    // then
+    assertTrue(logins.logouts().size() <= Logins.LOGOUTS_OF_NAMESPACE_MAX);
+    assertTrue(logins.has(ofKey("pay", "c0", "id0", 10)));
+    assertFalse(logins.has(ofKey("pay", "c0", "later", 11)));
+    assertFalse(logins.has(ofKey("pay2", "c0", "open", 5)));
+    assertFalse(logins.has(ofKey("default", "c0", "open", 5)));
+  }
+
+  private static Logins.Logout ofKey(String namespace, String client, String login, long beganAt) {
+    Token key = new Token("k", client, Set.of(Role.VIEWER), "", 0, "", 0, 0);
+    return Logins.Logout.of(Client.withKey(key, namespace), login, beganAt, 1_000);
   }
 }

@@ -101,6 +101,11 @@ final class HttpsTest {
   @Test
   void shouldKeepACertificateInItsNamespace() throws Exception {
     // given
+    Console console = new Console();
+    String create =
+        "namespace create pay --url %s --key %s --authorities %s"
+            .formatted(node.node().url(), node.node().key().orElseThrow(), file("authority.pem"));
+    assertEquals(0, console.run(create), console::err);
     authority.sign("pay", "dns:pay.example.com");
     authority.sign("outsider", "dns:shop.apps.example.com");
 
@@ -110,8 +115,7 @@ final class HttpsTest {
     Answer inPay = send("outsider", "", HttpVersion.HTTP_1_1, Map.of("namespace", "pay"));
 
     // then
-    // The node has no such namespace, which only a client with a role in it learns.
-    assertEquals(List.of(404, 403, 403), List.of(own.status(), inDefault.status(), inPay.status()));
+    assertEquals(List.of(202, 403, 403), List.of(own.status(), inDefault.status(), inPay.status()));
   }
 
   @Test

@@ -136,6 +136,26 @@ final class NamespaceRolesTest {
   }
 
   @Test
+  void shouldNotEndTheLoginOfAClientWithTheSameNameInAnotherNamespace() throws Exception {
+    // given
+    Tab other = new Tab();
+    other.logIn(node, pay2.key);
+    Tab stolen = new Tab();
+
+    // when
+    for (int i = 0; i < 40; i++) {
+      Tab tab = new Tab();
+      tab.logIn(node, pay.key);
+      stolen = tab.copy();
+      assertEquals(204, tab.post(node, "/logout", "").statusCode());
+    }
+
+    // then
+    assertEquals(401, stolen.identityStatus(node));
+    assertEquals(200, other.identityStatus(node));
+  }
+
+  @Test
   void shouldBindTicketsToTheirNamespaceAlsoForAnAdminOfTheCluster() {
     // given
     String ofPay = ticket(admin, "pay");

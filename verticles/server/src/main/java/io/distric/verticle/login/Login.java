@@ -11,6 +11,6 @@ import io.distric.access.Logins.Logout;
 record Login(String id, String token, Client client, long beganAt, long expiresAt) {
 
   Logout logout() {
-    return new Logout(client.name(), id, beganAt, expiresAt);
+    return Logout.of(client, id, beganAt, expiresAt);
   }
 }
