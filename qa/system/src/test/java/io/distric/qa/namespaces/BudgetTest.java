@@ -22,7 +22,9 @@ final class BudgetTest {
   private static final String RULES =
       """
       rule keep { when kind == "keep"  run keep { note: note } }
-      workflow keep { wait answer: signal("go") }
+      workflow keep { task work: team.work {} }
+      rule park { when kind == "park"  run park { note: note } }
+      workflow park { wait answer: signal("go") }
       """;
   private static final String KEPT =
       "{\"kind\": \"keep\", \"note\": \"" + "x".repeat(50_000) + "\"}";
@@ -81,6 +83,20 @@ final class BudgetTest {
     node.limit("full", "memory_percent", 10);
     body(202, node.send("full", KEPT));
     node.delete("full");
+  }
+
+  @Test
+  void shouldMoveWaitingInstancesToDiskWithinTheShare() throws Exception {
+    // given
+    String parked = KEPT.replace("keep", "park");
+
+    // when: 5 MB, which the limit of the node would leave in the heap
+    for (int i = 0; i < 100; i++) {
+      body(202, node.send("calm", parked));
+    }
+
+    // then
+    assertTrue(node.metric("distric_instances_disk_bytes{namespace=\"calm\",partition=\"0\"}") > 0);
   }
 
   @Test
