@@ -36,9 +36,7 @@ public record PastAttempt(
     if (worker == null || task.attempt() == 0) {
       return past;
     }
-    String message = error.message();
-    String shown =
-        message.length() > MESSAGE_MAX ? message.substring(0, MESSAGE_MAX) + "…" : message;
+    String shown = shortened(error.message());
     List<PastAttempt> more =
         new ArrayList<>(past.subList(Math.max(0, past.size() - KEPT_MAX + 1), past.size()));
     more.add(
@@ -51,6 +49,16 @@ public record PastAttempt(
             new Event.Failure(
                 error.code(), shown, ErrorFields.reduced(error.details(), BODY_BYTES_MAX))));
     return List.copyOf(more);
+  }
+
+  /** Half of a surrogate pair becomes a question mark, which is also what a snapshot has for it. */
+  private static String shortened(String message) {
+    if (message.length() <= MESSAGE_MAX) {
+      return message;
+    }
+    return Character.isHighSurrogate(message.charAt(MESSAGE_MAX - 1))
+        ? message.substring(0, MESSAGE_MAX - 1) + "?…"
+        : message.substring(0, MESSAGE_MAX) + "…";
   }
 
   long bytes() {
