@@ -19,6 +19,8 @@ import io.distric.workflow.state.StateView;
 import io.distric.workflow.state.UnknownLevelException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +29,6 @@ import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,7 +93,11 @@ public final class PartitionMachine implements LogMachine {
     if (leads) {
       leading(false, term);
     }
-    if (viewBeforeReplay == null && engine.gauges().index() > 0) {
+    if (!engine.fault().isEmpty()) {
+      // The replay has failed. It may need the disk space of the state before it.
+      dropOldView();
+    }
+    if (viewBeforeReplay == null && engine.gauges().index() >= Math.max(1, indexBeforeReplay)) {
       viewBeforeReplay = engine.view();
       listsBeforeReplay = engine.lists();
       filesBeforeReplay = engine.holdFiles();
@@ -129,14 +134,28 @@ public final class PartitionMachine implements LogMachine {
 
   @Override
   public synchronized Snapshot snapshot() {
-    StateView view = engine.view();
-    InstanceFiles.Hold files = engine.holdFiles();
-    return out -> {
-      try (files) {
+    return new HeldView(engine.view(), engine.holdFiles(), journal);
+  }
+
+  private record HeldView(StateView view, InstanceFiles.@Nullable Hold files, EventJournal journal)
+      implements Snapshot {
+
+    @Override
+    public void writeTo(OutputStream out) throws IOException {
+      try {
         journal.sync();
         view.writeTo(out);
+      } finally {
+        release();
       }
-    };
+    }
+
+    @Override
+    public void release() {
+      if (files != null) {
+        files.close();
+      }
+    }
   }
 
   /** See {@link PartitionEngine#moveWaiting}. Blocks, so that event loops must not call it. */
@@ -154,6 +173,12 @@ public final class PartitionMachine implements LogMachine {
     restores = true;
     try {
       engine.restore(in);
+    } catch (IOException failed) {
+      if (failed.getCause() instanceof UncheckedIOException) {
+        // The files of waiting instances have failed. The disk may have room for only one state.
+        dropOldView();
+      }
+      throw failed;
     } finally {
       restores = false;
     }
@@ -183,9 +208,11 @@ public final class PartitionMachine implements LogMachine {
       Executor blocking,
       Executor later,
       Consumer<List<Assignment>> receiver) {
-    runningInHeap(sessions)
-        .ifPresentOrElse(
-            receiver, () -> blocking.execute(() -> passRunning(sessions, later, receiver)));
+    // Others keep the lock while they read or write the disk.
+    boolean mayBlock = restores || engine.memory().instancesOnDisk() > 0;
+    Optional<List<Assignment>> atOnce = mayBlock ? Optional.empty() : runningInHeap(sessions);
+    atOnce.ifPresentOrElse(
+        receiver, () -> blocking.execute(() -> passRunning(sessions, later, receiver)));
   }
 
   /** The input of a nested task can need the instance that contains it, which can be on disk. */
@@ -218,7 +245,7 @@ public final class PartitionMachine implements LogMachine {
 
   /**
    * The state for queries. After a fault, this is the state before the fault until the log has been
-   * replayed up to the same entry.
+   * replayed up to the same entry, or until the replay fails to write its waiting instances.
    */
   public synchronized StateView view() {
     return viewBeforeReplay == null ? engine.view() : viewBeforeReplay;
@@ -262,13 +289,22 @@ public final class PartitionMachine implements LogMachine {
 
   private void dropOldView(long index) {
     if (index >= indexBeforeReplay) {
-      viewBeforeReplay = null;
-      listsBeforeReplay = null;
-      if (filesBeforeReplay != null) {
-        filesBeforeReplay.close();
-        filesBeforeReplay = null;
-      }
+      dropOldView();
     }
+  }
+
+  private void dropOldView() {
+    viewBeforeReplay = null;
+    listsBeforeReplay = null;
+    if (filesBeforeReplay != null) {
+      filesBeforeReplay.close();
+      filesBeforeReplay = null;
+    }
+  }
+
+  /** Returns whether queries may have to read instances from the disk. Any thread. */
+  synchronized boolean readsDisk() {
+    return viewBeforeReplay != null || engine.memory().instancesOnDisk() > 0;
   }
 
   /**

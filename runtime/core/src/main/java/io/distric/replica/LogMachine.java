@@ -72,5 +72,8 @@ public interface LogMachine {
   interface Snapshot {
     /** Writes the view. Before that, forces all other files to disk that the view needs. */
     void writeTo(OutputStream out) throws IOException;
+
+    /** Frees the files that the view needs. It cannot be written afterwards. Can be repeated. */
+    default void release() {}
   }
 }

@@ -370,8 +370,7 @@ final class RatisGroup {
 
   private void takeSnapshot(CompletableFuture<Long> taken) {
     long covered = policy.began();
-    try {
-      StateCopy copy = machine.copy();
+    try (StateCopy copy = machine.copy()) {
       SnapshotInfo latest = machine.getLatestSnapshot();
       if (copy.index() >= 0 && (latest == null || copy.index() != latest.getIndex())) {
         long cpuBefore = THREADS.getCurrentThreadCpuTime();

@@ -366,8 +366,8 @@ final class ReplicatedMachine extends BaseStateMachine {
     if (!policy.dueBeforeClose()) {
       return;
     }
-    try {
-      files.write(copy());
+    try (StateCopy copy = copy()) {
+      files.write(copy);
     } catch (IOException | RuntimeException failed) {
       LOG.info(
           "No snapshot of replicated log '{}' was written before the log closed, so that the next"

@@ -6,9 +6,7 @@ import java.lang.ref.WeakReference;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -37,12 +35,13 @@ public final class InstanceFiles implements AutoCloseable {
   private final AtomicLong bytes = new AtomicLong();
 
   /** Segments that only earlier states need, in the order of their retirement. */
-  private final Deque<Segment> retired = new ArrayDeque<>();
+  private final List<Segment> retired = new ArrayList<>();
 
   /** A hold that its owner has dropped ends with a garbage collection. */
   private final List<WeakReference<Hold>> holds = new ArrayList<>();
 
-  private long deleted;
+  private long retirements;
+  private long states;
   private int created;
   private boolean closed;
 
@@ -75,7 +74,7 @@ public final class InstanceFiles implements AutoCloseable {
 
   /** Keeps the files that the current state needs, so that a view of it can be read later. */
   public synchronized Hold hold() {
-    Hold hold = new Hold(deleted + retired.size());
+    Hold hold = new Hold(retirements, states);
     holds.add(new WeakReference<>(hold));
     return hold;
   }
@@ -86,8 +85,17 @@ public final class InstanceFiles implements AutoCloseable {
     /** Number of segments that were retired before the hold. It does not need them. */
     private final long unneeded;
 
-    private Hold(long unneeded) {
+    /** Number of states that were created before the hold. */
+    private final long earlierStates;
+
+    private Hold(long unneeded, long earlierStates) {
       this.unneeded = unneeded;
+      this.earlierStates = earlierStates;
+    }
+
+    /** Later segments of the same state count, because compaction moves records into them. */
+    private boolean needs(Segment segment) {
+      return segment.state < earlierStates && segment.retirement >= unneeded;
     }
 
     @Override
@@ -99,13 +107,18 @@ public final class InstanceFiles implements AutoCloseable {
     }
   }
 
-  synchronized Segment create() throws IOException {
+  /** Returns the number of a new state. Earlier holds do not keep its segments. */
+  synchronized long nextState() {
+    return states++;
+  }
+
+  synchronized Segment create(long state) throws IOException {
     if (closed) {
       throw new IOException("the files are closed");
     }
     Files.createDirectories(folder);
     int number = created++;
-    Segment segment = new Segment(number, folder.resolve(number + SUFFIX));
+    Segment segment = new Segment(number, state, folder.resolve(number + SUFFIX));
     segments.put(number, segment);
     return segment;
   }
@@ -127,24 +140,23 @@ public final class InstanceFiles implements AutoCloseable {
     return (int) location;
   }
 
-  /** Deletes a segment as soon as all current holds have ended. */
+  /** Deletes a segment as soon as no hold needs it. */
   synchronized void retire(Segment segment) {
+    segment.retirement = retirements++;
     retired.add(segment);
     deleteRetired();
   }
 
   /** Deletes the retired segments that no hold needs. */
   synchronized void deleteRetired() {
-    long unneeded = Long.MAX_VALUE;
     holds.removeIf(hold -> hold.refersTo(null));
-    for (WeakReference<Hold> reference : holds) {
-      Hold hold = reference.get();
-      unneeded = hold == null ? unneeded : Math.min(unneeded, hold.unneeded);
-    }
-    while (!retired.isEmpty() && deleted < unneeded) {
-      delete(retired.remove());
-      deleted++;
-    }
+    List<Segment> unneeded = retired.stream().filter(segment -> !isHeld(segment)).toList();
+    retired.removeAll(unneeded);
+    unneeded.forEach(this::delete);
+  }
+
+  private boolean isHeld(Segment segment) {
+    return holds.stream().map(WeakReference::get).anyMatch(it -> it != null && it.needs(segment));
   }
 
   private void delete(Segment segment) {
@@ -171,14 +183,20 @@ public final class InstanceFiles implements AutoCloseable {
   final class Segment {
     final int number;
     final Path path;
+    private final long state;
     private final RandomAccessFile file;
+
+    /** Number of segments that were retired before this one. */
+    private long retirement;
+
     volatile int size;
 
     /** Size of the records that the current state needs. Only its {@link InstanceStore} uses it. */
     int liveBytes;
 
-    private Segment(int number, Path path) throws IOException {
+    private Segment(int number, long state, Path path) throws IOException {
       this.number = number;
+      this.state = state;
       this.path = path;
       this.file = new RandomAccessFile(path.toFile(), "rw");
     }

@@ -37,6 +37,7 @@ final class InstanceStore {
   private static final int CACHE_PARTS = 64;
 
   private final InstanceFiles files;
+  private final long state;
   private final SortedMap<Integer, Segment> segments = new TreeMap<>();
 
   /** The instances that were read last, the least recent first. */
@@ -56,6 +57,7 @@ final class InstanceStore {
 
   InstanceStore(InstanceDisk disk) {
     this.files = disk.files();
+    this.state = files.nextState();
     this.cacheBytesMax = Math.min(CACHE_BYTES_MAX, disk.heapBytesMax() / CACHE_PARTS);
   }
 
@@ -110,7 +112,7 @@ final class InstanceStore {
   }
 
   private long append(WireWriter records) throws IOException {
-    Segment segment = current == null ? files.create() : current;
+    Segment segment = current == null ? files.create(state) : current;
     segments.put(segment.number, segment);
     current = null;
     try {

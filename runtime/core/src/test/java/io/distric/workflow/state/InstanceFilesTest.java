@@ -10,8 +10,10 @@ import io.distric.codec.DamagedBytesException;
 import io.distric.command.Command;
 import io.distric.partition.PartitionMachine;
 import io.distric.replica.LogMachine;
+import io.distric.replica.StateCopy;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.ListRig;
+import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.TestWorld;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -21,8 +23,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -125,6 +129,142 @@ final class InstanceFilesTest {
       // then
       assertTimeoutPreemptively(Duration.ofSeconds(30), () -> collectUntilEmpty(it));
     }
+  }
+
+  @Test
+  void shouldDeleteTheFilesOfACopyThatIsClosed() throws IOException {
+    try (DiskRig it = new DiskRig(dir.resolve("files"), 0);
+        ListRig node = new ListRig(dir, List.of(it.rig))) {
+      // given
+      it.start(100);
+      StateCopy copy = new StateCopy(1, 100, node.machines.getFirst().snapshot());
+      it.rig.engine.reset();
+      assertTrue(it.files.bytes() > 0);
+
+      // when
+      copy.close();
+
+      // then
+      assertEquals(List.of(), it.segments());
+    }
+  }
+
+  @Test
+  void shouldKeepTheFilesIntoWhichTheRecordsOfASnapshotWereCompacted() throws IOException {
+    try (DiskRig it = new DiskRig(dir.resolve("files"), 0);
+        ListRig node = new ListRig(dir, List.of(it.rig))) {
+      // given
+      List<UUID> ids = it.start(300);
+      byte[] expected = EngineRig.snapshot(it.rig.engine);
+      LogMachine.Snapshot snapshot = node.machines.getFirst().snapshot();
+      for (int i = 0; i < ids.size(); i++) {
+        if (i % 5 > 0) {
+          it.rig.apply(DiskRig.answer(ids.get(i)));
+        }
+      }
+      settle(it);
+      it.rig.engine.reset();
+
+      // when
+      ByteArrayOutputStream written = new ByteArrayOutputStream();
+      snapshot.writeTo(written);
+
+      // then
+      assertArrayEquals(expected, written.toByteArray());
+    }
+  }
+
+  @Test
+  void shouldNotKeepTheFilesOfAFailedRestoreForTheStateBeforeIt() throws IOException {
+    try (DiskRig it = new DiskRig(dir.resolve("files"), 0);
+        ListRig node = new ListRig(dir, List.of(it.rig))) {
+      // given
+      PartitionMachine machine = node.machines.getFirst();
+      UUID id = it.start(100).getFirst();
+      byte[] snapshot = EngineRig.snapshot(it.rig.engine);
+      byte[] cut = Arrays.copyOf(snapshot, snapshot.length - 100);
+      long bytes = it.files.bytes();
+      machine.reset();
+
+      // when
+      assertThrows(
+          DamagedBytesException.class, () -> machine.restore(100, new ByteArrayInputStream(cut)));
+
+      // then
+      assertEquals(bytes, it.files.bytes());
+      assertEquals(id, machine.find(id).orElseThrow().id());
+    }
+  }
+
+  @Test
+  void shouldFreeTheOldFilesIfARestoreCannotWrite() throws IOException {
+    try (DiskRig it = new DiskRig(dir.resolve("files"), 0);
+        ListRig node = new ListRig(dir, List.of(it.rig))) {
+      // given
+      PartitionMachine machine = node.machines.getFirst();
+      UUID id = it.start(100).getFirst();
+      byte[] snapshot = EngineRig.snapshot(it.rig.engine);
+      blockNextSegment(it);
+      machine.reset();
+
+      // when
+      assertThrows(
+          IOException.class, () -> machine.restore(100, new ByteArrayInputStream(snapshot)));
+
+      // then
+      assertEquals(0, it.files.bytes());
+      machine.reset();
+      machine.restore(100, new ByteArrayInputStream(snapshot));
+      assertEquals(id, machine.find(id).orElseThrow().id());
+    }
+  }
+
+  @Test
+  void shouldFreeTheOldFilesIfAReplayCannotWrite() throws IOException {
+    try (DiskRig it = new DiskRig(dir.resolve("files"), 0);
+        ListRig node = new ListRig(dir, List.of(it.rig))) {
+      // given
+      PartitionMachine machine = node.machines.getFirst();
+      it.start(100);
+      blockNextSegment(it);
+      machine.reset();
+      it.rig.log.clear();
+      it.rig.apply(new Command.RaiseLevel(PartitionEngine.LEVEL_MAX));
+      assertThrows(UncheckedIOException.class, () -> it.start(1));
+
+      // when
+      machine.reset();
+
+      // then
+      assertEquals(0, it.files.bytes());
+    }
+  }
+
+  @Test
+  void shouldNotWaitForTheLockWhenAskedForRunningTasks() throws IOException {
+    try (DiskRig it = new DiskRig(dir.resolve("files"), 0);
+        ListRig node = new ListRig(dir, List.of(it.rig))) {
+      // given
+      PartitionMachine machine = node.machines.getFirst();
+      it.start(1);
+      List<Runnable> blocking = new ArrayList<>();
+      List<Object> results = new ArrayList<>();
+
+      // when: the call runs on another thread
+      synchronized (machine) {
+        assertTimeoutPreemptively(
+            Duration.ofSeconds(30),
+            () -> machine.running(Set.of("s1"), blocking::add, Runnable::run, results::add));
+      }
+      blocking.forEach(Runnable::run);
+
+      // then
+      assertEquals(List.of(List.of()), results);
+    }
+  }
+
+  private static void blockNextSegment(DiskRig it) throws IOException {
+    Files.createDirectory(it.files.folder.resolve(it.segments().size() + ".instances"));
   }
 
   private static void dropSnapshot(ListRig node) {

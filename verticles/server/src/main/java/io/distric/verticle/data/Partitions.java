@@ -134,7 +134,7 @@ public final class Partitions implements AutoCloseable {
    * @param missing number of bytes to free; 0 if the disk has enough space
    */
   public void retain(DataFolder folder, long missing) throws IOException {
-    machines.forEach(WaitingFiles::move);
+    machines.forEach(machine -> WaitingFiles.move(machine, InstantSource.system()));
     for (FileJournal journal : journals) {
       journal.retain(bytesMax(folder.dir(), size(), journal.bytes(), missing));
     }

@@ -11,6 +11,7 @@ import io.micrometer.core.instrument.Tags;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -46,8 +47,8 @@ final class WaitingFiles implements AutoCloseable {
   }
 
   /** Moves instances that have waited for long, also while no entries arrive. Blocks. */
-  static void move(PartitionMachine machine) {
-    for (int i = 0; i < BATCHES_MAX && machine.moveWaiting(System.currentTimeMillis()); i++) {
+  static void move(PartitionMachine machine, InstantSource clock) {
+    for (int i = 0; i < BATCHES_MAX && machine.moveWaiting(clock.millis()); i++) {
       LockSupport.parkNanos(GAP.toNanos());
     }
   }

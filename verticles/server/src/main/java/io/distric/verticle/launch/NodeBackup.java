@@ -63,9 +63,19 @@ final class NodeBackup implements BackupRoutes.Source {
   @Override
   public void writeTo(OutputStream out, BackupRoutes.Order order)
       throws IOException, InterruptedException {
+    Map<String, StateCopy> copies = new LinkedHashMap<>();
+    try {
+      write(out, order, copies);
+    } finally {
+      copies.values().forEach(StateCopy::close);
+    }
+  }
+
+  /** Adds each copy of a log to a map, so that the caller can close it. */
+  private void write(OutputStream out, BackupRoutes.Order order, Map<String, StateCopy> copies)
+      throws IOException, InterruptedException {
     List<SupervisedGroup> logs = confirmedLogs();
     Map<String, NamespaceInfo> listed = listed();
-    Map<String, StateCopy> copies = new LinkedHashMap<>();
     Map<String, BackupInfo.Position> positions = new TreeMap<>();
     for (ReplicaGroup group : logs) {
       StateCopy copy = replicas.copy(group.name());
