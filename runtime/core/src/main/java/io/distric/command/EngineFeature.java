@@ -396,8 +396,9 @@ public enum EngineFeature {
   GUARDS(7),
 
   /**
-   * Waiting instances leave the heap. No result depends on this, but a leader then admits more
-   * instances than a replica of an older release can hold.
+   * Waiting instances leave the heap. No result depends on where they are, but a leader then admits
+   * more instances than a replica of an older release can hold. The timers, broadcasts and pauses
+   * of one entry reach instances of a limited total size.
    */
   INSTANCES_ON_DISK(7);
 

@@ -55,6 +55,9 @@ public final class PartitionQueries implements InstanceQueries {
   /** Number of open instances that a search reads while it holds the lock of a partition. */
   private static final int SEARCH_STEP = 1024;
 
+  /** The same number if instances are on disk. All of a step are in the heap at once. */
+  private static final int DISK_STEP = 32;
+
   private static final Comparator<InstanceRecord> STARTED_AND_OLDEST_FIRST =
       Comparator.comparing((InstanceRecord instance) -> instance.status() == Status.PENDING)
           .thenComparingLong(InstanceRecord::createdAt);
@@ -142,21 +145,31 @@ public final class PartitionQueries implements InstanceQueries {
   public List<UUID> troubledBefore(Predicate<TaskDemand> unserved, UUID before, int limit) {
     NavigableSet<UUID> found = new TreeSet<>();
     for (PartitionMachine machine : machines) {
-      machine.read(lists -> lists.troubled(unserved, false, before, limit)).forEach(found::addAll);
-      addNestedTrouble(machine, unserved, found);
+      addTrouble(machine, unserved, false, before, limit, found);
+      // A nested instance of any age can belong to an old instance.
+      addTrouble(machine, unserved, true, LAST, Integer.MAX_VALUE, found);
     }
     return found.headSet(before, false).descendingSet().stream().limit(limit).toList();
   }
 
-  /** Reads all, because a nested instance of any age can belong to an old instance. */
-  private static void addNestedTrouble(
-      PartitionMachine machine, Predicate<TaskDemand> unserved, Set<UUID> found) {
-    List<List<UUID>> step = List.of(List.of(LAST));
-    while (!step.isEmpty()) {
+  private static void addTrouble(
+      PartitionMachine machine,
+      Predicate<TaskDemand> unserved,
+      boolean nested,
+      UUID before,
+      int limit,
+      Set<UUID> found) {
+    List<List<UUID>> step = List.of(List.of(before));
+    for (int left = limit; left > 0 && !step.isEmpty(); left -= step.size()) {
       UUID reached = step.getLast().getFirst();
-      step = machine.read(lists -> lists.troubled(unserved, true, reached, SEARCH_STEP));
+      int size = Math.min(left, stepSize(machine));
+      step = machine.read(lists -> lists.troubled(unserved, nested, reached, size));
       step.forEach(found::addAll);
     }
+  }
+
+  private static int stepSize(PartitionMachine machine) {
+    return machine.readsDisk() ? DISK_STEP : SEARCH_STEP;
   }
 
   @Override
@@ -313,7 +326,8 @@ public final class PartitionQueries implements InstanceQueries {
       PartitionMachine machine, InstanceFilter filter, UUID before, int limit) {
     List<InstanceRecord> found = new ArrayList<>();
     UUID reached = before;
-    for (int step = limit; found.size() < limit; step = SEARCH_STEP) {
+    int stepMax = stepSize(machine);
+    for (int step = Math.min(limit, stepMax); found.size() < limit; step = stepMax) {
       reached = filter.search() == null ? reached : skipUnfit(machine, filter, reached);
       List<InstanceRecord> candidates = candidates(machine, filter, reached, step);
       candidates.stream().filter(filter::matches).limit(limit - found.size()).forEach(found::add);
@@ -329,7 +343,7 @@ public final class PartitionQueries implements InstanceQueries {
     UUID reached = before;
     while (true) {
       UUID from = reached;
-      reached = machine.read(lists -> lists.skipUnfit(filter, from, SEARCH_STEP));
+      reached = machine.read(lists -> lists.skipUnfit(filter, from, stepSize(machine)));
       if (reached.equals(from)) {
         return reached;
       }

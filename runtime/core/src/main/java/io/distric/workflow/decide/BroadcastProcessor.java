@@ -1,5 +1,8 @@
 package io.distric.workflow.decide;
 
+import static io.distric.workflow.decide.EntryBudget.Work.NEW_BROADCASTS;
+import static io.distric.workflow.decide.EntryBudget.Work.STORED_BROADCASTS;
+
 import io.distric.api.SignalReceipt;
 import io.distric.api.SignalStatus;
 import io.distric.command.EngineFeature;
@@ -40,10 +43,14 @@ final class BroadcastProcessor {
    */
   private static final int STEP_MIN = 8;
 
+  /** Number of instances that are read at once, because they can be on disk. */
+  private static final int READ_MAX = 16;
+
   /** Pause of a broadcast while the audit log is behind, see {@link UnrecordedAnswer}. */
   private static final long PAUSE_MILLIS = 1000;
 
   private final EngineState state;
+  private final EntryBudget budget;
   private final Function<Consumer<Decision>, Outcome> decide;
   private int visited;
   private int reached;
@@ -57,8 +64,10 @@ final class BroadcastProcessor {
    *
    * @param decide applies the decision of a processor
    */
-  BroadcastProcessor(EngineState state, Function<Consumer<Decision>, Outcome> decide) {
+  BroadcastProcessor(
+      EngineState state, EntryBudget budget, Function<Consumer<Decision>, Outcome> decide) {
     this.state = state;
+    this.budget = budget;
     this.decide = decide;
   }
 
@@ -107,7 +116,7 @@ final class BroadcastProcessor {
     Broadcast rest =
         state.broadcasts.mayOverlap(broadcast)
             ? broadcast
-            : step(broadcast, Math.max(STEP_MIN, STEP_MAX - visited));
+            : step(broadcast, Math.max(STEP_MIN, STEP_MAX - visited), NEW_BROADCASTS);
     if (rest != null) {
       var _ = decide.apply(it -> it.change(state.broadcasts, new Broadcasts.Added(rest)));
       return report(broadcast, SignalStatus.DELIVERING, null, null);
@@ -120,8 +129,11 @@ final class BroadcastProcessor {
 
   /** Continues the stored broadcasts, the oldest first. */
   void resume() {
-    while (visited < STEP_MAX && state.broadcasts.dueAt() <= state.now) {
-      Broadcast rest = step(Objects.requireNonNull(state.broadcasts.first()), STEP_MAX - visited);
+    while (visited < STEP_MAX
+        && state.broadcasts.dueAt() <= state.now
+        && budget.allows(STORED_BROADCASTS)) {
+      Broadcast first = Objects.requireNonNull(state.broadcasts.first());
+      Broadcast rest = step(first, STEP_MAX - visited, STORED_BROADCASTS);
       var _ = decide.apply(it -> it.change(state.broadcasts, new Broadcasts.Continued(rest)));
       // A broadcast without instances counts too.
       visited++;
@@ -129,7 +141,20 @@ final class BroadcastProcessor {
   }
 
   /** Visits some instances. Returns the rest of the broadcast, or null if it has ended. */
-  private @Nullable Broadcast step(Broadcast broadcast, int limit) {
+  private @Nullable Broadcast step(Broadcast broadcast, int limit, EntryBudget.Work work) {
+    int end = visited + limit;
+    Broadcast rest =
+        visitNext(broadcast, Math.min(limit, budget.allows(work) ? READ_MAX : STEP_MIN));
+    while (rest != null
+        && rest.position().dueAt() <= state.now
+        && visited < end
+        && budget.allows(work)) {
+      rest = visitNext(rest, Math.min(end - visited, READ_MAX));
+    }
+    return rest;
+  }
+
+  private @Nullable Broadcast visitNext(Broadcast broadcast, int limit) {
     List<InstanceHeader> candidates = broadcast.next(state, limit + 1);
     Broadcast rest = broadcast;
     for (InstanceHeader candidate : candidates.subList(0, Math.min(limit, candidates.size()))) {

@@ -4,6 +4,7 @@ import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.protocol.Assignment;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.OpenInstances;
 import io.distric.workflow.state.Outcome;
 import java.util.ArrayList;
@@ -17,14 +18,16 @@ import java.util.UUID;
 final class DecisionApplier {
 
   private final EngineState state;
+  private final EntryBudget budget;
   private final List<Outcome> outcomes = new ArrayList<>();
   private final List<Event> events = new ArrayList<>();
   private final List<Assignment> assignments = new ArrayList<>();
   private final List<UUID> cancellations = new ArrayList<>();
   private final List<InstanceRecord> finished = new ArrayList<>();
 
-  DecisionApplier(EngineState state) {
+  DecisionApplier(EngineState state, EntryBudget budget) {
     this.state = state;
+    this.budget = budget;
   }
 
   /** Returns the number of events so far, which is the ordinal of the next event. */
@@ -55,7 +58,9 @@ final class DecisionApplier {
     if (draft.finished != null) {
       finished.add(draft.finished);
     }
+    InstanceState after = draft.toState();
+    budget.count(draft.before == null ? after : draft.before);
     state.open.apply(
-        new OpenInstances.Updated(draft.before, draft.toState(), draft.finished, draft.isGone()));
+        new OpenInstances.Updated(draft.before, after, draft.finished, draft.isGone()));
   }
 }

@@ -43,6 +43,7 @@ public final class EntryProcessor {
   private final Entry entry;
   private final int partition;
   private final WorkflowLanguage language;
+  private final EntryBudget budget;
   private final DecisionApplier applier;
   private final AcceptMessageProcessor accept;
   private final FollowUps followUps;
@@ -59,10 +60,12 @@ public final class EntryProcessor {
     this.language = language;
     this.state = state;
     this.entry = entry;
-    this.applier = new DecisionApplier(state);
-    this.accept = new AcceptMessageProcessor(state, new BroadcastProcessor(state, this::decide));
+    this.budget = new EntryBudget(state);
+    this.applier = new DecisionApplier(state, budget);
+    this.accept =
+        new AcceptMessageProcessor(state, new BroadcastProcessor(state, budget, this::decide));
     this.followUps = new FollowUps(state);
-    this.pauses = new PauseProcessor(state, this::decide);
+    this.pauses = new PauseProcessor(state, budget, this::decide);
     state.index = index;
     state.now = Math.max(state.now, entry.stamp());
     if (!state.dedup.salted()) {
@@ -252,7 +255,7 @@ public final class EntryProcessor {
   }
 
   private Outcome advance() {
-    new BroadcastProcessor(state, this::decide).resume();
+    new BroadcastProcessor(state, budget, this::decide).resume();
     if (state.keptSignals.nextExpiry() <= state.now) {
       var _ = decide(d -> RuleSignals.expireDue(d, state));
     }
@@ -264,7 +267,7 @@ public final class EntryProcessor {
     // limit for follow-ups, this loop would start a long queue of instances in one entry.
     int end = followed + FollowUps.ENTRY_MAX;
     for (int fired = 0; fired < state.limits.timersPerAdvance() && followed < end; fired++) {
-      InstanceState instance = state.firstDue();
+      InstanceState instance = budget.allows(EntryBudget.Work.TIMERS) ? state.firstDue() : null;
       if (instance == null) {
         break;
       }
@@ -290,6 +293,9 @@ public final class EntryProcessor {
       }
       if (pauses.parks(instance, next.ordinal(), this::newDecision)) {
         parked++;
+        if (!budget.allows(EntryBudget.Work.PARKING)) {
+          break;
+        }
       } else {
         start(instance, next.ordinal(), slots);
       }

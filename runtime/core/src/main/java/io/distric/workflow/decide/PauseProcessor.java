@@ -6,6 +6,7 @@ import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.Outcome;
 import io.distric.workflow.state.Pauses;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -27,10 +28,14 @@ final class PauseProcessor {
   /** Number of instances that an entry reviews. */
   static final int REVIEWS_MAX = 250;
 
-  /** Number of instances among which an entry searches those that need a review. */
-  private static final int SCAN_MAX = 2000;
+  /**
+   * Number of instances among which an entry searches those that need a review. It may read each
+   * from the disk.
+   */
+  private static final int SCAN_MAX = 250;
 
   private final EngineState state;
+  private final EntryBudget budget;
   private final Function<Consumer<Decision>, Outcome> decide;
 
   /**
@@ -38,8 +43,10 @@ final class PauseProcessor {
    *
    * @param decide applies the decision of a processor
    */
-  PauseProcessor(EngineState state, Function<Consumer<Decision>, Outcome> decide) {
+  PauseProcessor(
+      EngineState state, EntryBudget budget, Function<Consumer<Decision>, Outcome> decide) {
     this.state = state;
+    this.budget = budget;
     this.decide = decide;
   }
 
@@ -114,7 +121,7 @@ final class PauseProcessor {
     int end = followed.getAsInt() + 2 * FollowUps.ENTRY_MAX;
     for (int i = 0; i < REVIEWS_MAX && followed.getAsInt() < end; i++) {
       UUID next = state.pauses.nextToReview();
-      if (next == null) {
+      if (next == null || !budget.allows(EntryBudget.Work.PAUSE_REVIEWS)) {
         return;
       }
       review(next);
@@ -124,15 +131,25 @@ final class PauseProcessor {
   private void scan(Decision decision) {
     List<UUID> ids = state.openIndex.all(Objects.requireNonNull(state.pauses.scanned()), SCAN_MAX);
     PauseMarks marks = new PauseMarks(state, decision);
-    List<UUID> outdated =
-        ids.reversed().stream()
-            .filter(id -> marks.isOutdated(Objects.requireNonNull(state.instances.get(id))))
-            .toList();
-    decision.change(state.pauses, new Pauses.Affected(outdated));
-    decision.change(state.pauses, new Pauses.Scanned(ids.size() < SCAN_MAX ? null : ids.getLast()));
+    List<UUID> outdated = new ArrayList<>();
+    int read = 0;
+    while (read < ids.size() && budget.allows(EntryBudget.Work.PAUSE_SCAN)) {
+      InstanceState instance = Objects.requireNonNull(state.instances.get(ids.get(read++)));
+      budget.count(instance);
+      if (marks.isOutdated(instance)) {
+        outdated.add(instance.header.id());
+      }
+    }
+    boolean ended = read == ids.size() && read < SCAN_MAX;
+    decision.change(state.pauses, new Pauses.Affected(List.copyOf(outdated.reversed())));
+    decision.change(state.pauses, new Pauses.Scanned(ended ? null : ids.get(read - 1)));
   }
 
   private void review(UUID instance) {
+    InstanceState open = state.instances.get(instance);
+    if (open != null) {
+      budget.count(open);
+    }
     var _ =
         decide.apply(
             decision -> {

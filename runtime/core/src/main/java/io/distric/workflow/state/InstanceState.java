@@ -33,8 +33,8 @@ public final class InstanceState implements InstanceTable.Slot {
 
   public final AttemptHistory attempts;
 
-  /** Estimated memory in bytes. */
-  final long bytes;
+  /** Estimated memory in bytes. Decisions depend on it, so it is equal on all replicas. */
+  public final long bytes;
 
   /** Part of the workflow that runs. Ordinals are part of the snapshot format: only append. */
   public enum Phase {

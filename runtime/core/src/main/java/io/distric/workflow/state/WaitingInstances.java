@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Instances that wait for a worker normally stay, so that a backlog makes the leader refuse
  * messages. But nobody can refuse timers, the end of a pause or a snapshot. So these instances move
- * too when the heap has a quarter more than its limit.
+ * too when the heap has a quarter more than its limit. The same holds for those with long loops.
  */
 public final class WaitingInstances {
 
@@ -33,7 +33,7 @@ public final class WaitingInstances {
   /** Time between attempts to write to a failing disk. */
   static final long RETRY_MILLIS = 10_000;
 
-  /** An instance with more nested ones stays, because the end of each of them changes it. */
+  /** An instance with more nested ones normally stays, because the end of each changes it. */
   static final int NESTED_MAX = 64;
 
   // The size of one write. It takes about a millisecond.
@@ -63,7 +63,9 @@ public final class WaitingInstances {
 
   private long waitingBytes;
 
-  /** The instances that have got ready tasks while the heap was full, oldest first. */
+  /**
+   * The instances that have got ready tasks or long loops while the heap was full, oldest first.
+   */
   private final SequencedSet<InstanceState> backlog = new LinkedHashSet<>();
 
   /** By how much less memory the instances on disk take than {@link InstanceTable#bytes} says. */
@@ -79,7 +81,8 @@ public final class WaitingInstances {
   /** What an instance does. */
   private enum Activity {
     WAITS,
-    NEEDS_WORKER,
+    /** It needs a worker, or has many nested instances. */
+    CHANGES_SOON,
     BUSY;
 
     static Activity of(InstanceState instance) {
@@ -88,11 +91,11 @@ public final class WaitingInstances {
         if (task == null) {
           continue;
         }
-        if (task.stage() == TaskState.Stage.RUNNING || hasManyNested(task)) {
+        if (task.stage() == TaskState.Stage.RUNNING) {
           return BUSY;
         }
-        if (task.stage() == TaskState.Stage.READY && activity == WAITS) {
-          activity = NEEDS_WORKER;
+        if (activity == WAITS && (task.stage() == TaskState.Stage.READY || hasManyNested(task))) {
+          activity = CHANGES_SOON;
         }
       }
       return activity;
@@ -156,7 +159,7 @@ public final class WaitingInstances {
       waiting.put(next, state.now);
       waitingBytes += next.bytes;
     } else if (next != null
-        && activity == Activity.NEEDS_WORKER
+        && activity == Activity.CHANGES_SOON
         && heapBytes() > disk.heapBytesMax()) {
       backlog.add(next);
     }

@@ -63,6 +63,25 @@ final class BroadcastTest {
   }
 
   @Test
+  void shouldReachLargeInstancesWithSeveralEntries() {
+    // given
+    int inOneEntry = 80;
+    String text = "x".repeat((int) EntryBudget.BYTES_MAX / inOneEntry);
+    rig.world.rig.diskLanguage = null;
+    start(2 * inOneEntry + 10, "{'customer':'a','text':'" + text + "'}");
+
+    // when
+    Applied applied = run(rig.message(List.of(), cancel("customer:a")));
+    int afterNextEntry = run(new Command.Advance()).finished().size();
+    run(new Command.Advance());
+
+    // then
+    assertEquals("delivering 80 0", result(applied));
+    assertEquals(inOneEntry, afterNextEntry);
+    assertEquals(0, open());
+  }
+
+  @Test
   void shouldReachNobodyIfOneLabelHasNoValue() {
     // given
     start(1, "{'customer':'a'}");

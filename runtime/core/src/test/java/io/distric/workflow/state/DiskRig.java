@@ -31,6 +31,7 @@ final class DiskRig implements AutoCloseable {
   final EngineRig rig = new EngineRig();
   final InstanceFiles files;
   final InstanceDisk disk;
+  int inputBytes = 1000;
   private int started;
 
   DiskRig(Path folder, long heapBytesMax) throws IOException {
@@ -56,7 +57,7 @@ final class DiskRig implements AutoCloseable {
 
   Command message(String key) {
     TaggedFields fields = TaggedFields.NONE.with(TaggedFields.Field.BUSINESS_KEY, key);
-    byte[] input = TestWorld.json("{'text':'" + "x".repeat(1000) + "'}");
+    byte[] input = TestWorld.json("{'text':'" + "x".repeat(inputBytes) + "'}");
     Command.Run run = new Command.Run("rule", "main", 1, input, Options.NONE, fields);
     return EngineRig.message("client", "m" + started++, List.of(run), List.of());
   }

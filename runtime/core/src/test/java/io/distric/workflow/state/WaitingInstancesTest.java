@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.Command;
@@ -15,6 +16,7 @@ import io.distric.command.EngineFeature;
 import io.distric.command.Pause;
 import io.distric.protocol.Assignment;
 import io.distric.workflow.EngineRig;
+import io.distric.workflow.ListRig;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.decide.Applied;
@@ -267,31 +269,100 @@ final class WaitingInstancesTest {
   }
 
   @Test
-  void shouldMoveAnOuterInstanceUnlessItHasVeryManyNestedOnes() throws IOException {
-    for (int items : List.of(WaitingInstances.NESTED_MAX, WaitingInstances.NESTED_MAX + 1)) {
-      try (InstanceFiles files = InstanceFiles.open(dir)) {
-        // given
-        TestWorld world =
-            new TestWorld(
-                """
-                workflow main {
-                  foreach each: item in input.items with { parallel: 100 } {
-                    wait answer: signal("answer")
-                  }
+  void shouldWakeFewLargeInstancesWithOneEntry() throws IOException {
+    try (DiskRig it = new DiskRig(dir, SMALL)) {
+      // given: 64 instances have 16 MiB
+      it.inputBytes = 256 << 10;
+      it.start(100);
+      it.rig.reservations = List.of();
+      it.rig.now += HOUR;
+
+      // when
+      it.rig.apply(new Command.Advance(), new Command.Advance());
+      int first = it.rig.engine.gauges().readyTasks();
+      it.rig.advance(0);
+
+      // then
+      assertEquals(List.of(64, 100), List.of(first, it.rig.engine.gauges().readyTasks()));
+      assertEquals(it.rig.replayed().gauges(), it.rig.engine.gauges());
+    }
+  }
+
+  @Test
+  void shouldFireAllTimersOfLargeInstancesAtEarlierLevels() throws IOException {
+    try (DiskRig it = new DiskRig(dir, SMALL)) {
+      // given
+      it.rig.engine = new PartitionEngine(0, it.rig.language());
+      it.rig.apply(new Command.RaiseLevel(EngineFeature.INSTANCES_ON_DISK.level() - 1));
+      it.inputBytes = 256 << 10;
+      it.start(100);
+
+      // then
+      assertEquals(100, it.rig.advance(HOUR).assignments().size());
+    }
+  }
+
+  @Test
+  void shouldPauseFewLargeInstancesWithOneEntry() throws IOException {
+    try (DiskRig it = new DiskRig(dir, SMALL)) {
+      // given
+      it.inputBytes = 256 << 10;
+      it.start(100);
+
+      // when
+      it.rig.apply(new Command.PauseWork(new Pause.Target(Pause.Kind.WORKFLOW, "main"), "", "ann"));
+      assertEquals(64, it.rig.engine.pauses().waitingInstances());
+      it.rig.advance(0);
+
+      // then
+      assertEquals(100, it.rig.engine.pauses().waitingInstances());
+      assertFalse(it.rig.engine.pauses().isSpreading());
+    }
+  }
+
+  @Test
+  void shouldListInstancesOnDiskInSeveralSteps() throws IOException {
+    try (DiskRig it = new DiskRig(dir.resolve("files"), 0);
+        ListRig node = new ListRig(dir, List.of(it.rig))) {
+      // given
+      List<UUID> ids = it.start(100).stream().sorted().toList().reversed();
+
+      // when
+      List<InstanceRecord> listed = node.queries.openBefore(InstanceFilter.ALL, ids.getFirst(), 70);
+
+      // then
+      assertEquals(ids.subList(1, 71), listed.stream().map(InstanceRecord::id).toList());
+    }
+  }
+
+  @Test
+  void shouldMoveAnInstanceWithVeryManyNestedOnesOnlyIfTheHeapIsFull() throws IOException {
+    int many = WaitingInstances.NESTED_MAX + 1;
+    assertEquals(0, inHeapAfterLoop(many - 1, ROOMY));
+    assertEquals(1, inHeapAfterLoop(many, ROOMY));
+    assertEquals(0, inHeapAfterLoop(many, 0));
+  }
+
+  private int inHeapAfterLoop(int items, long heapBytesMax) throws IOException {
+    try (InstanceFiles files = InstanceFiles.open(dir)) {
+      TestWorld world =
+          new TestWorld(
+              """
+              workflow main {
+                foreach each: item in input.items with { parallel: 100 } {
+                  wait answer: signal("answer")
                 }
-                """);
-        world.rig.engine = EngineRig.newEngine(world.rig.language(), new InstanceDisk(files, 0));
-
-        // when
-        world.start(
-            IntStream.range(0, items)
-                .mapToObj(Integer::toString)
-                .collect(Collectors.joining(",", "{'items':[", "]}")));
-
-        // then
-        assertEquals(items + 1, world.rig.engine.gauges().openInstances());
-        assertEquals(WaitingInstances.NESTED_MAX + 1, world.rig.engine.memory().instancesOnDisk());
-      }
+              }
+              """);
+      InstanceDisk disk = new InstanceDisk(files, heapBytesMax);
+      world.rig.engine = EngineRig.newEngine(world.rig.language(), disk);
+      world.start(
+          IntStream.range(0, items)
+              .mapToObj(Integer::toString)
+              .collect(Collectors.joining(",", "{'items':[", "]}")));
+      world.advance(IDLE_MILLIS);
+      assertEquals(items + 1, world.rig.engine.gauges().openInstances());
+      return items + 1 - world.rig.engine.memory().instancesOnDisk();
     }
   }
 }

@@ -40,6 +40,12 @@ final class EntryBuilder {
 
   private static final int MESSAGES_EXTRA = 256;
 
+  /**
+   * Number of signals, cancellations, moves and pauses in an entry while instances are on disk.
+   * Each can bring an instance into the heap, which stays there until the end of the entry.
+   */
+  private static final int WAKING_MAX = 256;
+
   private final CoordinateConfig config;
   private final long stalenessMillis;
   private final CatalogReference catalogs;
@@ -66,6 +72,11 @@ final class EntryBuilder {
 
   /** Number of messages in the current entry. */
   private int messages;
+
+  /** Whether instances are on disk, and the number of commands that count for that limit. */
+  private boolean usesDisk;
+
+  private int waking;
 
   /**
    * Engine level of the partition after the last entry: the version of the rules by which the
@@ -134,10 +145,14 @@ final class EntryBuilder {
    * @param state figures about the state of the partition
    * @param memoryIsFull whether only as many tasks may start as have ended, and one more, so that
    *     work continues if none has ended
+   * @param onDisk whether instances are on disk
    * @param alone whether no other entry is in flight
    * @return null if no command could be taken, see {@link #stoppedByOutdatedMessage}
    */
-  @Nullable ProposedEntry next(EngineGauges state, boolean memoryIsFull, boolean alone) {
+  @Nullable ProposedEntry next(
+      EngineGauges state, boolean memoryIsFull, boolean onDisk, boolean alone) {
+    usesDisk = onDisk;
+    waking = 0;
     level = Math.max(level, state.level());
     raisesLevel = false;
     encoder.begin(EntryCodec.formatFor(level));
@@ -180,7 +195,7 @@ final class EntryBuilder {
   }
 
   private boolean take(Work work, int position) {
-    if (encoder.commands() >= config.entryCommandsMax() || raisesLevel) {
+    if (encoder.commands() >= config.entryCommandsMax() || raisesLevel || waking >= WAKING_MAX) {
       return false;
     }
     Command command = work.command(position);
@@ -201,6 +216,7 @@ final class EntryBuilder {
       raisesLevel = true;
     }
     readyTasks += tasksMadeReady(command);
+    waking += usesDisk ? instancesWoken(command) : 0;
     endedTasks += work instanceof Work.Reports ? 1 : 0;
     messages += work instanceof Work.Messages ? 1 : 0;
     return true;
@@ -265,6 +281,19 @@ final class EntryBuilder {
       }
     }
     return null;
+  }
+
+  private static int instancesWoken(Command command) {
+    if (command instanceof Command.AcceptMessage message) {
+      return MessageSignals.of(message.fields()).signals().size();
+    }
+    boolean wakes =
+        command instanceof Command.SendSignal
+            || command instanceof Command.CancelInstance
+            || command instanceof Command.MoveInstance
+            || command instanceof Command.PauseWork
+            || command instanceof Command.ResumeWork;
+    return wakes ? 1 : 0;
   }
 
   private static int tasksMadeReady(Command command) {

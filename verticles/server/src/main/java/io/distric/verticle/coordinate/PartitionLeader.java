@@ -381,7 +381,8 @@ final class PartitionLeader {
       connectionLimits.changes(state.level()).forEach(this::addOwn);
     }
     while (leads && !queue.isEmpty() && canSubmit()) {
-      ProposedEntry entry = builder.next(state, memoryIsFull(), inflight.size() == 0);
+      boolean onDisk = machine.engine().memory().instancesOnDisk() > 0;
+      ProposedEntry entry = builder.next(state, memoryIsFull(), onDisk, inflight.size() == 0);
       if (entry != null) {
         endWait();
         meters.proposed(entry);

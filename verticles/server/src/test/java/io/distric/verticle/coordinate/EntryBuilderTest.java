@@ -85,8 +85,8 @@ final class EntryBuilderTest {
     queue.add(newLevel);
 
     // when
-    ProposedEntry first = Objects.requireNonNull(builder.next(state(0, 1), false, true));
-    ProposedEntry second = Objects.requireNonNull(builder.next(state(0, 1), false, false));
+    ProposedEntry first = Objects.requireNonNull(builder.next(state(0, 1), false, false, true));
+    ProposedEntry second = Objects.requireNonNull(builder.next(state(0, 1), false, false, false));
 
     // then
     assertEquals(List.of(new Slice(newLevel, 0, 1)), first.slices());
@@ -99,10 +99,25 @@ final class EntryBuilderTest {
             .toList());
   }
 
+  @Test
+  void shouldTakeFewSignalsWhileInstancesAreOnDisk() {
+    // given
+    Command signal = new Command.SendSignal(new UUID(1, 1), "answer", new byte[0], "ann");
+    Work signals = new Work.LeaderCommands(Collections.nCopies(1000, signal));
+    queue.add(signals);
+
+    // when
+    ProposedEntry onDisk = builder.next(state(0, PartitionEngine.LEVEL_MAX), false, true, true);
+
+    // then
+    assertEquals(List.of(new Slice(signals, 0, 256)), Objects.requireNonNull(onDisk).slices());
+    assertEquals(List.of(new Slice(signals, 256, 1000)), next(0));
+  }
+
   /** Returns the commands of the next entry. */
   private List<Slice> next(int waitingTasks) {
     return Objects.requireNonNull(
-            builder.next(state(waitingTasks, PartitionEngine.LEVEL_MAX), false, true))
+            builder.next(state(waitingTasks, PartitionEngine.LEVEL_MAX), false, false, true))
         .slices();
   }
 

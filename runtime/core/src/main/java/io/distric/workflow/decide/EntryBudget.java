@@ -1,0 +1,55 @@
+package io.distric.workflow.decide;
+
+import io.distric.command.EngineFeature;
+import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.InstanceState;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/**
+ * Limits the memory of the instances that an entry changes of its own accord. They may come from
+ * the disk, and can go back only after the entry. All instances count, wherever they are, so that
+ * all replicas stop at the same one. Used for one entry.
+ */
+final class EntryBudget {
+
+  /** The estimated memory of instances after which a {@link Work} waits for the next entry. */
+  static final long BYTES_MAX = 16 << 20;
+
+  /** A larger instance counts once, although the end of each of its nested ones changes it. */
+  private static final long SMALL_BYTES_MAX = 4 << 10;
+
+  private final EngineState state;
+  private final Set<UUID> large = new TreeSet<>();
+  private final Map<Work, Long> ends = new EnumMap<>(Work.class);
+  private long bytes;
+
+  /** Each kind of work has its own limit, so that none keeps another from continuing. */
+  enum Work {
+    TIMERS,
+    NEW_BROADCASTS,
+    STORED_BROADCASTS,
+    PAUSE_SCAN,
+    PAUSE_REVIEWS,
+    PARKING
+  }
+
+  EntryBudget(EngineState state) {
+    this.state = state;
+  }
+
+  void count(InstanceState instance) {
+    if (instance.bytes <= SMALL_BYTES_MAX || large.add(instance.header.id())) {
+      bytes += instance.bytes;
+    }
+  }
+
+  /** Returns whether some work can continue. Its limit begins with the first call. */
+  boolean allows(Work work) {
+    return !state.has(EngineFeature.INSTANCES_ON_DISK)
+        || bytes < ends.computeIfAbsent(work, _ -> bytes + BYTES_MAX);
+  }
+}
