@@ -336,6 +336,20 @@ final class WaitingInstancesTest {
   }
 
   @Test
+  void shouldFindInstancesWithoutAWorkerInSeveralSteps() throws IOException {
+    try (DiskRig it = new DiskRig(dir.resolve("files"), 0);
+        ListRig node = new ListRig(dir, List.of(it.rig))) {
+      // given
+      List<UUID> ids = it.start(100).stream().sorted().toList().reversed();
+      it.rig.reservations = List.of();
+      it.rig.advance(HOUR);
+
+      // then
+      assertEquals(ids.subList(1, 71), node.queries.troubledBefore(_ -> true, ids.getFirst(), 70));
+    }
+  }
+
+  @Test
   void shouldMoveAnInstanceWithVeryManyNestedOnesOnlyIfTheHeapIsFull() throws IOException {
     int many = WaitingInstances.NESTED_MAX + 1;
     assertEquals(0, inHeapAfterLoop(many - 1, ROOMY));
