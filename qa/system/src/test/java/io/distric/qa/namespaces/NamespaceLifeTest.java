@@ -28,7 +28,7 @@ final class NamespaceLifeTest {
 
   @BeforeEach
   void create() throws IOException {
-    cluster = new LocalCluster(dir, CATALOG);
+    cluster = new LocalCluster(dir, CATALOG, "http.drainTimeout", "2s");
     fraud = new PlacedNamespace(cluster, "fraud");
   }
 

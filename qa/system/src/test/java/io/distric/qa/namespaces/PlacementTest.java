@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -167,7 +168,9 @@ final class PlacementTest {
   }
 
   private void start(String... settings) throws Exception {
-    cluster = LocalCluster.start(dir, "rules: []", settings);
+    // The last node that stops has no majority, and would wait for its entries.
+    Stream<String> all = Stream.concat(Stream.of("http.drainTimeout", "3s"), Stream.of(settings));
+    cluster = LocalCluster.start(dir, "rules: []", all.toArray(String[]::new));
     cluster.awaitNewestLevel();
     fraud = new PlacedNamespace(cluster, "fraud");
   }

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 
 /**
  * Moves a namespace to its wanted coordinators. {@link MemberChanges} adds them. When all have the
- * logs and the history, the others give away their leaderships, and are removed one after the
- * other. Each step follows from the present members and the list of namespaces, so that any node
- * can stop at any time, and the placement can change again. Confined to one thread.
+ * logs and the history, the others give away their leaderships and clients, and are removed one
+ * after the other. Each step follows from the present members and the list of namespaces, so that
+ * any node can stop at any time, and the placement can change again. Confined to one thread.
  */
 final class Moves {
 
@@ -51,7 +51,8 @@ final class Moves {
     List<String> unwanted = unwanted();
     boolean settled = info.state() == NamespaceInfo.State.READY && unwanted.isEmpty();
     boolean arrived = current && !settled && haveArrived(info);
-    self.setLeaving(arrived && !wanted.contains(cluster.node()));
+    boolean leaves = arrived && !wanted.contains(cluster.node());
+    self.setLeaving(leaves);
     if (arrived && !unwanted.isEmpty()) {
       remove(unwanted.getFirst());
     }
@@ -61,7 +62,7 @@ final class Moves {
     }
     boolean reports =
         complete && isCommitted() && cluster.replicas().group("catalog").status().leads();
-    placement.setProgress(reports ? wanted : List.of(), standing());
+    placement.setProgress(reports ? wanted : List.of(), standing(leaves));
   }
 
   /**
@@ -100,10 +101,16 @@ final class Moves {
         .containsAll(wanted);
   }
 
-  /** Removes a member from the logs that this node leads, when the member leads none. */
+  /**
+   * Removes a member from the logs that this node leads, when it has no logs to lead and no
+   * clients.
+   */
   private void remove(String node) {
     List<SupervisedGroup> logs = cluster.replicas().groups();
-    if (logs.stream().anyMatch(log -> log.status().leader().equals(node))) {
+    String id = placement.info().id();
+    if (logs.stream().anyMatch(log -> log.status().leader().equals(node))
+        || cluster.link().peers().stream()
+            .anyMatch(peer -> peer.node().equals(node) && peer.hosting().serves(id))) {
       return;
     }
     for (SupervisedGroup log : logs) {
@@ -125,7 +132,7 @@ final class Moves {
     return committed;
   }
 
-  private Placement.Standing standing() {
+  private Placement.Standing standing(boolean leaves) {
     List<SupervisedGroup> logs = cluster.replicas().groups();
     long excluding = logs.stream().filter(this::excludesThisNode).count();
     boolean isWanted = wanted.contains(cluster.node());
@@ -136,9 +143,10 @@ final class Moves {
     if (!left && !cluster.replicas().removed()) {
       includedAt = System.nanoTime();
     }
-    return System.nanoTime() - includedAt > EXCLUDED_NANOS
-        ? Placement.Standing.EXCLUDED
-        : Placement.Standing.MEMBER;
+    if (System.nanoTime() - includedAt > EXCLUDED_NANOS) {
+      return Placement.Standing.EXCLUDED;
+    }
+    return leaves ? Placement.Standing.LEAVING : Placement.Standing.MEMBER;
   }
 
   private boolean excludesThisNode(SupervisedGroup log) {

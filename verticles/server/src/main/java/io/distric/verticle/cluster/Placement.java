@@ -17,12 +17,17 @@ public final class Placement {
   private final BooleanSupplier current;
   private volatile NamespaceInfo known;
   private volatile List<String> reached = List.of();
+  private volatile boolean serves;
   private volatile Standing standing = Standing.MEMBER;
 
   /** What the leaders of the logs have done with this node. */
   public enum Standing {
-    /** It is a member of all logs, or is being added or removed. */
+    /** It is a member of all logs, or is being added. */
     MEMBER,
+    /**
+     * The wanted coordinators have all data, so that this node should leave its clients to them.
+     */
+    LEAVING,
     /** It is leaving, and no log has it as a member. */
     RELEASED,
     /** A log has removed it, but it is still needed. It has to open its logs again, and to join. */
@@ -56,6 +61,15 @@ public final class Placement {
 
   public Standing standing() {
     return standing;
+  }
+
+  /** Whether this node answers the clients of the namespace. It is not removed while it does. */
+  public boolean serves() {
+    return serves;
+  }
+
+  public void setServes(boolean answers) {
+    serves = answers;
   }
 
   void setProgress(List<String> complete, Standing own) {

@@ -1,8 +1,11 @@
 package io.distric.verticle.entrance;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.distric.access.NamespaceInfo;
 import io.distric.api.Problem;
 import io.distric.verticle.http.Refused;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -13,10 +16,8 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -72,15 +73,14 @@ public final class Entrances<E extends Entrance> {
   /**
    * Returns the entrance of a namespace, or null if this node does not serve it.
    *
-   * @param request its connection is shut down when the namespace closes, so that its streams end;
-   *     null: the caller asks again for each message
+   * @param request its connection is shut down if the namespace closes before the response has
+   *     ended; null: the caller asks again for each message
    * @throws Refused if there is no such namespace
    */
   public @Nullable E find(String name, @Nullable HttpServerRequest request) throws Refused {
-    HttpConnection connection = request == null ? null : request.connection();
     if (request != null && request.version() != HttpVersion.HTTP_2) {
       // The earlier requests of the connection have ended.
-      guests.values().forEach(guest -> guest.connections.remove(connection));
+      guests.values().forEach(guest -> guest.connections.remove(request.connection()));
     }
     if (name.equals(NamespaceInfo.DEFAULT)) {
       return ofDefault;
@@ -90,7 +90,7 @@ public final class Entrances<E extends Entrance> {
       throw new Refused(directory.unknown(name));
     }
     Guest guest = guests.get(namespace.id());
-    return guest == null ? null : guest.enter(connection);
+    return guest == null ? null : guest.enter(request);
   }
 
   private void watch(HttpConnection connection) {
@@ -128,11 +128,23 @@ public final class Entrances<E extends Entrance> {
     return new Guest(id, grace, create);
   }
 
+  /**
+   * An idle HTTP/1 connection stays open, because its next request can be for another namespace.
+   */
+  private static boolean mayBeOpen(HttpServerRequest last) {
+    return last.version() == HttpVersion.HTTP_2
+        || !last.response().ended()
+        || last.response().getStatusCode() == HttpResponseStatus.SWITCHING_PROTOCOLS.code();
+  }
+
   private final class Guest extends VerticleBase {
     private final String id;
     private final Duration grace;
     private final BiFunction<Vertx, Context, E> create;
-    private final Set<HttpConnection> connections = new HashSet<>();
+
+    /** The last request on each connection. */
+    private final Map<HttpConnection, HttpServerRequest> connections = new HashMap<>();
+
     private E entrance;
 
     @SuppressWarnings("NullAway.Init") // the entrance comes with start()
@@ -149,10 +161,10 @@ public final class Entrances<E extends Entrance> {
       return Future.succeededFuture();
     }
 
-    E enter(@Nullable HttpConnection connection) {
-      if (connection != null) {
-        connections.add(connection);
-        watch(connection);
+    E enter(@Nullable HttpServerRequest request) {
+      if (request != null) {
+        connections.put(request.connection(), request);
+        watch(request.connection());
       }
       return entrance;
     }
@@ -164,7 +176,9 @@ public final class Entrances<E extends Entrance> {
     }
 
     private Future<?> shutDownConnections() {
-      return Future.join(List.copyOf(connections).stream().map(it -> it.shutdown(grace)).toList())
+      List<HttpServerRequest> open =
+          connections.values().stream().filter(Entrances::mayBeOpen).toList();
+      return Future.join(open.stream().map(it -> it.connection().shutdown(grace)).toList())
           .otherwiseEmpty();
     }
   }

@@ -156,7 +156,13 @@ final class Cluster {
     this.missingEvents = new MissingEvents(new OtherJournals(link, folder), member::avoidsWriting);
     missingEvents.follow(
         member::hasStarted, () -> placement.info().state() == NamespaceInfo.State.MOVING);
-    member.report(() -> new Hosting(0, 0, Map.of(), !missingEvents.isComplete()));
+    member.report(
+        () ->
+            new Hosting(
+                0,
+                0,
+                Map.of(placement.info().id(), new Hosting.State(placement.serves(), 0, 0)),
+                !missingEvents.isComplete()));
     this.deployed = loops.deployBeside(host.link.context(), link);
   }
 

@@ -35,6 +35,14 @@ final class HeldNamespace {
   private static final Logger LOG = LoggerFactory.getLogger(HeldNamespace.class);
   private static final long POLL_MILLIS = 200;
 
+  /**
+   * Time in which the other coordinators learn that they should not pass requests on to this one.
+   */
+  private static final long NEWS_MILLIS = 800;
+
+  /** A node that has left its clients returns to them if the move has stalled for this time. */
+  private static final long RETURN_NANOS = TimeUnit.SECONDS.toNanos(3);
+
   /** A longer start is reported. */
   private static final long OPEN_NANOS = TimeUnit.SECONDS.toNanos(15);
 
@@ -51,9 +59,13 @@ final class HeldNamespace {
   /** Keeps an interrupt from reaching the thread while it closes the namespace. */
   private final ReentrantLock interrupting = new ReentrantLock();
 
+  /** Set, with the lock, when the thread closes parts and then only polls. */
+  private boolean uninterruptible;
+
   private volatile @Nullable DataFolder folder;
   private volatile @Nullable Namespace open;
   private volatile boolean closing;
+  private volatile boolean withdrawn;
   private volatile boolean handsOver;
   private volatile String fault = "";
 
@@ -77,9 +89,16 @@ final class HeldNamespace {
     if (gaveUp.isPresent()) {
       fault = gaveUp.get();
     }
-    if (gaveUp.isPresent() || placement.standing() != Placement.Standing.MEMBER || isRemoved()) {
+    if (gaveUp.isPresent() || hasLeftLogs() || isRemoved()) {
       stop(false);
     }
+  }
+
+  private boolean hasLeftLogs() {
+    return switch (placement.standing()) {
+      case MEMBER, LEAVING -> false;
+      case RELEASED, EXCLUDED -> true;
+    };
   }
 
   private boolean isRemoved() {
@@ -98,7 +117,9 @@ final class HeldNamespace {
       if (!closing) {
         handsOver = handOver;
         closing = true;
-        thread.interrupt();
+        if (!uninterruptible) {
+          thread.interrupt();
+        }
       }
     } finally {
       interrupting.unlock();
@@ -140,12 +161,12 @@ final class HeldNamespace {
             .map(log -> log.status().leader())
             .filter(leader -> leader.isEmpty() || leader.equals(host.node()))
             .count();
-    return new Hosting.State(true, (int) leads, running.engine().upgrade.ownLevel());
+    return new Hosting.State(!withdrawn, (int) leads, running.engine().upgrade.ownLevel());
   }
 
   /** Why the namespace does not work on this node; empty if it works, or has just begun to open. */
   String problem() {
-    if (closing || (open == null && System.nanoTime() - startedAt < OPEN_NANOS)) {
+    if (closing || withdrawn || (open == null && System.nanoTime() - startedAt < OPEN_NANOS)) {
       return "";
     }
     return health.report().checks().stream()
@@ -202,7 +223,8 @@ final class HeldNamespace {
         Namespace.open(host.shared(), host.ports(), place, loops -> connect(place, loops));
     open = running;
     LOG.info("Namespace '{}' is open", name);
-    follow(running.engine());
+    placement.setServes(true);
+    follow(running);
   }
 
   /** Opens the folder. A node that was removed, and is wanted again, starts as a new member. */
@@ -232,9 +254,14 @@ final class HeldNamespace {
         shared.session());
   }
 
-  private void follow(NamespaceEngine engine) throws InterruptedException {
+  private void follow(Namespace running) throws InterruptedException {
+    NamespaceEngine engine = running.engine();
     boolean drained = false;
     while (!closing) {
+      if (placement.standing() == Placement.Standing.LEAVING) {
+        leave(running);
+        return;
+      }
       if (!drained && host.cluster().isDraining()) {
         drained = true;
         engine.loops.vertx().eventBus().publish(Addresses.DRAIN, "");
@@ -249,6 +276,36 @@ final class HeldNamespace {
       settle(engine.config.cluster().enabled() ? placement.reached() : List.of(host.node()));
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
+  }
+
+  /**
+   * Leaves the clients and tasks to the new coordinators, while the logs still need the votes of
+   * this node. If the move does not go on, the namespace is opened again, and serves its clients.
+   */
+  private void leave(Namespace running) throws InterruptedException {
+    withdrawn = true;
+    running.engine().loops.vertx().eventBus().publish(Addresses.DRAIN, "");
+    TimeUnit.MILLISECONDS.sleep(NEWS_MILLIS);
+    interrupting.lock();
+    try {
+      // An interrupt that has already arrived would skip the wait for accepted messages.
+      if (closing) {
+        return;
+      }
+      uninterruptible = true;
+    } finally {
+      interrupting.unlock();
+    }
+    running.closeEntrances();
+    placement.setServes(false);
+    long leftAt = System.nanoTime();
+    while (!closing && System.nanoTime() - leftAt < RETURN_NANOS) {
+      if (placement.standing() == Placement.Standing.LEAVING) {
+        leftAt = System.nanoTime();
+      }
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+    stop(true);
   }
 
   /** Stores that a creation or a move is complete. The next call repeats a failed change. */

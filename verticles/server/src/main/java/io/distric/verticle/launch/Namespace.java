@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 final class Namespace implements AutoCloseable {
 
   private final OpenResources resources = new OpenResources();
+  private final OpenResources entrances = new OpenResources();
   private final Place place;
   private NamespaceEngine engine;
   private ClientServers servers;
@@ -94,7 +95,8 @@ final class Namespace implements AutoCloseable {
     servers.status().setHttpPort(ports.ports().http());
     ServedNamespace served = servers.start(gate, ports.clusterRoutes(), ports.backups());
     engine.readiness().awaitReachable(Node.FAULT_TIMEOUT, engine.folderRead);
-    ports.add(engine, served);
+    resources.add("entrances", entrances::close);
+    ports.add(engine, served, entrances);
     resources.add("backups", ports.backups().add(engine));
     showMetrics(node.metrics());
     engine.handOverAtClose(() -> handsOver);
@@ -122,6 +124,11 @@ final class Namespace implements AutoCloseable {
   /** Returns its logs, catalog and connections. */
   NamespaceEngine engine() {
     return engine;
+  }
+
+  /** Waits for accepted messages, and then leaves the clients to other coordinators. */
+  void closeEntrances() {
+    entrances.close();
   }
 
   /** Lets other coordinators lead, waits for accepted messages, and closes all parts. */

@@ -14,6 +14,7 @@ import io.distric.verticle.http.Routes;
 import io.distric.verticle.ingest.IngestEntrance;
 import io.distric.verticle.ingest.IngestSetup;
 import io.distric.verticle.ingest.IngestVerticle;
+import io.distric.verticle.process.OpenResources;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
@@ -124,28 +125,32 @@ final class NodePorts {
     };
   }
 
-  /** Lets another namespace serve its clients at all ports, until its resources close. */
-  void add(NamespaceEngine engine, ServedNamespace served)
+  /** Lets another namespace serve its clients at all ports, until {@code entrances} close. */
+  void add(NamespaceEngine engine, ServedNamespace served, OpenResources entrances)
       throws IOException, InterruptedException {
     IngestSetup setup = served.ingest(served.api()::create);
     if (operators != null) {
-      add(engine, operators, (vertx, _) -> served.api().create(vertx)::handle);
+      add(engine, entrances, operators, (vertx, _) -> served.api().create(vertx)::handle);
     }
     for (int i = 0; i < ingest.size(); i++) {
       int instance = i;
       add(
           engine,
+          entrances,
           ingest.get(i),
           (vertx, context) -> new IngestEntrance(vertx, context, instance, setup));
     }
-    add(engine, grpc, (vertx, _) -> served.grpc(vertx));
+    add(engine, entrances, grpc, (vertx, _) -> served.grpc(vertx));
   }
 
   private static <E extends Entrance> void add(
-      NamespaceEngine engine, Entrances<E> server, BiFunction<Vertx, Context, E> create)
+      NamespaceEngine engine,
+      OpenResources entrances,
+      Entrances<E> server,
+      BiFunction<Vertx, Context, E> create)
       throws IOException, InterruptedException {
     Duration grace = engine.config.http().drainTimeout().dividedBy(4);
     VerticleBase guest = server.guest(engine.config.scope().id(), grace, create);
-    engine.resources.add("entrance", engine.loops.deployBeside(server.context(), guest));
+    entrances.add("entrance", engine.loops.deployBeside(server.context(), guest));
   }
 }
