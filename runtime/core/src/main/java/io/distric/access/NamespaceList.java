@@ -175,6 +175,8 @@ public record NamespaceList(Map<String, NamespaceInfo> byName, Map<String, CopyP
       return new NamespaceList(all, positions);
     }
     all.values().removeIf(info -> info.id().equals(change.id()));
+    // Deleted namespaces are forgotten in the order of their deletion.
+    positions.putLast(change.id(), Objects.requireNonNull(copied.get(change.id())));
     List<String> deleted = copied.keySet().stream().filter(id -> withId(id).isEmpty()).toList();
     if (deleted.size() >= DELETED_MAX) {
       positions.remove(deleted.getFirst());

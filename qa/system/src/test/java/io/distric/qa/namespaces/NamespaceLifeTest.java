@@ -3,6 +3,7 @@ package io.distric.qa.namespaces;
 import static io.distric.qa.namespaces.PlacedNamespace.assertRefused;
 import static io.distric.qa.namespaces.PlacedNamespace.assertStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.distric.qa.fixtures.LocalCluster;
 import io.vertx.core.json.JsonArray;
@@ -117,8 +118,10 @@ final class NamespaceLifeTest {
     // then
     LocalCluster.await(
         "a finding",
-        () -> cluster.node(0).get("/api/v1/cluster/findings").body().contains("data is missing"));
+        () ->
+            cluster.node(0).get("/api/v1/cluster/findings").body().contains("1 of the namespaces"));
     assertStatus(200, cluster.node(0).get("/health/ready"));
+    assertFalse(cluster.node(0).get("/health/ready").body().contains("fraud"));
     assertStatus(503, fraud.get(0, "/api/v1/instances"));
 
     // when

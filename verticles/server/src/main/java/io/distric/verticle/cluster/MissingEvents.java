@@ -38,10 +38,14 @@ public final class MissingEvents implements AutoCloseable {
 
   private volatile BooleanSupplier caughtUp = () -> false;
   private volatile BooleanSupplier urgent = () -> false;
+  private volatile BooleanSupplier covered = () -> false;
   private volatile boolean complete;
 
   /** Whether a coordinator has not answered, or copying has failed, during the present check. */
   private boolean unanswered;
+
+  /** The gaps of each partition at the end of the last check. */
+  private List<List<EventJournal.Gap>> checkedGaps = List.of();
 
   /** Where the events come from. */
   public interface Source {
@@ -75,8 +79,10 @@ public final class MissingEvents implements AutoCloseable {
    * @param started returns whether this node has applied its logs, so that it knows its gaps
    * @param awaited returns whether a move waits for the events, which are then copied without
    *     pauses
+   * @param reached returns whether the coordinators that answer have all events that still exist
    */
-  public void follow(BooleanSupplier started, BooleanSupplier awaited) {
+  public void follow(BooleanSupplier started, BooleanSupplier awaited, BooleanSupplier reached) {
+    covered = reached;
     caughtUp = started;
     urgent = awaited;
   }
@@ -88,6 +94,7 @@ public final class MissingEvents implements AutoCloseable {
 
   private void check(Partitions partitions) {
     boolean started = caughtUp.getAsBoolean();
+    boolean asksAll = covered.getAsBoolean();
     List<List<EventJournal.Gap>> before;
     List<List<EventJournal.Gap>> after = gaps(partitions);
     do {
@@ -97,7 +104,10 @@ public final class MissingEvents implements AutoCloseable {
       after = gaps(partitions);
     } while (!after.equals(before) && urgent.getAsBoolean() && !thread.isShutdown());
     boolean exhausted = after.equals(before) && !unanswered && !paused.getAsBoolean();
-    complete = started && (exhausted || after.stream().allMatch(List::isEmpty));
+    // A coordinator that is down may have the only copy, unless it has been asked about these gaps.
+    boolean asked = (asksAll && covered.getAsBoolean()) || (complete && after.equals(checkedGaps));
+    complete = started && ((exhausted && asked) || after.stream().allMatch(List::isEmpty));
+    checkedGaps = after;
   }
 
   private static List<List<EventJournal.Gap>> gaps(Partitions partitions) {
@@ -134,6 +144,7 @@ public final class MissingEvents implements AutoCloseable {
       if (part == null) {
         continue;
       }
+      complete = false;
       try (GapFiller filler = journal.fill(part.from())) {
         while (part != null && part.from() == filler.next()) {
           filler.add(part);

@@ -2,6 +2,7 @@ package io.distric.verticle.cluster;
 
 import io.distric.access.NamespaceInfo;
 import io.distric.access.NamespaceList;
+import io.distric.verticle.link.PeerStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -93,6 +94,24 @@ public final class Placement {
    */
   boolean allowsCreation() {
     return isCurrent() && info().state() == NamespaceInfo.State.CREATING;
+  }
+
+  /**
+   * Whether the holders that answer have all events that still exist: one of them has its whole
+   * history, or no leaving holder is down. One that the cluster has removed counts as lost.
+   *
+   * @param node id of this node
+   * @param peers the other holders that answer
+   * @param coordinators the members of the cluster
+   */
+  public boolean reachesHistory(String node, List<PeerStatus> peers, List<String> coordinators) {
+    List<PeerStatus> sources = peers.stream().filter(peer -> !peer.cluster().isEmpty()).toList();
+    List<String> answering = sources.stream().map(PeerStatus::node).toList();
+    return sources.stream().anyMatch(peer -> !peer.hosting().lacksHistory())
+        || (coordinators.contains(node)
+            && info().leaving().stream()
+                .filter(old -> !old.equals(node) && coordinators.contains(old))
+                .allMatch(answering::contains));
   }
 
   /**

@@ -29,7 +29,8 @@ final class ReplicaFindings {
               true,
               "raise facts.windowBytesMax or the heap on all coordinators; see docs/decisions.md"),
           "namespaces",
-          new Advice(true, "see the log of this coordinator, and docs/namespaces.md"),
+          new Advice(
+              true, "its log has the names and the reasons; see 'Faults' in docs/namespaces.md"),
           "log-writes",
           new Advice(false, "check the disk and the log of this coordinator"));
 

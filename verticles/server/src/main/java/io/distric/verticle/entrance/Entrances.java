@@ -1,7 +1,5 @@
 package io.distric.verticle.entrance;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.distric.access.NamespaceInfo;
 import io.distric.api.Problem;
 import io.distric.verticle.http.Refused;
@@ -16,8 +14,10 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

@@ -155,7 +155,9 @@ final class Cluster {
     this.others = new OtherReplicas(folder, link::peers, link);
     this.missingEvents = new MissingEvents(new OtherJournals(link, folder), member::avoidsWriting);
     missingEvents.follow(
-        member::hasStarted, () -> placement.info().state() == NamespaceInfo.State.MOVING);
+        member::hasStarted,
+        () -> placement.info().state() == NamespaceInfo.State.MOVING,
+        () -> placement.reachesHistory(folder.identity().nodeId(), link.peers(), host.members()));
     member.report(
         () ->
             new Hosting(
@@ -281,6 +283,10 @@ final class Cluster {
   /** Lets other coordinators lead, before this node stops. Takes at most half of the drain time. */
   void handOver(Replicas replicas) throws InterruptedException {
     new HandOver(view(replicas), member).run(config.http().drainTimeout().dividedBy(2));
+  }
+
+  private List<String> members() {
+    return Objects.requireNonNull(logs).group("catalog").status().members();
   }
 
   private ClusterView view(Replicas replicas) {

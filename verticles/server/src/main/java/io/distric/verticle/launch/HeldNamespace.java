@@ -164,20 +164,12 @@ final class HeldNamespace {
     return new Hosting.State(!withdrawn, (int) leads, running.engine().upgrade.ownLevel());
   }
 
-  /** Why the namespace does not work on this node; empty if it works, or has just begun to open. */
-  String problem() {
-    if (closing || withdrawn || (open == null && System.nanoTime() - startedAt < OPEN_NANOS)) {
-      return "";
+  /** Whether the namespace does not work on this node, although it has had time to open. */
+  boolean isDown() {
+    if (closing || withdrawn) {
+      return false;
     }
-    return health.report().checks().stream()
-        .filter(check -> !check.result().up())
-        .map(check -> check.name() + ": " + check.result().detail())
-        .findFirst()
-        .orElseGet(
-            () ->
-                open == null
-                    ? "it waits for the data of its coordinators " + placement.info().holders()
-                    : "");
+    return open == null ? System.nanoTime() - startedAt > OPEN_NANOS : !health.report().up();
   }
 
   private void run() {
@@ -237,7 +229,7 @@ final class HeldNamespace {
     }
     folder = null;
     data.close();
-    host.folders().delete(id);
+    host.folders().deleteCopy(id);
     return openFolder(id);
   }
 

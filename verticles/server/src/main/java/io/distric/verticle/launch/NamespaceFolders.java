@@ -9,6 +9,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -22,6 +24,8 @@ final class NamespaceFolders {
   private static final String DELETED = "deleted-";
 
   private final Path data;
+  private static final String HISTORY = "history-";
+
   private final Path dir;
 
   /**
@@ -69,6 +73,33 @@ final class NamespaceFolders {
     Path renamed = dir.resolve(DELETED + UUID.randomUUID());
     Files.move(of(id), renamed, StandardCopyOption.ATOMIC_MOVE);
     removeLater(renamed);
+  }
+
+  /**
+   * Deletes the copy of a namespace that lives on elsewhere. Keeps its embedded history database,
+   * because other coordinators only get the events that the journals still have.
+   */
+  void deleteCopy(String id) throws IOException {
+    Path history = of(id).resolve("history");
+    if (Files.exists(history)) {
+      Path kept = dir.resolve(HISTORY + id + "-" + UUID.randomUUID());
+      Files.move(history, kept, StandardCopyOption.ATOMIC_MOVE);
+      LOG.warn(
+          "The history database of a namespace that has left this node is in {}; delete this folder"
+              + " if you do not need it",
+          kept);
+    }
+    delete(id);
+  }
+
+  /** Deletes the databases that {@link #deleteCopy} has kept for namespaces with certain ids. */
+  void deleteHistories(Predicate<String> deleted) throws IOException {
+    for (String name : names()) {
+      Matcher id = ID.matcher(name);
+      if (name.startsWith(HISTORY) && id.find() && deleted.test(id.group())) {
+        delete(name);
+      }
+    }
   }
 
   /** Completes the deletions that a stop has interrupted. */

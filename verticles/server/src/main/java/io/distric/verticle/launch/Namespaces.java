@@ -8,7 +8,6 @@ import io.distric.verticle.http.ClientPorts;
 import io.distric.verticle.link.Hosting;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -58,6 +57,7 @@ final class Namespaces implements AutoCloseable {
   /** The list with which the folders were last compared; null if a comparison is due. */
   private @Nullable Map<String, NamespaceInfo> compared;
 
+  private long deletesAt = System.nanoTime();
   private volatile Hosting hosting = Hosting.NONE;
 
   /**
@@ -77,7 +77,7 @@ final class Namespaces implements AutoCloseable {
   /**
    * Opens nothing yet.
    *
-   * @param health of the node; gets the problems of namespaces as a detail
+   * @param health of the node; gets the number of failing namespaces as a detail
    * @param handsOver returns whether others should take over the leaderships when this closes
    */
   Namespaces(NamespaceHost host, Health health, BooleanSupplier handsOver) {
@@ -102,7 +102,7 @@ final class Namespaces implements AutoCloseable {
       list.byName().values().forEach(info -> openIfDue(info, current));
       hosting = report(list);
       host.shared().metrics().watch();
-      if (current && !list.byName().equals(compared)) {
+      if (current && !list.byName().equals(compared) && System.nanoTime() - deletesAt >= 0) {
         deleteUnused(list);
       }
     } catch (IOException | RuntimeException | Error failed) {
@@ -187,14 +187,17 @@ final class Namespaces implements AutoCloseable {
    * backup.
    */
   private void deleteUnused(NamespaceList list) throws IOException {
-    compared = list.byName();
+    // If a deletion fails, it is repeated after this time.
+    deletesAt = System.nanoTime() + RETRY_MAX.toNanos();
     for (String id : host.folders().ids()) {
       if (held.containsKey(id) || heldHere(list, id).isPresent()) {
         continue;
       }
       if (list.copied().containsKey(id)) {
-        host.folders().delete(id);
-        if (list.withId(id).isEmpty()) {
+        if (list.withId(id).isPresent()) {
+          host.folders().deleteCopy(id);
+        } else {
+          host.folders().delete(id);
           host.dropHistory(list.copied().get(id).namespace(), id);
         }
         LOG.info(
@@ -206,26 +209,30 @@ final class Namespaces implements AutoCloseable {
             host.folders().of(id));
       }
     }
+    host.folders()
+        .deleteHistories(id -> list.copied().containsKey(id) && list.withId(id).isEmpty());
+    compared = list.byName();
+    deletesAt = System.nanoTime();
   }
 
-  /** Never down, because the other namespaces and {@code default} still work. */
+  /**
+   * Never down, because the other namespaces and {@code default} still work. Has no names or
+   * reasons, because everyone can read it.
+   */
   private Health.Result health() {
-    List<String> problems = new ArrayList<>();
-    for (NamespaceInfo info : host.list().byName().values()) {
-      HeldNamespace namespace = held.get(info.id());
-      Pause pause = pauses.get(info.id());
-      String problem = namespace == null ? "" : namespace.problem();
-      if (problem.isEmpty() && pause != null && (namespace == null || !namespace.isOpen())) {
-        problem = pause.fault();
-      }
-      if (!problem.isEmpty()) {
-        // 'distric doctor' makes a finding of each part between semicolons.
-        problems.add(
-            "namespace '%s' does not work on coordinator %s: %s"
-                .formatted(info.name(), host.node(), problem.replace("; ", ", ")));
-      }
-    }
-    return Health.Result.ok(String.join("; ", problems));
+    long failing = host.list().byName().values().stream().filter(it -> fails(it.id())).count();
+    return failing == 0
+        ? Health.Result.ok()
+        : Health.Result.ok(
+            "%d of the namespaces on coordinator %s %s not work"
+                .formatted(failing, host.node(), failing == 1 ? "does" : "do"));
+  }
+
+  private boolean fails(String id) {
+    HeldNamespace namespace = held.get(id);
+    Pause pause = pauses.get(id);
+    boolean failed = pause != null && !pause.fault().isEmpty();
+    return namespace == null ? failed : namespace.isDown() || (failed && !namespace.isOpen());
   }
 
   /** Closes all namespaces at the same time, and waits for them. */
