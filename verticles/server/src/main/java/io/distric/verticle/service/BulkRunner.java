@@ -10,6 +10,7 @@ import io.distric.telemetry.LogNamespace;
 import io.distric.verticle.RefusedException;
 import io.distric.verticle.service.BulkProgress.State;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -144,7 +145,7 @@ public final class BulkRunner {
       }
     } catch (RefusedException impossible) {
       end(action, stored, State.FAILED, impossible.problem().detail());
-    } catch (IOException unreadable) {
+    } catch (IOException | UncheckedIOException unreadable) {
       LOG.warn(
           "Bulk action {} cannot read instances, and tries again: {}",
           order.id(),
