@@ -20,12 +20,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends the effects of applied log entries: events to subscribers, and assignments and
  * cancellations to workers. Confined to the partition's context.
  */
 final class Outbox {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
 
   private final Context context;
   private final EventBus bus;
@@ -110,7 +114,16 @@ final class Outbox {
       List<String> sessions, PartitionMachine machine, long term, boolean mayWait) {
     machine.running(
         Set.copyOf(sessions),
-        query -> context.executeBlocking(Executors.callable(query)),
+        query ->
+            context
+                .executeBlocking(Executors.callable(query))
+                .onFailure(
+                    failure ->
+                        LOG.error(
+                            "The running tasks of the worker sessions {} cannot be read, so they"
+                                + " are not sent again",
+                            sessions,
+                            failure)),
         result -> context.runOnContext(event -> result.run()),
         running -> sendRunning(sessions, running, term, mayWait));
   }
