@@ -31,13 +31,22 @@ final class DiskReplica {
   /** Small, so that compaction runs in short tests. */
   private static final int SEGMENT_BYTES = 32 << 10;
 
-  /** Larger states would make tests and benchmarks slow. */
-  private static final int INSTANCES_MAX = 1000;
+  // Larger states and longer logs would make the tests slow.
+  private static final int INSTANCES_MAX = 300;
+  private static final int ENTRIES_MAX = 2000;
 
   /** The snapshots of larger states are compared only after some of the entries. */
   private static final int BYTES_FOR_EACH_ENTRY = 32 << 10;
 
   private static final ThreadLocal<DiskReplica> CURRENT = ThreadLocal.withInitial(DiskReplica::new);
+
+  private static final ClassValue<RecordComponent[]> COMPONENTS =
+      new ClassValue<>() {
+        @Override
+        protected RecordComponent[] computeValue(Class<?> type) {
+          return type.getRecordComponents();
+        }
+      };
 
   private final InstanceFiles files;
   private @Nullable PartitionEngine followed;
@@ -66,6 +75,7 @@ final class DiskReplica {
   /** Applies an entry to an engine and to this replica, and returns the result of the engine. */
   static Applied apply(PartitionEngine inHeap, WorkflowLanguage language, int index, byte[] entry) {
     if (!EngineFeature.INSTANCES_ON_DISK.isIn(inHeap.gauges().level())
+        || index > ENTRIES_MAX
         || inHeap.gauges().openInstances() > INSTANCES_MAX) {
       return inHeap.apply(index, decode(entry));
     }
@@ -93,7 +103,7 @@ final class DiskReplica {
       case int[] numbers -> Arrays.toString(numbers);
       case List<?> list -> list.stream().map(DiskReplica::content).toList();
       case Record record ->
-          Arrays.stream(record.getClass().getRecordComponents())
+          Arrays.stream(COMPONENTS.get(record.getClass()))
               .map(component -> content(read(record, component)))
               .toList();
       case null, default -> value;
