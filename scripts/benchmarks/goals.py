@@ -78,6 +78,20 @@ GOALS = (
         lambda it: it["ratio"].median <= 2,
     ),
     Goal(
+        "waiting",
+        "p99 of a signal to one of 5 million waiting instances, in a heap of 2 GB",
+        "{signal_p99}",
+        "at most 10 ms",
+        lambda it: it["signal_p99"].median <= 10,
+    ),
+    Goal(
+        "waiting",
+        "rate of short workflows beside these instances, compared with none",
+        "{short_ratio}",
+        "at least 95 %",
+        lambda it: it["short_ratio"].median >= 95,
+    ),
+    Goal(
         "replication",
         "start of a coordinator that was killed at 1 000 workflows/s",
         "{ready}",

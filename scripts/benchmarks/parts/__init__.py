@@ -15,6 +15,7 @@ from benchmarks.parts import (
     overload,
     replication,
     rule_changes,
+    waiting,
     workers,
     workflows,
 )
@@ -30,6 +31,7 @@ USUAL = (
     matching.PART,
     libraries.PART,
     large_state.PART,
+    waiting.PART,
     rule_changes.PART,
     overload.PART,
     workers.PART,
