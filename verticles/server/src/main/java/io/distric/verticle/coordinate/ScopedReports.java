@@ -6,6 +6,7 @@ import io.distric.protocol.WorkerHello;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
@@ -25,7 +26,9 @@ final class ScopedReports {
     String scope = WorkerHello.scopeOf(batch.session());
     return scope.isEmpty()
         ? Future.succeededFuture(batch)
-        : context.executeBlocking(() -> own(batch, scope, sessions));
+        : context
+            .executeBlocking(() -> own(batch, scope, sessions))
+            .map(it -> Objects.requireNonNull(it));
   }
 
   private static ReportBatch own(
