@@ -199,15 +199,22 @@ final class ForwardingTest {
     // given
     InetAddress from = InetAddress.ofLiteral("127.0.0.77");
     String request =
-        "POST /api/v1/workflows/pay/resume HTTP/1.1\r\nHost: localhost\r\nX-API-Key: %s\r\n"
-            + "Content-Length: 0\r\nConnection: close\r\n\r\n";
+        """
+        POST /api/v1/workflows/pay/resume HTTP/1.1\r
+        Host: localhost\r
+        X-API-Key: %s\r
+        Content-Length: 0\r
+        Connection: close\r
+        \r
+        """
+            .formatted(key);
 
     // when
     try (Socket socket =
             new Socket(InetAddress.getLoopbackAddress(), other.node().httpPort(), from, 0);
         OutputStream out = socket.getOutputStream();
         InputStream in = socket.getInputStream()) {
-      out.write(request.formatted(key).getBytes(UTF_8));
+      out.write(request.getBytes(UTF_8));
       String response = new String(in.readAllBytes(), UTF_8);
       assertTrue(response.contains("is not paused"), response);
     }

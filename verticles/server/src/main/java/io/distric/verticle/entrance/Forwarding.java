@@ -67,7 +67,8 @@ final class Forwarding {
 
   /** Returns a request of another coordinator with the address of the client that sent it. */
   HttpServerRequest withClientAddress(HttpServerRequest request) throws Refused {
-    String address = addresses.read(request.getHeader(HEADER), request.uri()).orElse(null);
+    String header = Objects.requireNonNull(request.getHeader(HEADER), "the request was forwarded");
+    String address = addresses.read(header, request.uri()).orElse(null);
     if (address == null) {
       throw new Refused(
           ProblemCode.MALFORMED_REQUEST.problem(

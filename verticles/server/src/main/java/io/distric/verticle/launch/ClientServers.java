@@ -147,7 +147,8 @@ record ClientServers(
     BlockingReads reads = new BlockingReads(config.http().readsInflightMax());
     ConnectedWorkers workers = new ConnectedWorkers(config.coordinate().leaseDuration());
     workers.register(engine.registry);
-    List<Routes> routes = new ArrayList<>(routes(gate, reported, reads, workers));
+    List<Routes> routes = new ArrayList<>(instanceRoutes(gate, reported, reads, workers));
+    routes.addAll(otherRoutes(reported, reads, workers));
     routes.addAll(conditionRoutes(gate, reported, reads, workers));
     routes.addAll(authorRoutes(reads));
     routes.add(startBulkActions(gate, reported, reads, workers));
@@ -362,7 +363,8 @@ record ClientServers(
         new EditorRoute(catalogs, () -> catalog.taskTypes().described(), reads));
   }
 
-  private List<Routes> routes(
+  /** Returns the routes that read and change instances. */
+  private List<Routes> instanceRoutes(
       KeyGate gate, Supplier<ClusterStatus> status, BlockingReads reads, ConnectedWorkers workers) {
     InstanceQueries queries = partitions.queries();
     Instances instances =
@@ -379,10 +381,6 @@ record ClientServers(
             new InstanceNotes(queries, id -> WorkflowHeading.find(catalog.reference().get(), id)),
             new FilterNames(this::workflows));
 
-    ScheduleRoutes schedules =
-        new ScheduleRoutes(
-            new Schedules(gateway, queries, catalog.reference()::get), pausedWork(), reads);
-    MessageExplainer explainer = catalog.explainer(new Dialects(config.catalog().mvel()));
     return List.of(
         reading,
         new InstanceRoute(instances, reading, reads, config.ingest()),
@@ -398,13 +396,24 @@ record ClientServers(
             gate.rates(),
             reads),
         new DeadLetterRoutes(new DeadLetters(gateway, queries), reads),
+        new PauseRoutes(pausedWork(), instances, reading, reads));
+  }
+
+  private List<Routes> otherRoutes(
+      Supplier<ClusterStatus> status, BlockingReads reads, ConnectedWorkers workers) {
+    ScheduleRoutes schedules =
+        new ScheduleRoutes(
+            new Schedules(gateway, partitions.queries(), catalog.reference()::get),
+            pausedWork(),
+            reads);
+    MessageExplainer explainer = catalog.explainer(new Dialects(config.catalog().mvel()));
+    return List.of(
         new ReleaseRoute(new ClusterHold(gateway, status), reads),
         new WorkerRoutes(workers),
         new TaskTypeRoute(catalog.taskTypes(), reads),
         new CatalogRoutes(
             catalog, new FactsReads(engine.facts), config, engine.registry, schedules::writeState),
         schedules,
-        new PauseRoutes(pausedWork(), instances, reading, reads),
         new TableRoutes(engine.tables, reads),
         new WindowChangeRoutes(
             WindowCorrections.of(
