@@ -152,6 +152,7 @@ final class NestedFailuresTest {
                 .step(each("each", path("input.list"), task("t").undo("undo_t")))
                 .step(task("b").after("each").when(equal(path("p.result.x"), number(1))).build())
                 .onFailure(true));
+    rig.diskLanguage = new FaultTest.Poisoned(rig.language());
     rig.engine = EngineRig.newEngine(new FaultTest.Poisoned(rig.language()));
     Applied started = rig.start("loop", "{\"list\":[1,2]}");
     rig.complete(started.assignments().getFirst(), "\"poison\"");
