@@ -89,7 +89,8 @@ final class HeldNamespace {
     if (gaveUp.isPresent()) {
       fault = gaveUp.get();
     }
-    if (gaveUp.isPresent() || hasLeftLogs() || isRemoved()) {
+    // A start notices a removal itself, and an interrupt would disturb its closing.
+    if (gaveUp.isPresent() || (isRemoved() ? running != null : hasLeftLogs())) {
       stop(false);
     }
   }
