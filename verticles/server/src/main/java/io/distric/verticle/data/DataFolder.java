@@ -251,13 +251,14 @@ public final class DataFolder implements AutoCloseable {
 
   /**
    * Moves the data to another folder, so that this node can join a cluster as a new member. If this
-   * was interrupted, call it again.
+   * was interrupted, call it again. The folders of other namespaces stay: each can be the only
+   * copy, and has its own checks.
    *
    * @return the other folder
    */
   public Path setAside(NodeConfig.Identity configured) throws IOException {
     Path old = Files.createTempDirectory(dir, "removed-");
-    for (String name : List.of("raft", "journal", "history", "namespaces")) {
+    for (String name : List.of("raft", "journal", "history")) {
       Path data = dir.resolve(name);
       if (Files.exists(data)) {
         Files.move(data, old.resolve(name), StandardCopyOption.ATOMIC_MOVE);

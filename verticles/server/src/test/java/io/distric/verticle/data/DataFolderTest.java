@@ -149,6 +149,23 @@ final class DataFolderTest {
   }
 
   @Test
+  void shouldLeaveOtherNamespacesInPlaceWhenItSetsItsDataAside() throws IOException {
+    // given
+    Files.createDirectories(dir.resolve("raft"));
+    Path other = Files.createDirectories(dir.resolve("namespaces/pay/raft"));
+    try (DataFolder folder = open()) {
+      folder.identity(ANY);
+
+      // when
+      Path old = folder.setAside(ANY);
+
+      // then
+      assertTrue(Files.exists(old.resolve("raft")));
+      assertTrue(Files.exists(other));
+    }
+  }
+
+  @Test
   void shouldReportADamagedIdentityFile() throws IOException {
     // given
     Files.writeString(dir.resolve("identity"), "half");
