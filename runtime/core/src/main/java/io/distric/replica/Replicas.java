@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -312,10 +313,19 @@ public final class Replicas implements AutoCloseable {
   /** Closes the logs. Takes at most {@code replica.closeTimeout}. */
   @Override
   public void close() {
+    if (!supervisor.isGuest()) {
+      closeLogs();
+      return;
+    }
+    // An interrupt would leave the groups in the server, where they could not be opened again.
+    CompletableFuture.runAsync(
+            this::closeLogs, task -> Thread.ofPlatform().name("replica-leave").daemon().start(task))
+        .join();
+  }
+
+  private void closeLogs() {
     long deadline = System.nanoTime() + config.closeTimeout().toNanos();
     watch.shutdownNow();
-    // Groups that stay in a server that continues could not be opened again.
-    boolean interrupted = supervisor.isGuest() && Thread.interrupted();
     try {
       if (!watch.awaitTermination(left(deadline), TimeUnit.NANOSECONDS)) {
         throw new IOException("they were being opened again after a fault");
@@ -331,16 +341,13 @@ public final class Replicas implements AutoCloseable {
         snapshots.shutdownNow();
       }
     } catch (InterruptedException _) {
-      interrupted = true;
+      Thread.currentThread().interrupt();
     } catch (IOException late) {
       LOG.warn(
           "The replicated logs did not close properly: {}. Acknowledged data is not lost",
           late.getMessage());
     } finally {
       snapshots.shutdown();
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
     }
   }
 

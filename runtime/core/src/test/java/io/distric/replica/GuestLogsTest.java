@@ -101,6 +101,26 @@ class GuestLogsTest {
   }
 
   @Test
+  void shouldOpenAGuestAgainThatWasInterruptedWhileItClosed() throws IOException {
+    // given
+    Logs host = host(0);
+    Logs pay = guest(host, "pay");
+    pay.write("a");
+
+    // when
+    Thread closing = Thread.ofPlatform().start(() -> close(pay));
+    while (closing.isAlive()) {
+      closing.interrupt();
+      Thread.onSpinWait();
+    }
+    Logs again = guest(host, "pay");
+
+    // then
+    again.write("b");
+    again.await("a", "b");
+  }
+
+  @Test
   void shouldRefuseLogsThatAreOpen() throws IOException {
     // given
     Logs host = host(0);
