@@ -1,5 +1,6 @@
 package io.distric.verticle.admin;
 
+import io.distric.access.Client;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.verticle.FailureText;
@@ -27,7 +28,8 @@ public final class BackupRoutes implements Routes {
 
   private final Source source;
   private final Function<HttpServerRequest, Optional<String>> keys;
-  private final Semaphore permit = new Semaphore(1);
+  private final Semaphore ofCluster = new Semaphore(1);
+  private final Semaphore ofNamespace = new Semaphore(1);
 
   /**
    * A request for a backup.
@@ -76,6 +78,7 @@ public final class BackupRoutes implements Routes {
       return;
     }
     Order order = new Order(history, keys.apply(call.request()).orElse(""));
+    Semaphore permit = permitOf(call.client());
     if (!permit.tryAcquire()) {
       HttpResponses.problem(
           call.request(),
@@ -84,10 +87,15 @@ public final class BackupRoutes implements Routes {
       return;
     }
     ResponseStream out = new ResponseStream(call.response(), "application/zip");
-    Thread.ofVirtual().name("distric-backup").start(() -> write(call, out, order));
+    Thread.ofVirtual().name("distric-backup").start(() -> write(call, out, order, permit));
   }
 
-  private void write(Call call, ResponseStream out, Order order) {
+  /** The admins of a namespace must not keep a backup of the cluster from getting its part. */
+  Semaphore permitOf(Client client) {
+    return client.administersCluster() ? ofCluster : ofNamespace;
+  }
+
+  private void write(Call call, ResponseStream out, Order order, Semaphore permit) {
     try {
       source.writeTo(out, order);
       out.close();
