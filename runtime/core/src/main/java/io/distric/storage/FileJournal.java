@@ -14,6 +14,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -298,6 +299,11 @@ public final class FileJournal implements EventJournal {
   public static void retain(Path dir, JournalConfig config, long bytesMax) throws IOException {
     new SegmentFolder(dir, 0)
         .retain(Math.min(bytesMax, config.retentionBytes()), config.retention());
+  }
+
+  /** Deletes the oldest segments of a journal that is not open, only because of its size. */
+  public static void shrink(Path dir, long bytesMax) throws IOException {
+    new SegmentFolder(dir, 0).retain(bytesMax, ChronoUnit.MILLENNIA.getDuration());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.distric.verticle.data;
 
+import io.distric.access.NamespaceList;
 import io.distric.api.ClusterCursors;
 import io.distric.catalog.log.CatalogMachine;
 import io.distric.command.Hold;
@@ -59,6 +60,9 @@ public final class Partitions implements AutoCloseable {
 
   private static final int JOURNAL_DISK_PARTS = 8;
 
+  /** All other namespaces of a node together keep as much as {@code default}. */
+  private static final int NAMESPACE_DISK_PARTS = JOURNAL_DISK_PARTS * NamespaceList.OF_NODE_MAX;
+
   private final List<FileJournal> journals = new ArrayList<>();
   private final List<PartitionMachine> machines = new ArrayList<>();
 
@@ -67,12 +71,14 @@ public final class Partitions implements AutoCloseable {
   private final AtomicBoolean noting = new AtomicBoolean();
   private final DataFolder data;
   private final int listScanMax;
+  private final boolean isDefault;
   private final int engineLevelMax;
   private @Nullable DatabaseHistory database;
 
-  private Partitions(DataFolder data, int listScanMax, int engineLevelMax) {
+  private Partitions(DataFolder data, NodeConfig config, int engineLevelMax) {
     this.data = data;
-    this.listScanMax = listScanMax;
+    this.listScanMax = config.journal().listScanMax();
+    this.isDefault = config.scope().isDefault();
     this.engineLevelMax = engineLevelMax;
   }
 
@@ -89,7 +95,7 @@ public final class Partitions implements AutoCloseable {
       Health health,
       MeterRegistry registry)
       throws IOException {
-    Partitions partitions = new Partitions(folder, config.journal().listScanMax(), engineLevelMax);
+    Partitions partitions = new Partitions(folder, config, engineLevelMax);
     for (int p = 0; p < config.coordinate().partitions(); p++) {
       InstanceDisk disk = partitions.waiting.open(folder.dir(), p, config.coordinate(), registry);
       PartitionEngine engine = new PartitionEngine(p, DefinitionReader::read, engineLevelMax, disk);
@@ -121,8 +127,23 @@ public final class Partitions implements AutoCloseable {
       WaitingFiles.deleteOld(folder.dir(), p);
       Path dir = folder.journal(p);
       if (Files.exists(dir)) {
-        long bytesMax = bytesMax(dir, partitions, bytes(dir), missing);
+        long bytesMax = bytesMax(floor(dir, true), partitions, bytes(dir), missing);
         FileJournal.retain(dir, config.journal(), bytesMax);
+      }
+    }
+  }
+
+  /**
+   * Does the same as {@link #makeRoom} in the folder of another namespace. Only the missing space
+   * counts, because the namespace can have a longer retention than the node.
+   */
+  public static void makeRoomInNamespace(Path folder, int partitions, long missing)
+      throws IOException {
+    for (int p = 0; p < partitions; p++) {
+      WaitingFiles.deleteOld(folder, p);
+      Path dir = folder.resolve("journal").resolve(group(p));
+      if (Files.exists(dir)) {
+        FileJournal.shrink(dir, bytesMax(floor(dir, false), partitions, bytes(dir), missing));
       }
     }
   }
@@ -135,8 +156,9 @@ public final class Partitions implements AutoCloseable {
    */
   public void retain(DataFolder folder, long missing) throws IOException {
     machines.forEach(machine -> WaitingFiles.move(machine, InstantSource.system()));
+    long floor = missing == 0 ? 0 : floor(folder.dir(), isDefault);
     for (FileJournal journal : journals) {
-      journal.retain(bytesMax(folder.dir(), size(), journal.bytes(), missing));
+      journal.retain(bytesMax(floor, size(), journal.bytes(), missing));
     }
     noteLevel();
   }
@@ -154,16 +176,18 @@ public final class Partitions implements AutoCloseable {
   }
 
   /**
-   * Maximum size of a journal. If the disk is nearly full, journals shrink, but may always take 1/8
-   * of the disk in total, because other programs may have filled it.
+   * Bytes that the journals of a namespace keep, because other programs may have filled the disk.
    */
-  private static long bytesMax(Path dir, int partitions, long bytes, long missing)
-      throws IOException {
-    if (missing == 0) {
-      return Long.MAX_VALUE;
-    }
-    long share = Files.getFileStore(dir).getTotalSpace() / JOURNAL_DISK_PARTS / partitions;
-    return Math.max(share, bytes - missing / partitions);
+  static long floor(Path dir, boolean isDefault) throws IOException {
+    return Files.getFileStore(dir).getTotalSpace()
+        / (isDefault ? JOURNAL_DISK_PARTS : NAMESPACE_DISK_PARTS);
+  }
+
+  /** Maximum size of a journal. If the disk is nearly full, journals shrink to their floor. */
+  private static long bytesMax(long floor, int partitions, long bytes, long missing) {
+    return missing == 0
+        ? Long.MAX_VALUE
+        : Math.max(floor / partitions, bytes - missing / partitions);
   }
 
   private static long bytes(Path dir) throws IOException {

@@ -1,6 +1,8 @@
 package io.distric.verticle.launch;
 
 import io.distric.backup.RestoredNamespace;
+import io.distric.replica.Replicas;
+import io.distric.verticle.data.Partitions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -44,6 +46,10 @@ final class NamespaceFolders {
 
   boolean has(String id) {
     return Files.isDirectory(of(id));
+  }
+
+  boolean hasLogs(String id) {
+    return Replicas.exist(of(id).resolve("raft"));
   }
 
   /** Gives a namespace without a folder its restored data, if there is any. */
@@ -104,9 +110,27 @@ final class NamespaceFolders {
 
   /** Completes the deletions that a stop has interrupted. */
   void finishDeletions() throws IOException {
-    names().stream()
-        .filter(name -> name.startsWith(DELETED))
-        .forEach(name -> removeLater(dir.resolve(name)));
+    deleted().forEach(NamespaceFolders::removeLater);
+  }
+
+  /** Does the same as {@link #finishDeletions}, and returns when the space is free. */
+  void finishDeletionsNow() throws IOException {
+    deleted().forEach(NamespaceFolders::remove);
+  }
+
+  private List<Path> deleted() throws IOException {
+    return names().stream().filter(name -> name.startsWith(DELETED)).map(dir::resolve).toList();
+  }
+
+  /**
+   * Deletes caches and old events of the namespaces, none of which may be open.
+   *
+   * @param missing number of bytes to free
+   */
+  void makeRoom(int partitions, long missing) throws IOException {
+    for (String id : ids()) {
+      Partitions.makeRoomInNamespace(of(id), partitions, missing);
+    }
   }
 
   private static void removeLater(Path folder) {
