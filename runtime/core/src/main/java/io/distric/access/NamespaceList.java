@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,11 +27,13 @@ import org.jspecify.annotations.Nullable;
  * @param byName sorted by name
  * @param copied how far the audit logs are copied, by the ids of namespaces, the oldest first. It
  *     includes the last deleted ones, whose final records can arrive after the deletion.
+ * @param replaced those ids in {@code copied} that were not deleted, but replaced by a restore
  */
-public record NamespaceList(Map<String, NamespaceInfo> byName, Map<String, CopyPosition> copied) {
+public record NamespaceList(
+    Map<String, NamespaceInfo> byName, Map<String, CopyPosition> copied, Set<String> replaced) {
 
   /** The cluster has never had a namespace. */
-  public static final NamespaceList NONE = new NamespaceList(Map.of(), Map.of());
+  public static final NamespaceList NONE = new NamespaceList(Map.of(), Map.of(), Set.of());
 
   /** Maximum number of namespaces that a node holds besides {@code default}. */
   public static final int OF_NODE_MAX = 20;
@@ -43,6 +46,9 @@ public record NamespaceList(Map<String, NamespaceInfo> byName, Map<String, CopyP
   public NamespaceList {
     byName = Collections.unmodifiableMap(new TreeMap<>(byName));
     copied = Collections.unmodifiableMap(new LinkedHashMap<>(copied));
+    Set<String> remembered = new TreeSet<>(replaced);
+    remembered.retainAll(copied.keySet());
+    replaced = Collections.unmodifiableSet(remembered);
   }
 
   /** Returns whether the cluster has or has had a namespace. */
@@ -167,12 +173,14 @@ public record NamespaceList(Map<String, NamespaceInfo> byName, Map<String, CopyP
     NamespaceInfo changed = changed(change);
     if (changed != null) {
       all.put(changed.name(), changed);
+      Set<String> old = new TreeSet<>(replaced);
       if (change instanceof RestoreNamespace) {
+        old.add(change.id());
         // The restored audit log continues the one that was copied.
         positions.put(changed.id(), Objects.requireNonNull(positions.get(change.id())));
       }
       positions.putIfAbsent(changed.id(), new CopyPosition(changed.name(), 0, "", 0));
-      return new NamespaceList(all, positions);
+      return new NamespaceList(all, positions, old);
     }
     all.values().removeIf(info -> info.id().equals(change.id()));
     // Deleted namespaces are forgotten in the order of their deletion.
@@ -181,12 +189,12 @@ public record NamespaceList(Map<String, NamespaceInfo> byName, Map<String, CopyP
     if (deleted.size() >= DELETED_MAX) {
       positions.remove(deleted.getFirst());
     }
-    return new NamespaceList(all, positions);
+    return new NamespaceList(all, positions, replaced);
   }
 
   NamespaceList with(String id, CopyPosition position) {
     Map<String, CopyPosition> positions = new LinkedHashMap<>(copied);
     positions.put(id, position);
-    return new NamespaceList(byName, positions);
+    return new NamespaceList(byName, positions, replaced);
   }
 }

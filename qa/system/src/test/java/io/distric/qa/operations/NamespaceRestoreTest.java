@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -79,6 +80,41 @@ final class NamespaceRestoreTest {
       send(node, "pay", 7);
       awaitInstances(node, "pay2", 1);
       run(node, 0, "audit verify");
+    }
+  }
+
+  @Test
+  @Tag("all")
+  void shouldKeepTheFoldersThatANodeBringsFromAnotherCluster() throws Exception {
+    // given: the new cluster has replaced the id of pay, and does not know that of late
+    Path backup = dir.resolve("cluster.backup");
+    try (LocalNode node = LocalNode.start(dir.resolve("old"), CATALOG, WITH_KEY)) {
+      create(node, "pay", "", 1);
+      run(node, 0, "backup create " + backup);
+      create(node, "late", "", 1);
+    }
+    run(0, "backup restore " + backup + " --data " + dir.resolve("new/data"));
+    Path namespaces = dir.resolve("new/data/namespaces");
+    List<Path> brought = new ArrayList<>();
+    for (Path folder : list(dir.resolve("old/data/namespaces"))) {
+      brought.add(Files.move(folder, namespaces.resolve(folder.getFileName())));
+    }
+
+    try (LocalNode node = LocalNode.start(dir.resolve("new"), CATALOG, WITH_KEY)) {
+      awaitInstances(node, "pay", 1);
+
+      // when
+      run(node, 0, "namespace delete pay --confirm pay");
+
+      // then
+      assertEquals(2, brought.size());
+      await("only their folders", () -> list(namespaces).equals(brought));
+    }
+  }
+
+  private static List<Path> list(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.sorted().toList();
     }
   }
 

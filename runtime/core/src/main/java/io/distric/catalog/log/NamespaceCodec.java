@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Encodes the list of namespaces and its changes, in log entries and snapshots. */
 final class NamespaceCodec {
@@ -33,6 +34,7 @@ final class NamespaceCodec {
   static void write(DataOutputStream out, NamespaceList list) throws IOException {
     FieldCodec.writeAll(out, list.byName().values(), NamespaceCodec::writeInfo);
     FieldCodec.writeAll(out, list.copied().entrySet(), NamespaceCodec::writePosition);
+    FieldCodec.writeAll(out, list.replaced(), FieldCodec::write);
   }
 
   static NamespaceList readList(DataInputStream in) throws IOException {
@@ -41,7 +43,7 @@ final class NamespaceCodec {
     Map<String, CopyPosition> copied = new LinkedHashMap<>();
     FieldCodec.readAll(in, NamespaceCodec::readPosition)
         .forEach(position -> copied.put(position.getKey(), position.getValue()));
-    return new NamespaceList(byName, copied);
+    return new NamespaceList(byName, copied, Set.copyOf(FieldCodec.readAll(in, FieldCodec::read)));
   }
 
   static void write(DataOutputStream out, OfNamespace change) throws IOException {

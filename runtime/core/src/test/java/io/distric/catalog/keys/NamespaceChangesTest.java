@@ -151,6 +151,21 @@ final class NamespaceChangesTest {
         pay());
   }
 
+  @Test
+  void shouldTellAnIdThatARestoreReplacedFromADeletedOne() throws Exception {
+    // given
+    create("pay", "1", 4, "n1");
+    change(new DeleteNamespace("1"));
+    create("pay", "2", 4, "n1");
+
+    // when
+    change(new TokenChange.RestoreNamespace("2", "3", "n1"));
+
+    // then
+    assertEquals("3", pay().id());
+    assertEquals(Set.of("2"), access.state().namespaceList().replaced());
+  }
+
   private NamespaceInfo pay() {
     return Objects.requireNonNull(access.state().namespaces().get("pay"));
   }

@@ -1,6 +1,7 @@
 package io.distric.storage.postgresql;
 
 import io.distric.config.Scope;
+import io.distric.storage.HistoryTables;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -19,14 +20,6 @@ import java.util.concurrent.TimeoutException;
 
 /** Runs SQL statements with a time limit. The methods block and are thread-safe. */
 final class Database implements AutoCloseable {
-
-  /** Beginning of the names of all tables and indexes in statements. */
-  private static final String PREFIX = "distric_";
-
-  /** With these, the longest name has 61 of the 63 characters that PostgreSQL allows. */
-  private static final int NAME_CHARS_MAX = 20;
-
-  private static final int ID_CHARS = 12;
 
   private static final int CONNECTIONS_MAX = 5;
 
@@ -55,7 +48,7 @@ final class Database implements AutoCloseable {
   }
 
   Database(PgConnectOptions address, Scope scope) {
-    prefix = prefix(scope);
+    prefix = HistoryTables.prefix(scope);
     server = "%s:%d".formatted(address.getHost(), address.getPort());
     PoolOptions limits =
         new PoolOptions()
@@ -77,26 +70,9 @@ final class Database implements AutoCloseable {
             .build();
   }
 
-  /**
-   * Each namespace has tables of its own. A schema would need a further privilege, and a setting of
-   * the session, which connection pools such as PgBouncer do not keep.
-   */
-  private static String prefix(Scope scope) {
-    if (scope.isDefault()) {
-      return PREFIX;
-    }
-    String name = scope.name().replaceAll("[^a-z0-9]", "_");
-    String id = scope.id().replaceAll("[^a-z0-9]", "");
-    return "%s%s_%s_"
-        .formatted(
-            PREFIX,
-            name.substring(0, Math.min(name.length(), NAME_CHARS_MAX)),
-            id.substring(0, Math.min(id.length(), ID_CHARS)));
-  }
-
   /** Replaces the names of tables and indexes in a text by those of the namespace. */
   String named(String text) {
-    return text.replace(PREFIX, prefix);
+    return text.replace(HistoryTables.PREFIX, prefix);
   }
 
   /** Connection pools such as PgBouncer refuse these settings as part of the login. */

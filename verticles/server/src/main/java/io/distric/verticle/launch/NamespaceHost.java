@@ -7,6 +7,7 @@ import io.distric.config.NamespaceSettings;
 import io.distric.config.NodeConfig;
 import io.distric.config.Scope;
 import io.distric.storage.HistoryPackage;
+import io.distric.storage.HistoryTables;
 import java.io.IOException;
 import java.util.List;
 import org.slf4j.Logger;
@@ -32,7 +33,7 @@ record NamespaceHost(
 
   /** Begins to remove the instances of a deleted namespace from a database server. */
   void dropHistory(String name, String id) {
-    if (list().byName().containsKey(name)) {
+    if (list().replaced().contains(id)) {
       // A restore has given the namespace another id, and its history may still be needed.
       return;
     }
@@ -41,9 +42,7 @@ record NamespaceHost(
         .start(
             () -> {
               try {
-                Scope scope = new Scope(name, id, () -> 0, MessageRate.NONE);
-                HistoryPackage.drop(
-                    NamespaceSettings.derive(config, scope, folders.of(id), List.of()));
+                HistoryPackage.drop(settings(name, id));
               } catch (IOException failed) {
                 LOG.warn(
                     "The history database may still have the tables of the deleted namespace '{}'"
@@ -53,6 +52,33 @@ record NamespaceHost(
                     failed.getMessage());
               }
             });
+  }
+
+  /** Logs the tables that a namespace has used before a restore replaced its id. */
+  void reportOldHistory(String name, String id) {
+    try {
+      NodeConfig old = settings(name, id);
+      if (old.history().store().equals("postgresql")) {
+        LOG.warn(
+            "The restored namespace '{}' has new tables in the history database. Its earlier"
+                + " history stays in the tables whose names begin with {}; drop them if you do not"
+                + " need it, see docs/history.md",
+            name,
+            HistoryTables.prefix(old.scope()));
+      }
+    } catch (IOException unreadable) {
+      LOG.warn(
+          "A history database may still have the tables of namespace '{}' with its old id {}. Its"
+              + " settings cannot be read: {}",
+          name,
+          id,
+          unreadable.getMessage());
+    }
+  }
+
+  private NodeConfig settings(String name, String id) throws IOException {
+    Scope scope = new Scope(name, id, () -> 0, MessageRate.NONE);
+    return NamespaceSettings.derive(config, scope, folders.of(id), List.of());
   }
 
   NamespaceList list() {

@@ -184,7 +184,7 @@ final class Namespaces implements AutoCloseable {
   /**
    * Deletes the folders of namespaces that a current list shows as deleted, or as settled on other
    * coordinators. A folder that the list does not mention stays: the list can be from an older
-   * backup.
+   * backup. So does the original of a restored namespace, which can be newer than the backup.
    */
   private void deleteUnused(NamespaceList list) throws IOException {
     // If a deletion fails, it is repeated after this time.
@@ -193,7 +193,8 @@ final class Namespaces implements AutoCloseable {
       if (held.containsKey(id) || heldHere(list, id).isPresent()) {
         continue;
       }
-      if (list.copied().containsKey(id)) {
+      boolean original = list.replaced().contains(id) && host.folders().hasLogs(id);
+      if (list.copied().containsKey(id) && !original) {
         if (list.withId(id).isPresent()) {
           host.folders().deleteCopy(id);
         } else {

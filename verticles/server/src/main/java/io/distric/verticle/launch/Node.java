@@ -251,7 +251,7 @@ public final class Node implements RunningNode {
     Namespaces namespaces = new Namespaces(host, health, () -> handsOver);
     resources.add("namespaces", namespaces);
     namespaces.start();
-    RestoredNamespaces restored = new RestoredNamespaces(folder.dir(), host.node(), host.access());
+    RestoredNamespaces restored = new RestoredNamespaces(folder.dir(), host);
     resources.add("restored namespaces", restored);
     restored.start();
   }
@@ -269,8 +269,16 @@ public final class Node implements RunningNode {
     resources.add("data folder", folder);
     StoredData.check(folder, config, engineLevelMax);
     DiskWatch disk = new DiskWatch(folder.dir(), config.replica().freeSpaceMin());
-    new DiskWait(config, starting::join, registry)
-        .await(disk, FAULT_TIMEOUT, missing -> Partitions.makeRoom(folder, config, missing));
+    NamespaceFolders namespaces = new NamespaceFolders(folder.dir());
+    if (disk.check()) {
+      namespaces.finishDeletionsNow();
+    }
+    DiskWatch.Retention makeRoom =
+        missing -> {
+          Partitions.makeRoom(folder, config, missing);
+          namespaces.makeRoom(config.coordinate().partitions(), missing);
+        };
+    new DiskWait(config, starting::join, registry).await(disk, FAULT_TIMEOUT, makeRoom);
     return disk;
   }
 

@@ -31,6 +31,7 @@ final class RestoredNamespaces implements AutoCloseable {
   private static final long CHECK_MILLIS = 1000;
 
   private final Path data;
+  private final NamespaceHost host;
   private final String node;
   private final AccessService access;
   private final ScheduledExecutorService checks =
@@ -45,10 +46,11 @@ final class RestoredNamespaces implements AutoCloseable {
    *
    * @param data the data folder of the node
    */
-  RestoredNamespaces(Path data, String node, AccessService access) {
+  RestoredNamespaces(Path data, NamespaceHost host) {
     this.data = data;
-    this.node = node;
-    this.access = access;
+    this.host = host;
+    this.node = host.node();
+    this.access = host.access();
   }
 
   void start() {
@@ -83,9 +85,15 @@ final class RestoredNamespaces implements AutoCloseable {
           : change(restored.name(), new TokenChange.CreateNamespace(added(restored)));
     }
     NamespaceInfo old = list.withId(restored.replaces()).orElse(null);
-    return old == null
-        ? Optional.of("the cluster does not have its namespace; delete this folder")
-        : change(old.name(), new TokenChange.RestoreNamespace(old.id(), restored.id(), node));
+    if (old == null) {
+      return Optional.of("the cluster does not have its namespace; delete this folder");
+    }
+    Optional<String> refused =
+        change(old.name(), new TokenChange.RestoreNamespace(old.id(), restored.id(), node));
+    if (refused.isEmpty()) {
+      host.reportOldHistory(old.name(), old.id());
+    }
+    return refused;
   }
 
   private NamespaceInfo added(RestoredNamespace restored) {
