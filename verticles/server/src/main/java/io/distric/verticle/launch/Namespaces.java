@@ -211,7 +211,11 @@ final class Namespaces implements AutoCloseable {
       }
     }
     host.folders()
-        .deleteHistories(id -> list.copied().containsKey(id) && list.withId(id).isEmpty());
+        .deleteHistories(
+            id ->
+                list.copied().containsKey(id)
+                    && list.withId(id).isEmpty()
+                    && !list.replaced().contains(id));
     compared = list.byName();
     deletesAt = System.nanoTime();
   }
