@@ -1,6 +1,5 @@
 package io.distric.verticle.admin;
 
-
 import io.distric.access.Client;
 import io.distric.access.Role;
 import io.distric.api.Problem;

@@ -42,14 +42,18 @@ public record Metrics(List<Sample> samples) {
 
   /** Returns the samples of a metric, without those of other namespaces. */
   private Stream<Sample> own(String name) {
-    return samples.stream().filter(sample -> sample.name().equals(name) && !sample.labels().containsKey(NAMESPACE));
+    return samples.stream()
+        .filter(sample -> sample.name().equals(name) && !sample.labels().containsKey(NAMESPACE));
   }
 
   /** Returns the sum of a metric of another namespace. */
   double ofNamespace(String namespace, String name) {
     return samples.stream()
-        .filter(sample -> sample.name().equals(name) && namespace.equals(sample.labels().get(NAMESPACE)))
-        .mapToDouble(Sample::value).sum();
+        .filter(
+            sample ->
+                sample.name().equals(name) && namespace.equals(sample.labels().get(NAMESPACE)))
+        .mapToDouble(Sample::value)
+        .sum();
   }
 
   /** Returns the samples of a metric that are above 0. */

@@ -168,7 +168,7 @@ public final class KeyGate {
           namespace,
           ProblemCode.WRONG_NAMESPACE.problem(
               ("the request names the namespace '%s', but has reached the namespace '%s'; check the"
-                   + " name, or leave it out")
+                      + " name, or leave it out")
                   .formatted(VisibleText.of(named), namespace)));
     }
     return isDeleted()

@@ -1,6 +1,7 @@
 package io.distric.verticle.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.distric.access.NamespaceInfo;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.distric.verticle.link;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.distric.config.ClusterConfig;
 import io.distric.grpc.v1.PeerRequest;
 import io.distric.grpc.v1.PeerResponse;
@@ -43,7 +44,9 @@ final class NamespaceStreamsTest {
     var _ = loops.deploy(link);
     LocalCoordinator local = new CoordinatorWithoutLogs("of-guest", "");
     guest =
-        loops.scoped().deployBeside(link.context(), link.guest("id-1", List::of, LEASE, "a/1", local));
+        loops
+            .scoped()
+            .deployBeside(link.context(), link.guest("id-1", List::of, LEASE, "a/1", local));
   }
 
   @AfterEach
@@ -53,13 +56,15 @@ final class NamespaceStreamsTest {
 
   @Test
   void shouldPassTheStreamOfACoordinatorToTheNamespaceWithItsId() throws Exception {
-    assertEquals("of-guest", firstAnswer(Methods.CALL_AS_HOLDER, Map.of(NamespaceStreams.ID, "id-1")));
+    assertEquals(
+        "of-guest", firstAnswer(Methods.CALL_AS_HOLDER, Map.of(NamespaceStreams.ID, "id-1")));
     assertEquals("of-default", firstAnswer(Methods.CALL_AS_COORDINATOR, Map.of()));
   }
 
   @Test
   void shouldRefuseAnUnknownOrMissingId() throws Exception {
-    assertEquals("UNAVAILABLE", firstAnswer(Methods.CALL_AS_HOLDER, Map.of(NamespaceStreams.ID, "id-2")));
+    assertEquals(
+        "UNAVAILABLE", firstAnswer(Methods.CALL_AS_HOLDER, Map.of(NamespaceStreams.ID, "id-2")));
     assertEquals("UNAVAILABLE", firstAnswer(Methods.CALL_AS_HOLDER, Map.of()));
   }
 
@@ -69,7 +74,8 @@ final class NamespaceStreamsTest {
     guest.close();
 
     // then
-    assertEquals("UNAVAILABLE", firstAnswer(Methods.CALL_AS_HOLDER, Map.of(NamespaceStreams.ID, "id-1")));
+    assertEquals(
+        "UNAVAILABLE", firstAnswer(Methods.CALL_AS_HOLDER, Map.of(NamespaceStreams.ID, "id-1")));
   }
 
   /** Returns the node in the first status, or the error that ends the stream. */
@@ -82,7 +88,8 @@ final class NamespaceStreamsTest {
         .runOnContext(
             _ ->
                 client
-                    .request(SocketAddress.inetSocketAddress(link.actualPort(), "127.0.0.1"), method)
+                    .request(
+                        SocketAddress.inetSocketAddress(link.actualPort(), "127.0.0.1"), method)
                     .compose(
                         request -> {
                           metadata.forEach(request.headers()::set);
