@@ -94,6 +94,9 @@ final class NamespaceRestoreTest {
       create(node, "late", "", 1);
     }
     run(0, "backup restore " + backup + " --data " + dir.resolve("new/data"));
+    try (LocalNode node = LocalNode.start(dir.resolve("new"), CATALOG, WITH_KEY)) {
+      awaitInstances(node, "pay", 1);
+    }
     Path namespaces = dir.resolve("new/data/namespaces");
     List<Path> brought = new ArrayList<>();
     for (Path folder : list(dir.resolve("old/data/namespaces"))) {
