@@ -224,6 +224,11 @@ public record Client(
         own.size() > 1
             ? "choose one of them with the header Namespace or --namespace"
             : "use a key or a role of that namespace";
+    if (other.equals(NamespaceInfo.DEFAULT)) {
+      advice +=
+          ". Changes of the cluster or of a namespace's limits and placement need an admin of the"
+              + " cluster";
+    }
     return ProblemCode.WRONG_NAMESPACE.problem(
         "the request is for the namespace '%s', but '%s' has roles only in %s; %s"
             .formatted(VisibleText.of(other), who(), own, advice));

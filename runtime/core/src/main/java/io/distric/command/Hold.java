@@ -16,6 +16,14 @@ public final class Hold {
 
   private Hold() {}
 
+  /** Returns the reason for which a held namespace refuses or delays work. */
+  public static String reason(String namespace) {
+    return namespace.equals("default")
+        ? REASON
+        : "the namespace was restored with --hold, and starts nothing until 'distric cluster release --namespace %s'"
+            .formatted(namespace);
+  }
+
   /** Whether the values of a partition have the mark. */
   public static boolean isIn(Map<String, byte[]> values) {
     return values.containsKey(KEY);

@@ -25,10 +25,6 @@ public final class StorageLimits {
               + " the message was not counted or accepted; try again",
           1);
 
-  /** The reply of a partition while the cluster is restored and not released yet. */
-  public static final Problem HELD = ProblemCode.NOT_READY.retry(Hold.REASON, 5);
-
-  private static final Problem WINDOWS_HELD = ProblemCode.NOT_READY.retry(Hold.REASON, 10);
   private static final Problem WRONG_CLOCK =
       ProblemCode.FACTS_UNAVAILABLE.retry(
           "the clock of this coordinator differs by more than a minute from those of the others, so"
@@ -37,14 +33,19 @@ public final class StorageLimits {
 
   private StorageLimits() {}
 
+  /** Returns the reply of a partition while its namespace is restored and not released yet. */
+  public static Problem held(String namespace) {
+    return ProblemCode.NOT_READY.retry(Hold.reason(namespace), 5);
+  }
+
   /** Returns why a node in this state must not count messages in windows, or null if it may. */
   public static @Nullable Problem ofWindows(
-      boolean diskIsFull, boolean isHeld, boolean clockIsWrong) {
+      String namespace, boolean diskIsFull, boolean isHeld, boolean clockIsWrong) {
     if (diskIsFull) {
       return DISK_FULL;
     }
     if (isHeld) {
-      return WINDOWS_HELD;
+      return ProblemCode.NOT_READY.retry(Hold.reason(namespace), 10);
     }
     return clockIsWrong ? WRONG_CLOCK : null;
   }

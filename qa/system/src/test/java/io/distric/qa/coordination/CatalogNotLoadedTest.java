@@ -51,7 +51,12 @@ final class CatalogNotLoadedTest {
             new UnmatchedMessages(0),
             (partition, client, messageId) -> false,
             new FactsAccess(
-                FactsLog.absent(), () -> false, () -> false, () -> false, partition -> false),
+                FactsLog.absent(),
+                () -> false,
+                () -> false,
+                () -> false,
+                partition -> false,
+                "default"),
             new RuleCounts(new SimpleMeterRegistry(), true),
             new SimpleMeterRegistry(),
             Tracing.OFF);

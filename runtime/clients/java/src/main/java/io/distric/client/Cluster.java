@@ -77,6 +77,11 @@ public final class Cluster {
     return transport.list(Request.get("/cluster/checklist"), "findings", OpenPoint::new);
   }
 
+  /** Lists the problems and hints that the coordinator finds in the answers of all coordinators. */
+  public List<OpenPoint> findings() {
+    return transport.list(Request.get("/cluster/findings"), "findings", OpenPoint::new);
+  }
+
   /** Lists the brokers from which the coordinator reads messages. */
   public SourceList sources() {
     return transport.call(Request.get("/sources"), SourceList::new);

@@ -167,6 +167,7 @@ final class ApiContractTest {
         List.of(cluster.transferLeader("n"), cluster.finishUpgrade(), cluster.release()),
         List.of(cluster.readiness(), cluster.liveness()),
         cluster.endpoints(),
+        cluster.findings().stream().map(it -> it.what() + it.advice()).toList(),
         client.namespaces().list(),
         client.namespaces().create("n", List.of("c"), new Namespaces.Limits(1, 2)),
         client.namespaces().place("n", List.of("c")),

@@ -3,6 +3,7 @@ package io.distric.verticle.admin;
 import io.distric.client.json.Json;
 import io.distric.client.json.JsonMap;
 import io.distric.client.model.Endpoint;
+import io.distric.client.model.OpenPoint;
 import io.distric.client.model.SecretReport;
 import io.distric.codec.JsonText;
 import io.distric.protocol.Addresses;
@@ -30,6 +31,7 @@ import java.util.List;
  * from the other routes, and asks each coordinator for its own.
  */
 public record DoctorRoute(
+    String namespace,
     Coordinators coordinators,
     MonitoringRoutes monitoring,
     NodeRoutes nodes,
@@ -62,6 +64,7 @@ public record DoctorRoute(
     JsonText out = new JsonText(1 << 16).object();
     out.name("health").raw(monitoring.readiness().toBytes());
     out.name("metrics").text(monitoring.metrics());
+    out.name("namespace_faults").raw(json(monitoring.namespaceFaults()).toBytes());
     return out.name("endpoints").raw(endpointReport.toBytes()).endObject().toBytes();
   }
 
@@ -101,9 +104,13 @@ public record DoctorRoute(
               JsonObject health = new JsonObject(answer.object("health").toString());
               Metrics metrics = Metrics.parse(answer.text("metrics"));
               findings.add(
-                  new Diagnosis.Report(name(node), health, cluster, members, offers, metrics),
+                  new Diagnosis.Report(
+                      name(node), health, cluster, members, offers, metrics, namespace),
                   answer.object("endpoints").objects("endpoints", Endpoint::new),
                   List.copyOf(limits.all().keySet()));
+              if (withNamespaces) {
+                addFaults(answer, findings);
+              }
             });
     for (String node : answers.missing()) {
       findings.addSilent(name(node), "check that it runs, and that it has the current release");
@@ -112,6 +119,13 @@ public record DoctorRoute(
     findings.addPauses(
         Json.parseObject(PauseRoutes.page(pauses, null, null, Findings.PAUSES_MAX).toString()));
     return findings.list();
+  }
+
+  /** The answer of an older release has no faults. */
+  private static void addFaults(JsonMap answer, Findings findings) {
+    answer
+        .findObject("namespace_faults")
+        .ifPresent(faults -> faults.objects("findings", OpenPoint::new).forEach(findings::add));
   }
 
   private static String name(String node) {

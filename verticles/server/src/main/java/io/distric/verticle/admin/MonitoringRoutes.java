@@ -8,6 +8,7 @@ import io.distric.codec.JsonText;
 import io.distric.config.TracingConfig;
 import io.distric.telemetry.Health;
 import io.distric.verticle.RefusedException;
+import io.distric.verticle.diagnosis.Finding;
 import io.distric.verticle.http.BlockingReads;
 import io.distric.verticle.http.Call;
 import io.distric.verticle.http.ClientAddress;
@@ -17,6 +18,7 @@ import io.distric.verticle.http.Routes;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the results of the health checks, and the metrics in the format of Prometheus. */
@@ -127,6 +129,10 @@ public final class MonitoringRoutes {
   /** Returns the metrics for {@code doctor}, in the text format of Prometheus. Blocks. */
   String metrics() {
     return namespaces.addTo(registry.scrape(PROMETHEUS), PROMETHEUS, false);
+  }
+
+  List<Finding> namespaceFaults() {
+    return namespaces.faults();
   }
 
   void metrics(Call call) {

@@ -3,6 +3,7 @@ package io.distric.verticle.admin;
 import io.distric.access.NamespaceInfo;
 import io.distric.telemetry.MeterDescriptions;
 import io.distric.telemetry.Metrics;
+import io.distric.verticle.diagnosis.Finding;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -11,11 +12,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Adds the metrics of the namespaces of a node to those of {@code default}. Thread-safe. */
+/**
+ * Adds the metrics and faults of the namespaces of a node to those of {@code default}. Thread-safe.
+ */
 public final class NamespaceMetrics {
 
   private final String node;
@@ -24,6 +28,8 @@ public final class NamespaceMetrics {
 
   /** By the ids of the namespaces. */
   private final Map<String, Open> open = new ConcurrentHashMap<>();
+
+  private final List<Supplier<List<Finding>>> faults = new CopyOnWriteArrayList<>();
 
   /** When this node first saw each creation or move that has not ended. */
   private volatile Map<Change, Long> unsettledSince = Map.of();
@@ -67,6 +73,19 @@ public final class NamespaceMetrics {
 
   public void remove(String id) {
     open.remove(id);
+  }
+
+  /**
+   * Adds a source of findings that only admins of the cluster may read.
+   *
+   * @param source each of its findings begins with {@code namespace 'NAME'}
+   */
+  public void addFaults(Supplier<List<Finding>> source) {
+    faults.add(source);
+  }
+
+  List<Finding> faults() {
+    return faults.stream().flatMap(source -> source.get().stream()).toList();
   }
 
   /** Notes the beginning of creations and moves. Call it regularly, from one thread. */

@@ -309,7 +309,7 @@ public final class CoordinateVerticle extends VerticleBase {
     if (draining) {
       refusal = LogProblems.STOPPING;
     } else if (isHeld()) {
-      refusal = StorageLimits.HELD;
+      refusal = StorageLimits.held(config.scope().name());
     } else if (leader.leads()) {
       refusal = admission.check(work.size(), leader);
     }

@@ -34,13 +34,17 @@ public final class AfterRelease {
    * @param giveUp ends the node, if a delayed start fails
    */
   public static void start(
-      Partitions partitions, OpenResources resources, Consumer<String> giveUp, Part part)
+      String namespace,
+      Partitions partitions,
+      OpenResources resources,
+      Consumer<String> giveUp,
+      Part part)
       throws IOException, InterruptedException {
     if (!partitions.isHeld()) {
       part.start(resources);
       return;
     }
-    LOG.warn("This node is held: {}", Hold.REASON);
+    LOG.warn("This node is held: {}", Hold.reason(namespace));
     OpenResources delayed = new OpenResources();
     Thread thread =
         Thread.ofPlatform()

@@ -1,5 +1,6 @@
 package io.distric.verticle.diagnosis;
 
+import io.distric.access.NamespaceInfo;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ public final class Diagnosis {
    * @param nodes the members that it knows
    * @param workers the workers that are connected to it
    * @param metrics response of {@code /metrics}
+   * @param namespace the namespace that the report describes
    */
   public record Report(
       String name,
@@ -41,7 +43,24 @@ public final class Diagnosis {
       JsonObject cluster,
       JsonArray nodes,
       JsonArray workers,
-      Metrics metrics) {}
+      Metrics metrics,
+      String namespace) {
+
+    /** Creates a report about the namespace {@code default}. */
+    public Report(
+        String name,
+        JsonObject health,
+        JsonObject cluster,
+        JsonArray nodes,
+        JsonArray workers,
+        Metrics metrics) {
+      this(name, health, cluster, nodes, workers, metrics, NamespaceInfo.DEFAULT);
+    }
+
+    boolean isOfDefault() {
+      return namespace.equals(NamespaceInfo.DEFAULT);
+    }
+  }
 
   private Diagnosis() {}
 
@@ -55,12 +74,12 @@ public final class Diagnosis {
     reports.forEach(diagnosis::checkHealth);
     reports.forEach(report -> diagnosis.findings.addAll(CatalogFindings.of(report)));
     Report first = reports.getFirst();
-    diagnosis.checkLogs(first.cluster());
+    diagnosis.checkLogs(first);
     diagnosis.checkUpgrade(first.cluster().getJsonObject("engine_level", new JsonObject()));
     diagnosis.checkMembers(first);
     diagnosis.checkWorkers(reports);
     diagnosis.checkStuckWorkers(reports);
-    reports.forEach(report -> diagnosis.findings.addAll(TaskDelivery.findings(report.cluster())));
+    reports.forEach(report -> diagnosis.findings.addAll(TaskDelivery.findings(report)));
     diagnosis.checkInstances(reports);
     diagnosis.checkForgottenIds(reports);
     diagnosis.findings.addAll(NamespaceFindings.of(reports));
@@ -98,7 +117,8 @@ public final class Diagnosis {
                         + " node"));
   }
 
-  private void checkLogs(JsonObject cluster) {
+  private void checkLogs(Report report) {
+    JsonObject cluster = report.cluster();
     List<String> leaderless = new ArrayList<>();
     Set<String> members = new TreeSet<>();
     for (JsonObject group : objects(cluster.getJsonArray("groups", new JsonArray())).toList()) {
@@ -116,9 +136,15 @@ public final class Diagnosis {
     }
     if (members.size() > 1 && members.size() % 2 == 0) {
       addHint(
-          "the cluster has %d coordinators, but tolerates no more failures than with %d"
-              .formatted(members.size(), members.size() - 1),
-          "use 3 or 5: distric cluster add, or distric cluster remove");
+          "%s has %d coordinators, but tolerates no more failures than with %d"
+              .formatted(
+                  report.isOfDefault() ? "the cluster" : "the namespace",
+                  members.size(),
+                  members.size() - 1),
+          report.isOfDefault()
+              ? "use 3 or 5: distric cluster add, or distric cluster remove"
+              : "use 3 or 5: an admin of the cluster runs 'distric namespace place %s'"
+                  .formatted(report.namespace()));
     }
   }
 

@@ -39,6 +39,14 @@ public final class Findings {
     found.add(new Finding(point.isProblem(), point.what(), point.advice()));
   }
 
+  /**
+   * Adds those findings of a coordinator that name a namespace. Only it can ask the others why a
+   * namespace does not work there.
+   */
+  public void addOfNamespaces(List<OpenPoint> all) {
+    all.stream().filter(it -> it.what().startsWith("namespace '")).forEach(this::add);
+  }
+
   /** Adds the first page of the list of pauses. */
   public void addPauses(JsonMap page) {
     found.addAll(PauseFindings.of(page));

@@ -39,8 +39,17 @@ final class NamespaceFindings {
         objects(first.cluster().getJsonArray("groups", new JsonArray()))
             .flatMap(group -> group.getJsonArray("members", new JsonArray()).stream())
             .collect(Collectors.toSet());
+    // A coordinator that has stopped in order is not in the list of nodes.
+    JsonArray unreachable =
+        first
+            .cluster()
+            .getJsonObject("engine_level", new JsonObject())
+            .getJsonArray("unreachable", new JsonArray());
     Predicate<String> absent =
-        node -> inactive.contains(node) || (!members.isEmpty() && !members.contains(node));
+        node ->
+            inactive.contains(node)
+                || unreachable.contains(node)
+                || (!members.isEmpty() && !members.contains(node));
     List<Finding> findings = new ArrayList<>();
     objects(first.cluster().getJsonArray("namespaces", new JsonArray()))
         .filter(namespace -> !"default".equals(namespace.getString("name")))
@@ -81,6 +90,13 @@ final class NamespaceFindings {
               "namespace '%s' has been %s for %.0f minutes".formatted(name, state, seconds / 60),
               "copying much data can take that long; otherwise see the logs of %s, and 'distric doctor --namespace %s'"
                   .formatted(wanted, name)));
+    } else if (state.equals("ready") && wanted.size() == 2) {
+      findings.add(
+          new Finding(
+              false,
+              "namespace '%s' has only the coordinators %s, and loses its majority when one of them stops"
+                  .formatted(name, wanted),
+              "give it 3 with 'distric namespace place %s'".formatted(name)));
     }
     if (highest(reports, "distric_namespace_full", name) > 0) {
       findings.add(

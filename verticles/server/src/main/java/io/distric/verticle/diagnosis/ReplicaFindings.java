@@ -30,7 +30,9 @@ final class ReplicaFindings {
               "raise facts.windowBytesMax or the heap on all coordinators; see docs/decisions.md"),
           "namespaces",
           new Advice(
-              true, "its log has the names and the reasons; see 'Faults' in docs/namespaces.md"),
+              true,
+              "admins of the cluster get the names and the reasons here and in its log; see"
+                  + " 'Faults' in docs/namespaces.md"),
           "log-writes",
           new Advice(false, "check the disk and the log of this coordinator"));
 

@@ -10,20 +10,18 @@ final class TaskDelivery {
 
   private TaskDelivery() {}
 
-  /**
-   * Returns the findings.
-   *
-   * @param cluster status of the cluster
-   */
-  static List<Finding> findings(JsonObject cluster) {
+  static List<Finding> findings(Diagnosis.Report report) {
+    JsonObject cluster = report.cluster();
     List<Finding> findings = new ArrayList<>();
     if (cluster.getBoolean("held", false)) {
       findings.add(
           new Finding(
               true,
-              "the cluster was restored with --hold, so that it starts nothing and takes no"
-                  + " messages",
-              "stop the old cluster for good, then run 'distric cluster release'"));
+              "the %s was restored with --hold, so that it starts nothing and takes no messages"
+                  .formatted(report.isOfDefault() ? "cluster" : "namespace"),
+              report.isOfDefault()
+                  ? "stop the old cluster for good, then run 'distric cluster release'"
+                  : "run 'distric cluster release --namespace %s'".formatted(report.namespace())));
     }
     JsonObject missing = cluster.getJsonObject("missing_workers", new JsonObject());
     for (String coordinator : missing.fieldNames()) {

@@ -21,11 +21,12 @@ public record FactsAccess(
     BooleanSupplier diskIsFull,
     BooleanSupplier clockIsWrong,
     BooleanSupplier isHeld,
-    IntPredicate partitionIsFull) {
+    IntPredicate partitionIsFull,
+    String namespace) {
 
   /** Returns why this node must not count any message at the moment, or null. */
   @Nullable Problem refusal() {
     return StorageLimits.ofWindows(
-        diskIsFull.getAsBoolean(), isHeld.getAsBoolean(), clockIsWrong.getAsBoolean());
+        namespace, diskIsFull.getAsBoolean(), isHeld.getAsBoolean(), clockIsWrong.getAsBoolean());
   }
 }

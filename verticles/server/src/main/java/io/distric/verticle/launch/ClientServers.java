@@ -226,6 +226,7 @@ record ClientServers(
    */
   void startSources(Consumer<String> giveUp) throws IOException, InterruptedException {
     AfterRelease.start(
+        config.scope().name(),
         partitions,
         engine.resources,
         giveUp,
@@ -329,6 +330,7 @@ record ClientServers(
             InstantSource.system()),
         new ActivityRoute(engine.identity.nodeId(), engine.registry, coordinators, reads),
         new DoctorRoute(
+            config.scope().name(),
             coordinators,
             monitoring,
             nodes,

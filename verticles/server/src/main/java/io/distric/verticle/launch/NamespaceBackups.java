@@ -72,8 +72,9 @@ final class NamespaceBackups {
       } else if (namespace.state() != NamespaceInfo.State.CREATING) {
         throw new RefusedException(
             ProblemCode.NOT_READY.retry(
-                ("the backup failed: namespace '%s' runs on none of its coordinators %s. Start"
-                        + " them; if its data is lost, delete the namespace")
+                ("the backup failed: namespace '%s' runs on none of its coordinators %s. See"
+                     + " 'distric doctor' for the reason. Delete the namespace only if its data is"
+                     + " lost")
                     .formatted(namespace.name(), namespace.holders()),
                 RETRY_SECONDS));
       }

@@ -190,7 +190,8 @@ final class NamespaceEngine {
             disk,
             cluster::clockIsWrong,
             partitions::isHeld,
-            p -> partitions.isFull(p, config.coordinate()));
+            p -> partitions.isFull(p, config.coordinate()),
+            config.scope().name());
     RuleCounts ruleCounts = new RuleCounts(registry, config.journal().messages());
     for (int i = 0; i < config.evaluate().instances(); i++) {
       EvaluateVerticle evaluator =

@@ -4,6 +4,7 @@ import io.distric.access.NamespaceInfo;
 import io.distric.access.NamespaceList;
 import io.distric.telemetry.Health;
 import io.distric.verticle.cluster.NamespaceDirectory.Holder;
+import io.distric.verticle.diagnosis.Finding;
 import io.distric.verticle.http.ClientPorts;
 import io.distric.verticle.link.Hosting;
 import java.io.IOException;
@@ -88,6 +89,7 @@ final class Namespaces implements AutoCloseable {
 
   void start() throws IOException {
     host.folders().finishDeletions();
+    host.shared().metrics().addFaults(this::faults);
     host.cluster().report(() -> hosting);
     var _ = thread.scheduleWithFixedDelay(this::check, 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
   }
@@ -231,6 +233,30 @@ final class Namespaces implements AutoCloseable {
         : Health.Result.ok(
             "%d of the namespaces on coordinator %s %s not work"
                 .formatted(failing, host.node(), failing == 1 ? "does" : "do"));
+  }
+
+  private List<Finding> faults() {
+    return host.list().byName().values().stream()
+        .filter(it -> fails(it.id()))
+        .map(this::fault)
+        .toList();
+  }
+
+  private Finding fault(NamespaceInfo info) {
+    String what =
+        "namespace '%s' does not work on coordinator %s".formatted(info.name(), host.node());
+    Pause pause = pauses.get(info.id());
+    HeldNamespace namespace = held.get(info.id());
+    return pause == null || pause.fault().isEmpty() || (namespace != null && namespace.isOpen())
+        ? new Finding(
+            true,
+            what,
+            "see 'distric doctor --namespace %s', and the log of this coordinator"
+                .formatted(info.name()))
+        : new Finding(
+            true,
+            what + ": " + pause.fault(),
+            "correct this; the coordinator opens the namespace again within a minute");
   }
 
   private boolean fails(String id) {

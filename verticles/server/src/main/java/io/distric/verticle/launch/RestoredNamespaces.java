@@ -8,8 +8,10 @@ import io.distric.backup.RestoredNamespace;
 import io.distric.catalog.keys.AccessService;
 import io.distric.catalog.log.Author;
 import io.distric.verticle.cluster.NamespaceCommands;
+import io.distric.verticle.diagnosis.Finding;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,8 @@ final class RestoredNamespaces implements AutoCloseable {
   /** The last logged problem of each folder. Confined to the thread of the checks. */
   private final Map<Path, String> logged = new HashMap<>();
 
+  private volatile List<Finding> unused = List.of();
+
   /**
    * Starts no check yet.
    *
@@ -54,22 +58,36 @@ final class RestoredNamespaces implements AutoCloseable {
   }
 
   void start() {
+    host.shared().metrics().addFaults(() -> unused);
     var _ = checks.scheduleWithFixedDelay(this::check, 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private void check() {
     try {
       List<RestoredNamespace> waiting = RestoredNamespace.in(data);
+      List<Finding> found = new ArrayList<>();
       for (RestoredNamespace restored : waiting) {
-        if (access.isCurrent()) {
-          enter(restored).ifPresent(why -> report(restored.folder(), why));
+        Optional<String> why = access.isCurrent() ? enter(restored) : Optional.empty();
+        if (why.isPresent()) {
+          report(restored.folder(), why.get());
+          found.add(finding(restored, why.get()));
         }
       }
+      unused = List.copyOf(found);
     } catch (IOException | RuntimeException failed) {
       report(data, failed.toString());
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private Finding finding(RestoredNamespace restored, String why) {
+    return new Finding(
+        false,
+        "namespace '%s' has restored data that waits in %s on coordinator %s: %s"
+            .formatted(restored.name(), restored.folder(), node, why),
+        "the data starts its work as soon as it can, such as after 'distric namespace delete';"
+            + " delete the folder if you do not want this");
   }
 
   /** Returns why the data has to wait. */

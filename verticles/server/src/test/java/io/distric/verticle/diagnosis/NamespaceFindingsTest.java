@@ -34,10 +34,60 @@ final class NamespaceFindingsTest {
   }
 
   @Test
+  void shouldWarnOfTwoCoordinatorsAndReportOneThatHasLeftTheListOfNodes() {
+    assertEquals(
+        List.of(
+            "namespace 'pay' has only the coordinators [n2, n3], and loses its majority when one of"
+                + " them stops"),
+        findingsOfPair(JsonArray.of()));
+    assertEquals(
+        List.of(
+            "namespace 'pay' has no majority: of its coordinators [n2, n3], [n2] do not answer"),
+        findingsOfPair(JsonArray.of("n2")));
+  }
+
+  @Test
+  void shouldAdviseTheCommandsOfANamespaceInIt() {
+    JsonObject log =
+        JsonObject.of("id", "catalog", "leader", "n2", "members", JsonArray.of("n2", "n3"));
+    JsonObject cluster = JsonObject.of("held", true, "groups", JsonArray.of(log));
+
+    assertEquals(
+        List.of(
+            "run 'distric cluster release --namespace pay'",
+            "use 3 or 5: an admin of the cluster runs 'distric namespace place pay'"),
+        Diagnosis.of(reports(cluster, "pay")).stream().map(Finding::advice).toList());
+  }
+
+  @Test
   void shouldNotCountTheMetricsOfOtherNamespacesForDefault() {
     Metrics metrics = Metrics.parse("dead 1\ndead{namespace=\"pay\"} 5");
 
     assertEquals(1, metrics.sum("dead"));
+  }
+
+  private static List<String> findingsOfPair(JsonArray unreachable) {
+    JsonObject pay =
+        JsonObject.of("name", "pay", "state", "ready", "coordinators", JsonArray.of("n2", "n3"));
+    JsonObject cluster =
+        JsonObject.of(
+            "namespaces",
+            JsonArray.of(pay),
+            "engine_level",
+            JsonObject.of("unreachable", unreachable));
+    return NamespaceFindings.of(reports(cluster, "default")).stream().map(Finding::what).toList();
+  }
+
+  private static List<Diagnosis.Report> reports(JsonObject cluster, String namespace) {
+    return List.of(
+        new Diagnosis.Report(
+            "n1",
+            new JsonObject(),
+            cluster,
+            new JsonArray(),
+            new JsonArray(),
+            Metrics.parse(""),
+            namespace));
   }
 
   private static List<String> findings(String state, String metrics, String... failed) {

@@ -82,7 +82,8 @@ final class Stages implements AfterEachCallback, CountStage.Log {
           () -> diskIsFull,
           () -> clockIsWrong,
           () -> held,
-          _ -> partitionIsFull);
+          _ -> partitionIsFull,
+          "default");
 
   private final WindowState windows = new WindowState();
   private long correlation;

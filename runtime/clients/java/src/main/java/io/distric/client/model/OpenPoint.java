@@ -3,7 +3,7 @@ package io.distric.client.model;
 import io.distric.client.json.JsonMap;
 
 /**
- * A point of the checklist for production that a coordinator does not meet.
+ * A point of the checklist for production that a coordinator does not meet, or another finding.
  *
  * @param json the object as the node sent it
  */

@@ -139,7 +139,7 @@ public final class ClusterCommand implements CliCommand {
     return ExitCode.OK;
   }
 
-  private int print(Terminal terminal, ClusterStatus status) {
+  private int print(Terminal terminal, ClusterStatus status) throws CliException {
     if (output.json()) {
       terminal.print(AnswerJson.of(status).encode());
     } else {
@@ -162,7 +162,7 @@ public final class ClusterCommand implements CliCommand {
     return code;
   }
 
-  private void status(Terminal terminal, ClusterStatus status) {
+  private void status(Terminal terminal, ClusterStatus status) throws CliException {
     JsonMap nodes = status.nodeCounts();
     terminal.print(
         "cluster %s, catalog version %s, nodes active %s, suspected %s, failed %s"
@@ -185,7 +185,7 @@ public final class ClusterCommand implements CliCommand {
       NamespaceCommand.print(terminal, output, status.namespaces());
     }
     if (status.isHeld()) {
-      terminal.print("Held: " + Hold.REASON + ".");
+      terminal.print("Held: " + Hold.reason(node.client().access().identity().namespace()) + ".");
     }
     upgrade(terminal, status.engineLevel());
   }

@@ -4,6 +4,7 @@ import io.distric.client.Client;
 import io.distric.client.Cluster;
 import io.distric.client.ProblemException;
 import io.distric.client.UnreachableException;
+import io.distric.client.model.Namespace;
 import io.distric.client.model.TaskLimit;
 import io.distric.verticle.cli.client.ClientErrors;
 import io.distric.verticle.cli.client.NodeOption;
@@ -17,6 +18,7 @@ import io.distric.verticle.diagnosis.Diagnosis.Report;
 import io.distric.verticle.diagnosis.Finding;
 import io.distric.verticle.diagnosis.Findings;
 import io.distric.verticle.diagnosis.Metrics;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.util.List;
@@ -53,8 +55,9 @@ public final class DoctorCommand implements CliCommand {
     for (URI url : cluster.urls()) {
       Client client = cluster.at(url);
       try {
+        Report report = report(url, client);
         collected.add(
-            report(url, client),
+            report,
             optional(client.cluster()::endpoints).orElse(List.of()),
             optional(client.workers()::limits).orElse(List.of()).stream()
                 .map(TaskLimit::taskType)
@@ -62,6 +65,10 @@ public final class DoctorCommand implements CliCommand {
         optional(client.workers()::secrets).ifPresent(collected::add);
         optional(client.pauses().list().pageSize(Findings.PAUSES_MAX)::page)
             .ifPresent(page -> collected.addPauses(page.json()));
+        // Only admins of the cluster get the list, which always has default.
+        if (report.cluster().getJsonArray("namespaces", new JsonArray()).size() > 1) {
+          optional(client.cluster()::findings).ifPresent(collected::addOfNamespaces);
+        }
         if (production) {
           client.cluster().checklist().forEach(collected::add);
         }
@@ -85,7 +92,8 @@ public final class DoctorCommand implements CliCommand {
         AnswerJson.of(cluster.status()),
         AnswerJson.ofAll(cluster.members().members()),
         AnswerJson.ofAll(client.workers().list()),
-        Metrics.parse(optional(cluster::metrics).orElse("")));
+        Metrics.parse(optional(cluster::metrics).orElse("")),
+        optional(() -> client.access().identity().namespace()).orElse(Namespace.DEFAULT));
   }
 
   /** Returns a part of a report that the node or a proxy may refuse. */

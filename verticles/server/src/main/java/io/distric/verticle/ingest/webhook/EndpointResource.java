@@ -96,11 +96,17 @@ public final class EndpointResource {
     return endpoints;
   }
 
+  /** A path with an unknown namespace arrives in {@code default}. */
+  private static String advice(String name) {
+    return (name.contains("/") ? "check the namespace in /hooks/NAMESPACE/NAME, or " : "")
+        + "declare it in a rule file, and apply that";
+  }
+
   /** Many senders do not repeat a request after status 404. */
   private Problem unknown(String name) {
     return catalogs.isLoaded() && !catalogs.awaitsRules() && !catalogs.isBehind()
         ? ProblemCode.ENDPOINT_NOT_FOUND.problem(
-            "there is no endpoint '" + name + "'; declare it in a rule file, and apply that")
+            "there is no endpoint '" + name + "'; " + advice(name))
         : ProblemCode.CATALOG_UNAVAILABLE.retry(
             "this node may not have the newest rules yet; try again", 1);
   }
