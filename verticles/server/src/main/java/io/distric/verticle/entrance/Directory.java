@@ -39,8 +39,8 @@ public record Directory(
   static Problem unreachable(String name) {
     return ProblemCode.NOT_READY.retry(
         ("this node reaches no coordinator of namespace '%s' that is ready; try again, and see"
-             + " 'distric doctor' as an admin of the cluster. The coordinators must reach each"
-             + " other's http.port")
+                + " 'distric doctor' as an admin of the cluster. The coordinators must reach each"
+                + " other's http.port")
             .formatted(name),
         RETRY_SECONDS);
   }
