@@ -312,8 +312,18 @@ test('shows the change of somebody else before it replaces or deletes a live row
   await see(page, 'No row has this key');
 });
 
+test('opens the page although a request fails directly after the login', async (t) => {
+  const page = await openConsole(t, browser, `${node.url}#/tables`);
+  await page.route('**/api/v1/namespaces', (route) => route.abort(), { times: 1 });
+
+  await logIn(page, node.key);
+
+  await link(page, 'blocked').waitFor();
+});
+
 test('asks for a new login also after Escape', async (t) => {
   const page = await open(t, 'tables');
+  await link(page, 'blocked').waitFor();
   await page.context().clearCookies();
   await visit(page, 'versions');
   await see(page, 'Your login has ended');

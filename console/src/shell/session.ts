@@ -95,7 +95,9 @@ export function restoreSession(): Promise<void> {
 }
 
 export async function logIn(key: string): Promise<void> {
-  await accept(await sendToCluster('post', '/login', { body: { key } }));
+  const answer = await sendToCluster('post', '/login', { body: { key } });
+  // The form is gone once the key is accepted, so it cannot show a later error.
+  await accept(answer).catch(restoreSession);
 }
 
 export function singleSignOnUrl(): string {
