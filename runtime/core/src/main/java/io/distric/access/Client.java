@@ -185,8 +185,8 @@ public record Client(
   }
 
   /**
-   * Returns the client with only its roles in a namespace. If it has roles only elsewhere, each
-   * {@link #refusal} says so.
+   * Returns the client with only its roles in a namespace. Without a role there, the result is
+   * refused with an error that names its namespaces.
    */
   public Client in(String other) {
     boolean same = other.equals(namespace());

@@ -56,7 +56,7 @@ public record Logins(List<Logout> logouts, long endedUntil, Map<String, String> 
       return new Logout(prefix + client.name(), login, beganAt, expiresAt);
     }
 
-    /** Returns the beginning of the name that stands for all clients of its namespace, or "". */
+    /** Returns the prefix {@code namespace:NAME/} of the client; empty in {@code default}. */
     private String namespace() {
       return client.startsWith(OF_NAMESPACE) ? client.substring(0, client.indexOf('/') + 1) : "";
     }

@@ -64,7 +64,7 @@ final class Team {
   /** Key with the role admin, and the client name that all teams use. */
   final String key;
 
-  /** Generated ids, by the words that stand for them in requests. */
+  /** Maps each word that requests use in place of a generated id to that id. */
   final Map<String, String> ids = new TreeMap<>();
 
   private final LocalNode node;

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backs up, restores and recovers clusters with namespaces, and single namespaces. */
+/** Tests backups and recovery, for a whole cluster and for one namespace. */
 final class NamespaceRestoreTest {
 
   private static final String CATALOG =
@@ -274,7 +274,7 @@ final class NamespaceRestoreTest {
     return run(code, command + at(node));
   }
 
-  /** Runs a command, and returns its output. The exit code -1 stands for any failure. */
+  /** Runs a command, and returns its output. With {@code code} -1, any failure is expected. */
   private static String run(int code, String command) {
     Console console = new Console();
     int exit = console.run(command);

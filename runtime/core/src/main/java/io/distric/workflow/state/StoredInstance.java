@@ -5,9 +5,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stays in the heap of an instance on disk. Together with its record it gives the whole
- * instance: reading needs neither the outer instance nor the definitions, which can be ahead of it
- * in the middle of a log entry. There are millions of these objects, so each field counts.
+ * The small part of an instance on disk that remains in the heap. Together with its record it gives
+ * the whole instance: reading needs neither the outer instance nor the definitions, which can be
+ * ahead of it in the middle of a log entry. There are millions of these objects, so each field
+ * counts.
  */
 final class StoredInstance implements InstanceTable.Slot, TimerHeap.Timed {
 

@@ -78,7 +78,7 @@ public final class WaitingInstances {
 
   private long retryAt = Long.MIN_VALUE;
 
-  /** What an instance does. */
+  /** The activity of an instance decides whether it can move to disk. */
   private enum Activity {
     WAITS,
     /** It needs a worker, or has many nested instances. */

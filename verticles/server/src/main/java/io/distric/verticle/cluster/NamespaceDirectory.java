@@ -70,6 +70,11 @@ public final class NamespaceDirectory {
     return holders;
   }
 
+  /** Returns the other holders that answer and serve a namespace. */
+  public List<Holder> serving(NamespaceInfo namespace) {
+    return holders(namespace).stream().filter(Holder::answers).toList();
+  }
+
   private static String withPort(String address, int port) {
     return port <= 0 ? "" : address.substring(0, address.lastIndexOf(':') + 1) + port;
   }
@@ -97,12 +102,12 @@ public final class NamespaceDirectory {
     return new Destination(namespace.id(), refusal, addresses);
   }
 
-  static Problem notFound(String name) {
+  public static Problem notFound(String name) {
     return ProblemCode.NAMESPACE_NOT_FOUND.problem(
         "there is no namespace '%s'; see 'distric namespace list'".formatted(name));
   }
 
-  static Problem notCurrent() {
+  public static Problem notCurrent() {
     return ProblemCode.NOT_READY.retry(
         "this coordinator may not know the latest changes of namespaces; try again", RETRY_SECONDS);
   }

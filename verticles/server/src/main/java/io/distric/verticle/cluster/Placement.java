@@ -21,7 +21,7 @@ public final class Placement {
   private volatile boolean serves;
   private volatile Standing standing = Standing.MEMBER;
 
-  /** What the leaders of the logs have done with this node. */
+  /** Whether this node is a member of the logs, as their leaders report it. */
   public enum Standing {
     /** It is a member of all logs, or is being added. */
     MEMBER,

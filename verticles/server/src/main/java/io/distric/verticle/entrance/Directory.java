@@ -3,6 +3,8 @@ package io.distric.verticle.entrance;
 import io.distric.access.NamespaceInfo;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.verticle.cluster.NamespaceDirectory;
+import io.distric.verticle.cluster.NamespaceDirectory.Holder;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -28,11 +30,8 @@ public record Directory(
   /** Returns the error for a name that is not in the list. */
   Problem unknown(String name) {
     return isCurrent.getAsBoolean()
-        ? ProblemCode.NAMESPACE_NOT_FOUND.problem(
-            "there is no namespace '%s'; see 'distric namespace list'".formatted(name))
-        : ProblemCode.NOT_READY.retry(
-            "this node may not know the newest namespaces yet; try again, or use another node",
-            RETRY_SECONDS);
+        ? NamespaceDirectory.notFound(name)
+        : NamespaceDirectory.notCurrent();
   }
 
   /** Returns the error for a namespace that this node cannot reach. */

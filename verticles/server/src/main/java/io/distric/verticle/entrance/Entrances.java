@@ -2,6 +2,7 @@ package io.distric.verticle.entrance;
 
 import io.distric.access.NamespaceInfo;
 import io.distric.api.Problem;
+import io.distric.verticle.cluster.NamespaceDirectory.Holder;
 import io.distric.verticle.http.Refused;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.vertx.core.Context;

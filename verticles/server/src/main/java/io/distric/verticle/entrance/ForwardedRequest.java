@@ -20,7 +20,7 @@ import java.util.Set;
  *
  * @param request of the client; paused
  * @param onward to the other coordinator
- * @param onEnd runs at least once when the connection to it is not used any more
+ * @param onEnd runs at least once, when the exchange has ended or broken
  */
 record ForwardedRequest(HttpServerRequest request, HttpClientRequest onward, Runnable onEnd) {
 

@@ -2,6 +2,7 @@ package io.distric.verticle.entrance;
 
 import io.distric.api.ProblemCode;
 import io.distric.config.NodeConfig;
+import io.distric.verticle.cluster.NamespaceDirectory.Holder;
 import io.distric.verticle.http.ClientAddress;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.KeyGate;

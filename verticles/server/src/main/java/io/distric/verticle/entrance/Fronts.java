@@ -5,7 +5,7 @@ import io.distric.verticle.http.KeyGate;
 import io.vertx.core.Vertx;
 
 /**
- * What the HTTP servers of a node need to pass requests to their namespaces. Thread-safe.
+ * Creates the {@link HttpFront} of each HTTP server of a node. Thread-safe.
  *
  * @param gate of the namespace {@code default}
  * @param clusterKey empty if the cluster needs no keys

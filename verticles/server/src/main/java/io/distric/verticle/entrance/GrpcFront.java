@@ -1,6 +1,7 @@
 package io.distric.verticle.entrance;
 
 import io.distric.verticle.GrpcResponses;
+import io.distric.verticle.cluster.NamespaceDirectory.Holder;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.http.Refused;
 import io.vertx.core.Handler;

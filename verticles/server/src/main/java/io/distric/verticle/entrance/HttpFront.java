@@ -3,6 +3,7 @@ package io.distric.verticle.entrance;
 import io.distric.access.NamespaceInfo;
 import io.distric.api.ProblemCode;
 import io.distric.dsl.ast.Sender;
+import io.distric.verticle.cluster.NamespaceDirectory.Holder;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.http.Refused;

@@ -85,7 +85,7 @@ public final class RequestGate {
     }
   }
 
-  /** Returns the names of the query parameters, without the one that stands for a header. */
+  /** Returns the names of the query parameters, except {@code namespace} on a stream. */
   private static Set<String> parameters(RoutingContext context) {
     Set<String> names = context.queryParams().names();
     if (!NamespaceHeader.isInUrl(context.request())) {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * What a namespace needs to take messages at a server. Thread-safe.
+ * The parts from which each server creates the {@link IngestEntrance} of a namespace. Thread-safe.
  *
  * @param config configuration of the namespace
  * @param gate identifies its clients by their keys

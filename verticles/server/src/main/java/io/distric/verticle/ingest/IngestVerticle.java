@@ -1,9 +1,9 @@
 package io.distric.verticle.ingest;
 
 import io.distric.verticle.Drain;
+import io.distric.verticle.cluster.NamespaceDirectory.Holder;
 import io.distric.verticle.entrance.Entrances;
 import io.distric.verticle.entrance.Fronts;
-import io.distric.verticle.entrance.Holder;
 import io.distric.verticle.http.ClientPorts;
 import io.distric.verticle.http.HttpPort;
 import io.distric.verticle.http.Refused;

@@ -151,7 +151,7 @@ final class HeldNamespace {
     return isOpen() && System.nanoTime() - startedAt > STABLE_NANOS;
   }
 
-  /** What this node tells the other coordinators. */
+  /** Returns the state that this node reports to the other coordinators. */
   Hosting.State state() {
     Namespace running = open;
     if (running == null || closing || placement.info().state() == NamespaceInfo.State.CREATING) {

@@ -250,8 +250,8 @@ final class NamespaceEngine {
   }
 
   /**
-   * Lets other coordinators lead when the resources close. Webhooks and sources have to close
-   * before this, because only a leader stores their progress.
+   * Lets other coordinators lead when the resources close. Webhooks and sources must close first,
+   * because only a leader stores their progress.
    */
   void handOverAtClose(BooleanSupplier wanted) {
     resources.add(

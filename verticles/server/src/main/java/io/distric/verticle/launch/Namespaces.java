@@ -3,7 +3,6 @@ package io.distric.verticle.launch;
 import io.distric.access.NamespaceInfo;
 import io.distric.access.NamespaceList;
 import io.distric.telemetry.Health;
-import io.distric.verticle.cluster.NamespaceDirectory.Holder;
 import io.distric.verticle.diagnosis.Finding;
 import io.distric.verticle.http.ClientPorts;
 import io.distric.verticle.link.Hosting;
@@ -175,7 +174,7 @@ final class Namespaces implements AutoCloseable {
       if (namespace != null) {
         states.put(info.id(), namespace.state());
       } else if (info.state() != NamespaceInfo.State.CREATING
-          && host.cluster().directory().holders(info).stream().anyMatch(Holder::answers)) {
+          && !host.cluster().directory().serving(info).isEmpty()) {
         states.put(info.id(), Hosting.State.KNOWN);
       }
     }

@@ -1,6 +1,5 @@
 package io.distric.verticle.launch;
 
-import io.distric.access.NamespaceInfo;
 import io.distric.catalog.keys.AccessService;
 import io.distric.config.HostPort;
 import io.distric.config.NamespaceSettings;
@@ -14,7 +13,6 @@ import io.distric.verticle.ProductVersion;
 import io.distric.verticle.RunningNode;
 import io.distric.verticle.admin.NamespaceMetrics;
 import io.distric.verticle.admin.NamespaceRoutes;
-import io.distric.verticle.cluster.NamespaceDirectory;
 import io.distric.verticle.cluster.RemovedMember;
 import io.distric.verticle.data.ApiKey;
 import io.distric.verticle.data.DataFolder;
@@ -22,7 +20,6 @@ import io.distric.verticle.data.DiskWatch;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.data.StoredData;
 import io.distric.verticle.entrance.Directory;
-import io.distric.verticle.entrance.Holder;
 import io.distric.verticle.gossip.GossipMember;
 import io.distric.verticle.gossip.GossipParts;
 import io.distric.verticle.gossip.MembersFile;
@@ -226,7 +223,7 @@ public final class Node implements RunningNode {
         new Directory(
             () -> access.service().state().namespaces(),
             access.service()::isCurrent,
-            namespace -> holders(servers.engine().cluster, namespace));
+            namespace -> servers.engine().cluster.directory().serving(namespace));
     NamespaceRoutes namespaces = new NamespaceRoutes(servers.engine().cluster.namespaces());
     NodePorts opened = new NodePorts(config, access, directory, List.of(namespaces));
     opened.open(
@@ -254,13 +251,6 @@ public final class Node implements RunningNode {
     RestoredNamespaces restored = new RestoredNamespaces(folder.dir(), host);
     resources.add("restored namespaces", restored);
     restored.start();
-  }
-
-  private static List<Holder> holders(Cluster cluster, NamespaceInfo namespace) {
-    return cluster.directory().holders(namespace).stream()
-        .filter(NamespaceDirectory.Holder::answers)
-        .map(it -> new Holder(it.node(), it.http(), it.grpc(), it.tcp()))
-        .toList();
   }
 
   /** Locks and checks the data folder, and waits until its disk has enough space. */
