@@ -353,7 +353,9 @@ final class RatisGroup {
       return Fault.ofEnvironment("replicated log '" + name + "' closed for an unknown reason");
     }
     int members = division.getGroup().getPeers().size();
-    return Fault.electionFailed(division.getInfo().getRoleInfoProto(), members)
+    DivisionInfo info = division.getInfo();
+    // The details of the role are expensive, and each status asks for the fault.
+    return info.isCandidate() && Fault.electionFailed(info.getRoleInfoProto(), members)
         ? Fault.ofEnvironment("replicated log '" + name + "' has no leader; check the disk")
         : null;
   }

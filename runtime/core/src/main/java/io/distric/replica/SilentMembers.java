@@ -68,7 +68,7 @@ final class SilentMembers {
    */
   static Map<String, Long> silence(RaftServer.@Nullable Division log) {
     Map<String, Long> silence = new HashMap<>();
-    if (log == null) {
+    if (log == null || log.getInfo().isFollower()) {
       return silence;
     }
     RoleInfoProto role = log.getInfo().getRoleInfoProto();

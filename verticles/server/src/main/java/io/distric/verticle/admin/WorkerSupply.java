@@ -32,7 +32,7 @@ public final class WorkerSupply implements Reasons.Workers {
   @Override
   public Optional<String> waitingFor(UUID instance, TaskRecord task) {
     if (status.held()) {
-      return Optional.of("the command 'distric cluster release', because the cluster is held")
+      return Optional.of("the command 'distric cluster release' in this namespace, which is held")
           .filter(reason -> task.status() == Status.PENDING || task.status() == Status.RUNNING);
     }
     return leader(instance)

@@ -3,13 +3,13 @@ package io.distric.verticle.cluster;
 import io.distric.catalog.CatalogService;
 import io.distric.telemetry.Health;
 import io.distric.telemetry.LogNamespace;
+import io.distric.verticle.Repeating;
 import io.distric.verticle.data.DataFolder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +23,7 @@ public final class ClusterWatch implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterWatch.class);
   private static final long CHECK_MILLIS = 100;
+  private static final long IDLE_CHECK_MILLIS = 500;
   private static final String REMOVED =
       "the other coordinators have removed this node from the cluster; stop it, or restart it to"
           + " join again as a new member";
@@ -78,9 +79,8 @@ public final class ClusterWatch implements AutoCloseable {
   public void start(Health health) {
     health.register("cluster", this::health);
     comparison.register(health);
-    var _ =
-        thread.scheduleWithFixedDelay(
-            this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    Repeating.start(
+        thread, this::check, () -> cluster.link().isIdle() ? IDLE_CHECK_MILLIS : CHECK_MILLIS);
   }
 
   private Health.Result health() {

@@ -180,7 +180,7 @@ final class NamespaceEngine {
             health,
             registry);
     resources.add("upkeep of facts", work);
-    work.start();
+    work.start(!config.scope().isDefault());
   }
 
   private void deployEvaluators() throws IOException, InterruptedException {

@@ -7,6 +7,7 @@ import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Health;
 import io.distric.telemetry.LogNamespace;
 import io.distric.telemetry.Metrics;
+import io.distric.verticle.Repeating;
 import io.distric.verticle.cluster.GroupHealth;
 import io.distric.verticle.process.NodeWatch;
 import io.distric.verticle.service.FactsCreation;
@@ -28,6 +29,7 @@ final class NodeFacts implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeFacts.class);
   private static final long CHECK_MILLIS = 50;
+  private static final long IDLE_CHECK_MILLIS = 250;
   private static final long RETRY_SECONDS = 5;
 
   /** How long the health check reports that keys were dropped. */
@@ -58,7 +60,13 @@ final class NodeFacts implements AutoCloseable {
     this.existedAtStart = log.exists();
   }
 
-  void start() {
+  /**
+   * Starts the thread.
+   *
+   * @param guest whether the namespace is not {@code default}; it then checks less often while
+   *     nothing is to do, because a node can have 20
+   */
+  void start(boolean guest) {
     FactsMachine machine = log.machine();
 
     registry.gauge(Metrics.WINDOW_KEYS, machine, it -> it.gauges().keys());
@@ -75,7 +83,12 @@ final class NodeFacts implements AutoCloseable {
     Gauge.builder(Metrics.IDS_FORGOTTEN_AGE, machine, NodeFacts::forgottenAgeSeconds)
         .tags(Metrics.LIMIT, "facts.idBytesMax", Metrics.GROUP, FactsMachine.LOG)
         .register(registry);
-    var _ = thread.scheduleWithFixedDelay(this::check, 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    Repeating.start(
+        thread, this::check, () -> guest && isIdle() ? IDLE_CHECK_MILLIS : CHECK_MILLIS);
+  }
+
+  private boolean isIdle() {
+    return reported ? !upkeep.isUnfinished() : !log.isInUse();
   }
 
   private static double forgottenAgeSeconds(FactsMachine machine) {

@@ -69,6 +69,7 @@ public final class LinkVerticle extends VerticleBase implements Relay {
   private final @Nullable Guest guest;
   private final Admission admission;
   private final PeerStreams peerStreams;
+  private final StatusPace pace = new StatusPace();
   private final MemberAddresses members = new MemberAddresses();
   private final ClusterWorkers clusterWorkers;
   private final CompletableFuture<String> denied = new CompletableFuture<>();
@@ -293,6 +294,11 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     return denied;
   }
 
+  /** Whether this is the link of a namespace in which nothing happens. Any thread. */
+  public boolean isIdle() {
+    return pace.isIdle();
+  }
+
   /** The status of the connected coordinators. Any thread. */
   public List<PeerStatus> peers() {
     return coordinators.peers();
@@ -443,17 +449,26 @@ public final class LinkVerticle extends VerticleBase implements Relay {
     // Also tells the workers that this coordinator is alive.
     workerStreams.sendWelcome();
     workerStreams.check(peerStreams.clients());
-    PeerStatus own = coordinator.status();
-    peerStreams.sendStatus(own.encode());
-    peerStreams.closeOwn(coordinator);
     peerStreams.clients().forEach(PeerClient::check);
-    peerStreams.noteAddresses();
-    coordinators = peerStreams.coordinators();
-    peerStreams.followUnlisted(peers(), address -> connect(address, coordinator));
-    members.update(own, peers());
+    if (pace.isDue(System.nanoTime()) || !peerStreams.allAnswer()) {
+      exchangeStatus(coordinator);
+    }
     WorkerContacts contacts =
         clusterWorkers.exchange(
             workerStreams.names(), peerStreams, members.addresses().keySet(), coordinator);
     vertx.eventBus().publish(Addresses.WORKER_CONTACTS, contacts, Delivery.LOCAL);
+  }
+
+  private void exchangeStatus(LocalCoordinator coordinator) {
+    PeerStatus own = coordinator.status();
+    peerStreams.sendStatus(own.encode());
+    peerStreams.closeOwn(coordinator);
+    peerStreams.noteAddresses();
+    coordinators = peerStreams.coordinators();
+    peerStreams.followUnlisted(peers(), address -> connect(address, coordinator));
+    members.update(own, peers());
+    if (guest != null) {
+      pace.sent(own, peers(), Set.copyOf(guest.holders().get()), System.nanoTime());
+    }
   }
 }

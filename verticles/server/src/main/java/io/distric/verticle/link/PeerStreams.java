@@ -95,6 +95,10 @@ final class PeerStreams {
     return null;
   }
 
+  boolean allAnswer() {
+    return clients.values().stream().allMatch(peer -> peer.status() != null);
+  }
+
   void sendStatus(Status status) {
     clients.values().forEach(peer -> peer.sendStatus(status));
     servers().forEach(peer -> peer.sendStatus(status));

@@ -8,6 +8,7 @@ import io.distric.command.Command;
 import io.distric.command.Hold;
 import io.distric.telemetry.LogNamespace;
 import io.distric.verticle.RefusedException;
+import io.distric.verticle.Repeating;
 import io.distric.verticle.service.BulkProgress.State;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,6 +39,7 @@ import org.slf4j.LoggerFactory;
 public final class BulkRunner {
   private static final Logger LOG = LoggerFactory.getLogger(BulkRunner.class);
   private static final long CHECK_MILLIS = 100;
+  private static final long IDLE_CHECK_MILLIS = 500;
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final int CLOSE_SECONDS = 2;
 
@@ -82,9 +84,11 @@ public final class BulkRunner {
     this.cluster = access.cluster();
     this.reasons = reasons;
     this.parser = parser;
-    var _ =
-        thread.scheduleWithFixedDelay(
-            this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    Repeating.start(thread, this::check, this::pauseMillis);
+  }
+
+  private long pauseMillis() {
+    return ended.containsAll(due.keySet()) ? IDLE_CHECK_MILLIS : CHECK_MILLIS;
   }
 
   private void check() {

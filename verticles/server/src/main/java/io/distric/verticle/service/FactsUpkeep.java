@@ -44,6 +44,7 @@ public final class FactsUpkeep {
   private final BooleanSupplier clockIsWrong;
   private @Nullable FactsLimits sentLimits;
   private boolean complete;
+  private boolean responsible;
   private long catalogVersion;
   private long hash;
   private long sentAt;
@@ -72,7 +73,8 @@ public final class FactsUpkeep {
   public void check() throws InterruptedException {
     long now = clock.now(log.machine().time());
     boolean leads = log.group().get().filter(group -> group.status().leads()).isPresent();
-    if (!leads || !catalogs.isLoaded() || clockIsWrong.getAsBoolean()) {
+    responsible = leads && catalogs.isLoaded() && !clockIsWrong.getAsBoolean();
+    if (!responsible) {
       complete = false;
       return;
     }
@@ -105,6 +107,11 @@ public final class FactsUpkeep {
     } catch (ExecutionException failed) {
       LOG.debug("The regular command for the log 'facts' failed, and is repeated", failed);
     }
+  }
+
+  /** Whether the last check has left work for the next one. */
+  public boolean isUnfinished() {
+    return responsible && !complete;
   }
 
   private FactsCommand command(ActiveCatalog catalog, FactsLimits limits, int level, long steady) {
