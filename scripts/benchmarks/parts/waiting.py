@@ -5,6 +5,7 @@ import random
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 
 from benchmarks import BenchmarkError, loads, web
 from benchmarks.nodes import Cluster, Layout, Node
@@ -30,26 +31,35 @@ SETTINGS = {"coordinate.openBytesMax": "50%"}
 WAITING = 5_000_000
 BATCH = 2_000
 SENDERS = 2
+ATTEMPTS = 4
 SIGNAL_RATE = 100
 
 
-def fill(node: Node, total: int) -> float:
-    """Returns the number of instances that were started in each second."""
+def start_batch(connection: web.Connection, numbers: range) -> float:
+    """Repeats the batch if the node is too slow for it, and returns the seconds that it took."""
+    batch = json.dumps([{"message_id": f"m{n}", "kind": "open", "n": n} for n in numbers]).encode()
+    began = time.monotonic()
+    for _ in range(ATTEMPTS - 1):
+        with suppress(OSError):
+            connection.send("POST", "/api/v1/messages", batch)
+            return time.monotonic() - began
+    connection.send("POST", "/api/v1/messages", batch)
+    return time.monotonic() - began
 
-    def send(sender: int) -> None:
+
+def fill(run: Run, node: Node, total: int) -> None:
+    def send(sender: int) -> float:
         with web.Connection(node.port) as connection:
-            for first in range(sender * BATCH, total, SENDERS * BATCH):
-                batch = [{"kind": "open", "n": n} for n in range(first, min(first + BATCH, total))]
-                connection.send("POST", "/api/v1/messages", json.dumps(batch).encode())
+            firsts = range(sender * BATCH, total, SENDERS * BATCH)
+            return max(start_batch(connection, range(it, min(it + BATCH, total))) for it in firsts)
 
     began = time.monotonic()
     with ThreadPoolExecutor(SENDERS) as senders:
-        list(senders.map(send, range(SENDERS)))
-    rate = total / (time.monotonic() - began)
+        run.record("slowest", [max(senders.map(send, range(SENDERS)))], "s")
+    run.record("fill", [total / (time.monotonic() - began)], "/s")
     found = node.metric("distric_instances_open")
     if found != total:
         raise BenchmarkError(f"expected {total} open instances, but found {found:.0f}")
-    return rate
 
 
 def signal_millis(node: Node, keys: Iterator[int], seconds: float) -> list[float]:
@@ -90,9 +100,12 @@ def measure(run: Run) -> None:
     layout = Layout(CATALOG, heap="2g", settings=SETTINGS)
     with run.start(layout) as full:
         node = full.first
-        run.record("fill", [fill(node, total)], "/s")
+        fill(run, node, total)
         node.process.wait_until(
             "all instances are on disk", lambda: node.metric("distric_instances_on_disk") == total
+        )
+        node.process.wait_until(
+            "the snapshot is written", lambda: not any(node.data.rglob("snapshot.*.part"))
         )
         run.record("heap", [node.live_heap_megabytes()], "MB")
         run.record("counted", [node.metric("distric_instances_bytes") / 1e6], "MB")
@@ -109,7 +122,7 @@ def measure(run: Run) -> None:
 TABLE = """
 | one node, heap of 2 GB, 5 million waiting instances | result |
 |---|---|
-| starting them, in batches | {fill} |
+| starting them as fast as possible, in batches of 2 000 | {fill}; the slowest batch takes {slowest} |
 | heap in use | {heap}, of which {counted} count for `coordinate.openBytesMax` |
 | their files | {files} |
 | a signal to a random business key, at 100/s | p50 {signal_p50}, p99 {signal_p99} |

@@ -109,7 +109,7 @@ public final class InstanceTable {
     hashes[slot] = hash(state.high, state.low);
     set(slot, state);
     bytes += state.bytes - (old == null ? 0 : old.bytes);
-    if (old == null && ++size > hashes.length / 2) {
+    if (old == null && ++size > hashes.length / 3 * 2) {
       grow();
     }
     return old;

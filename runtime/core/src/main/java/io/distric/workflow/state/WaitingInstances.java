@@ -227,9 +227,12 @@ public final class WaitingInstances {
     return waitingSurplus(to) > 0 || (!backlog.isEmpty() && backlogSurplus(to) > 0);
   }
 
-  /** Waiting instances get a quarter of the memory, and at most as much as stays free. */
+  /**
+   * Waiting instances get a sixteenth of the memory, and at most as much as stays free. With more,
+   * they would reach the old generation by the million, where they are expensive to collect.
+   */
   private long waitingSurplus(InstanceDisk to) {
-    return waitingBytes - Math.clamp(to.heapBytesMax() - heapBytes(), 0, to.heapBytesMax() / 4);
+    return waitingBytes - Math.clamp(to.heapBytesMax() - heapBytes(), 0, to.heapBytesMax() / 16);
   }
 
   private long backlogSurplus(InstanceDisk to) {
@@ -276,7 +279,7 @@ public final class WaitingInstances {
 
   /** A little more moves than has to, so that not each new instance causes a write. */
   private static long withMargin(long surplus, InstanceDisk to) {
-    return surplus > 0 ? surplus + to.heapBytesMax() / 32 : 0;
+    return surplus > 0 ? surplus + to.heapBytesMax() / 128 : 0;
   }
 
   private static boolean isFull(List<InstanceState> batch, long bytes) {

@@ -81,6 +81,19 @@ final class WaitingInstancesTest {
   }
 
   @Test
+  void shouldKeepOnlyTheNewestInstancesInTheHeap() throws IOException {
+    try (DiskRig it = new DiskRig(dir, SMALL)) {
+      // when
+      it.start(300);
+
+      // then
+      long each = it.rig.engine.gauges().openBytes() / 300;
+      long inHeap = (300 - it.onDisk()) * each;
+      assertTrue(SMALL / 32 < inHeap && inHeap <= SMALL / 16, () -> inHeap + " bytes");
+    }
+  }
+
+  @Test
   void shouldMoveNothingUntilAllReplicasCanDoSo() throws IOException {
     try (DiskRig it = new DiskRig(dir, 0)) {
       // given
