@@ -344,11 +344,8 @@ public final class ClusterMember implements LocalCoordinator {
     return leads;
   }
 
-  /**
-   * Whether other members should lead, because this node drains or stops, its disk is full or
-   * hangs, or its clock is wrong.
-   */
-  boolean avoidsLeading() {
+  @Override
+  public boolean avoidsLeading() {
     return stopping || leaving || avoidsWriting() || clocks.differTooMuch();
   }
 

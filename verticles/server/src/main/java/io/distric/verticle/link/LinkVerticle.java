@@ -445,12 +445,16 @@ public final class LinkVerticle extends VerticleBase implements Relay {
       peerStreams.list(holders, address -> connect(address, coordinator));
       workerClients.useAddresses(holders);
     }
+    List<Integer> led = leads;
     leads = coordinator.leads();
     // Also tells the workers that this coordinator is alive.
     workerStreams.sendWelcome();
     workerStreams.check(peerStreams.clients());
     peerStreams.clients().forEach(PeerClient::check);
-    if (pace.isDue(System.nanoTime()) || !peerStreams.allAnswer()) {
+    if (pace.isDue(System.nanoTime())
+        || !leads.equals(led)
+        || coordinator.avoidsLeading()
+        || !peerStreams.allAnswer()) {
       exchangeStatus(coordinator);
     }
     WorkerContacts contacts =

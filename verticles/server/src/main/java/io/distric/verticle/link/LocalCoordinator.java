@@ -12,6 +12,12 @@ public interface LocalCoordinator {
   /** The status that this coordinator sends to the others. */
   PeerStatus status();
 
+  /**
+   * Whether other members should lead, because this node drains or stops, its disk is full or
+   * hangs, or its clock is wrong. Only frequent calls notice a disk that hangs.
+   */
+  boolean avoidsLeading();
+
   int partitions();
 
   /** The maximum size of the result of a task, in bytes. */

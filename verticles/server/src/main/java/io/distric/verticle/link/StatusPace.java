@@ -17,8 +17,8 @@ final class StatusPace {
 
   static final long IDLE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** A third of the time after which the others regard a coordinator as silent. */
-  static final long IDLE_INTERVAL_NANOS = ClientStream.SILENCE_NANOS_MAX / 3;
+  /** With the wait for the next tick of the link, this is at most a second. */
+  static final long IDLE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
   /** With a larger difference, a clock may be wrong. */
   private static final long CLOCK_MILLIS_MAX = 3000;

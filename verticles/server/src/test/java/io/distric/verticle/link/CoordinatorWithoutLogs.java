@@ -33,6 +33,11 @@ public final class CoordinatorWithoutLogs implements LocalCoordinator {
   }
 
   @Override
+  public boolean avoidsLeading() {
+    return false;
+  }
+
+  @Override
   public int partitions() {
     return 1;
   }
