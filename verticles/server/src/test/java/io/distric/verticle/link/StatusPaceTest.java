@@ -1,6 +1,7 @@
 package io.distric.verticle.link;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class StatusPaceTest {
+final class StatusPaceTest {
 
   private static final Set<String> HOLDERS = Set.of("n1", "n2");
   private static final Map<String, List<String>> LEADS = Map.of("catalog", List.of("n1", "n2"));
@@ -46,12 +47,12 @@ class StatusPaceTest {
   void shouldSendLessOftenWhenNothingHasChangedForSomeTime() {
     pace.sent(OWN, List.of(LEADER), HOLDERS, 0);
     pace.sent(OWN, List.of(LEADER), HOLDERS, IDLE - 1);
-    assertThat(pace.isDue(IDLE)).isTrue();
+    assertTrue(pace.isDue(IDLE));
 
     pace.sent(OWN, List.of(LEADER), HOLDERS, IDLE);
 
-    assertThat(pace.isDue(IDLE + StatusPace.IDLE_INTERVAL_NANOS - 1)).isFalse();
-    assertThat(pace.isDue(IDLE + StatusPace.IDLE_INTERVAL_NANOS)).isTrue();
+    assertFalse(pace.isDue(IDLE + StatusPace.IDLE_INTERVAL_NANOS - 1));
+    assertTrue(pace.isDue(IDLE + StatusPace.IDLE_INTERVAL_NANOS));
   }
 
   @Test
@@ -60,7 +61,7 @@ class StatusPaceTest {
 
     pace.sent(OWN, List.of(status("n2", LEADS, 8, false, 0)), HOLDERS, 2 * IDLE);
 
-    assertThat(pace.isIdle()).isFalse();
+    assertFalse(pace.isIdle());
   }
 
   @Test
@@ -70,7 +71,7 @@ class StatusPaceTest {
     pace.sent(OWN, List.of(LEADER), Set.of("n2"), 2 * IDLE);
     pace.sent(OWN, List.of(LEADER), Set.of("n2"), 4 * IDLE);
 
-    assertThat(pace.isIdle()).isFalse();
+    assertFalse(pace.isIdle());
   }
 
   static Stream<List<PeerStatus>> faults() {
@@ -90,6 +91,6 @@ class StatusPaceTest {
     pace.sent(OWN, peers, HOLDERS, 2 * IDLE);
     pace.sent(OWN, peers, HOLDERS, 4 * IDLE);
 
-    assertThat(pace.isIdle()).isFalse();
+    assertFalse(pace.isIdle());
   }
 }
