@@ -60,7 +60,8 @@ def measure_idle(run: Run, name: str, coordinators: int) -> None:
         heap, threads = heap_megabytes(cluster), cluster.first.process.count("task")
         for number in range(IDLE_NAMESPACES):
             create(cluster, f"team{number}")
-        time.sleep(run.seconds(45))
+        # Until then, the JVM compiles the code of the regular checks.
+        time.sleep(run.seconds(150))
         run.record(f"{name}_cpu", (cpu_percent(cluster, run.seconds(5)) for _ in run.turns(3)), "%")
         run.record(f"{name}_heap", [heap_megabytes(cluster) - heap], "MB")
         run.record(f"{name}_threads", [cluster.first.process.count("task") - threads])
