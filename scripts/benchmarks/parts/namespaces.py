@@ -18,8 +18,9 @@ workflow order {
 """
 IDLE_NAMESPACES = 20
 BUSY_NAMESPACES = 6
-BATCHES_PER_SECOND = 5
-BATCH = "\n".join([json.dumps({"kind": "order", "note": "x" * 1000})] * 20).encode()
+BATCHES_PER_SECOND = 1
+FAILURES_MAX = 3
+BATCH = "\n".join([json.dumps({"kind": "order", "note": "x" * 1000})] * 100).encode()
 
 
 @dataclass(frozen=True)
@@ -68,12 +69,18 @@ def measure_idle(run: Run, name: str, coordinators: int) -> None:
 
 
 def send(name: str, holder: Node, seconds: float) -> None:
-    """Starts workflows at a fixed rate."""
+    """Starts workflows at a fixed rate. A change of the leader can make a few batches fail."""
     began = time.monotonic()
+    failures = 0
     with web.Connection(holder.port, namespace=name) as connection:
         for batch in range(int(seconds * BATCHES_PER_SECOND)):
             time.sleep(max(0, began + batch / BATCHES_PER_SECOND - time.monotonic()))
-            connection.send("POST", "/api/v1/messages", BATCH, web.NDJSON)
+            try:
+                connection.send("POST", "/api/v1/messages", BATCH, web.NDJSON)
+            except OSError:
+                failures += 1
+                if failures > FAILURES_MAX:
+                    raise
 
 
 def measure_busy(run: Run, name: str, coordinators: int) -> Cost:
