@@ -122,7 +122,7 @@ def measure(run: Run) -> None:
 TABLE = """
 | one node, heap of 2 GB, 5 million waiting instances | result |
 |---|---|
-| starting them as fast as possible, in batches of 2 000 | {fill}; the slowest batch takes {slowest} |
+| starting them at full rate, 2 000 in a batch | {fill}; the slowest batch takes {slowest} |
 | heap in use | {heap}, of which {counted} count for `coordinate.openBytesMax` |
 | their files | {files} |
 | a signal to a random business key, at 100/s | p50 {signal_p50}, p99 {signal_p99} |
