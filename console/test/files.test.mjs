@@ -93,6 +93,20 @@ test('creates a model from a file, replaces the file, and keeps it when it saves
   assert.equal((await item('model/fraud')).content.from, 'second.txt');
 });
 
+test('replaces selected text although the editor does not know the selection yet', async (t) => {
+  const page = await open(t, 'rules/new/model');
+  const editor = page.locator('.cm-content');
+  await editor.click();
+  await page.evaluate(() => {
+    globalThis.addEventListener('selectionchange', (event) => event.stopImmediatePropagation(), true);
+  });
+
+  await editor.fill('const LATE = 1');
+
+  await see(page, 'Save will create constant LATE.');
+  assert.equal(await editor.innerText(), 'const LATE = 1');
+});
+
 test('creates a decision from a DMN file, replaces the file, and keeps it when it saves', async (t) => {
   const dmn = await example('dmn.md', 'loan.dmn');
   const changed = dmn.replace('"review"', () => '"${a} \\\\ é"').replaceAll('\n', '\r\n');

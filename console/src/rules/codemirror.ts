@@ -60,10 +60,22 @@ const describe = hoverTooltip(async (view, offset) => {
   return hover ? { pos: hover.from, end: hover.to, create: () => ({ dom: description(hover.markdown) }) } : null;
 });
 
+/** The editor learns of a selection by an event, which can come after the next input. */
+function adoptSelection(view: EditorView): void {
+  // Only in Chromium does a shadow root have this method.
+  const selection = (view.root as Partial<Document>).getSelection?.();
+  if (!selection?.anchorNode || !selection.focusNode) return;
+  const anchor = view.posAtDOM(selection.anchorNode, selection.anchorOffset);
+  const head = view.posAtDOM(selection.focusNode, selection.focusOffset);
+  if (anchor !== head) view.dispatch({ selection: { anchor, head } });
+}
+
 /** If Chromium replaced coloured text itself, it would add inline styles, which the content security policy forbids. */
 const replaceSelection = EditorView.domEventHandlers({
   beforeinput({ inputType, data }, view) {
-    if (inputType !== 'insertText' || data === null || view.state.selection.main.empty) return false;
+    if (inputType !== 'insertText' || data === null) return false;
+    if (view.state.selection.main.empty) adoptSelection(view);
+    if (view.state.selection.main.empty) return false;
     view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type' });
     return true;
   },
