@@ -64,7 +64,8 @@
             </goals>
             <configuration>
               <skip>${vscode.skip}</skip>
-              <executable>java</executable>
+              <!-- If Maven itself runs on a JDK 25, it would take the java of the PATH. -->
+              <executable>${maven.multiModuleProjectDirectory}/config/tools/java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/vscode/Package.java</argument>
