@@ -173,7 +173,7 @@ public final class PostgresServer implements AutoCloseable {
   }
 
   /** Opens a connection that can stay in a transaction. */
-  Connection jdbc() throws SQLException {
+  public Connection jdbc() throws SQLException {
     return DriverManager.getConnection(
         "jdbc:postgresql://127.0.0.1:%d/postgres".formatted(port), USER, PASSWORD);
   }
