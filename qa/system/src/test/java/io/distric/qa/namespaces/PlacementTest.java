@@ -98,6 +98,33 @@ final class PlacementTest {
 
   @Test
   @Tag("all")
+  void shouldKeepAnOldCopyWhileTheNamespaceRunsNowhere() throws Exception {
+    // given: n0 misses a move and a deletion, and then the new holder stops
+    start();
+    fraud.create(0, "n0", "n1", "n2");
+    List<Path> copy = fraud.folders(0);
+    PlacedNamespace pay = new PlacedNamespace(cluster, "pay").create(0, "n0");
+    cluster.stop(0);
+    assertStatus(200, fraud.place(1, "n1"));
+    fraud.awaitReadyOn(1, "n1");
+    assertStatus(204, pay.delete(1, "pay"));
+    cluster.stop(1);
+
+    // when
+    cluster.start(0);
+
+    // then
+    LocalCluster.await("n0 deletes only pay", () -> fraud.folders(0).equals(copy));
+
+    // when
+    cluster.start(1);
+
+    // then
+    LocalCluster.await("n0 deletes its copy", () -> fraud.folders(0).isEmpty());
+  }
+
+  @Test
+  @Tag("all")
   void shouldRespectThePlacementWhenACoordinatorIsDrainedAndRemoved() throws Exception {
     // given
     start();

@@ -173,8 +173,7 @@ final class Namespaces implements AutoCloseable {
       HeldNamespace namespace = held.get(info.id());
       if (namespace != null) {
         states.put(info.id(), namespace.state());
-      } else if (info.state() != NamespaceInfo.State.CREATING
-          && !host.cluster().directory().serving(info).isEmpty()) {
+      } else if (info.state() != NamespaceInfo.State.CREATING && isServedElsewhere(info)) {
         states.put(info.id(), Hosting.State.KNOWN);
       }
     }
@@ -185,18 +184,23 @@ final class Namespaces implements AutoCloseable {
   /**
    * Deletes the folders of namespaces that a current list shows as deleted, or as settled on other
    * coordinators. A folder that the list does not mention stays: the list can be from an older
-   * backup. So does the original of a restored namespace, which can be newer than the backup.
+   * backup. So does the original of a restored namespace, which can be newer than the backup. The
+   * copy of a moved namespace stays until another coordinator serves the namespace.
    */
   private void deleteUnused(NamespaceList list) throws IOException {
     // If a deletion fails, it is repeated after this time.
     deletesAt = System.nanoTime() + RETRY_MAX.toNanos();
+    boolean waits = false;
     for (String id : host.folders().ids()) {
       if (held.containsKey(id) || heldHere(list, id).isPresent()) {
         continue;
       }
+      Optional<NamespaceInfo> moved = list.withId(id);
       boolean original = list.replaced().contains(id) && host.folders().hasLogs(id);
-      if (list.copied().containsKey(id) && !original) {
-        if (list.withId(id).isPresent()) {
+      if (moved.isPresent() && !isServedElsewhere(moved.get())) {
+        waits = true;
+      } else if (list.copied().containsKey(id) && !original) {
+        if (moved.isPresent()) {
           host.folders().deleteCopy(id);
         } else {
           host.folders().delete(id);
@@ -217,8 +221,12 @@ final class Namespaces implements AutoCloseable {
                 list.copied().containsKey(id)
                     && list.withId(id).isEmpty()
                     && !list.replaced().contains(id));
-    compared = list.byName();
+    compared = waits ? null : list.byName();
     deletesAt = System.nanoTime();
+  }
+
+  private boolean isServedElsewhere(NamespaceInfo info) {
+    return !host.cluster().directory().serving(info).isEmpty();
   }
 
   /**
