@@ -84,7 +84,8 @@ final class InstancesOnDiskTest {
       HttpResponse<String> failed = signal(node, 0);
 
       // then
-      assertTrue(failed.statusCode() >= 500, failed::body);
+      assertEquals(500, failed.statusCode(), failed::body);
+      assertTrue(failed.body().contains("could not read or write data;"), failed::body);
       LocalCluster.await("the files are replaced", () -> damaged.stream().noneMatch(Files::exists));
       LocalCluster.await("the node is ready", () -> node.get("/health/ready").statusCode() == 200);
       assertOnDisk(node, ORDERS);

@@ -10,6 +10,8 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -133,13 +135,18 @@ public final class ApiRouter {
       refuse(context, refused);
       return;
     }
+    boolean io =
+        context.failure() instanceof IOException
+            || context.failure() instanceof UncheckedIOException;
     LOG.error(
-        "The request for {} failed because of a bug; the client gets status 500",
+        "The request for {} failed because of {}; the client gets status 500",
         HttpResponses.path(context.request()),
+        io ? "an error in reading or writing" : "a bug",
         context.failure());
+    String what = io ? "the node could not read or write data" : "internal error";
     HttpResponses.problem(
         context.request(),
-        ProblemCode.INTERNAL.problem("internal error; the log of the node has the cause"));
+        ProblemCode.INTERNAL.problem(what + "; the log of the node has the cause"));
   }
 
   private static void refuse(RoutingContext context, RefusedException refused) {
