@@ -44,7 +44,9 @@ final class NamespaceHistoryTest {
 
   @AfterEach
   void stop() {
-    node.stop();
+    if (node != null) {
+      node.stop();
+    }
   }
 
   @Test

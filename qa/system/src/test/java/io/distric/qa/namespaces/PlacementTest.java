@@ -99,19 +99,20 @@ final class PlacementTest {
   @Test
   @Tag("all")
   void shouldKeepAnOldCopyWhileTheNamespaceRunsNowhere() throws Exception {
-    // given: n0 misses a move and a deletion, and then the new holder stops
+    // given: n0 misses a move, and then the new holder stops
     start();
     fraud.create(0, "n0", "n1", "n2");
     List<Path> copy = fraud.folders(0);
-    PlacedNamespace pay = new PlacedNamespace(cluster, "pay").create(0, "n0");
     cluster.stop(0);
     assertStatus(200, fraud.place(1, "n1"));
     fraud.awaitReadyOn(1, "n1");
-    assertStatus(204, pay.delete(1, "pay"));
     cluster.stop(1);
 
-    // when
+    // when: a later deletion shows that n0 has compared its folders with the list
     cluster.start(0);
+    PlacedNamespace pay = new PlacedNamespace(cluster, "pay");
+    LocalCluster.await("pay is created", () -> pay.tryCreate(0, "n0").statusCode() == 201);
+    assertStatus(204, pay.delete(0, "pay"));
 
     // then
     LocalCluster.await("n0 deletes only pay", () -> fraud.folders(0).equals(copy));

@@ -53,6 +53,7 @@ final class Namespaces implements AutoCloseable {
 
   private final Map<String, Pause> pauses = new ConcurrentHashMap<>();
   private final Set<String> reportedAsUnknown = new HashSet<>();
+  private final Set<String> reportedAsKept = new HashSet<>();
 
   /** The list with which the folders were last compared; null if a comparison is due. */
   private @Nullable Map<String, NamespaceInfo> compared;
@@ -199,9 +200,11 @@ final class Namespaces implements AutoCloseable {
       boolean original = list.replaced().contains(id) && host.folders().hasLogs(id);
       if (moved.isPresent() && !isServedElsewhere(moved.get())) {
         waits = true;
+        reportKept(moved.get());
       } else if (list.copied().containsKey(id) && !original) {
         if (moved.isPresent()) {
           host.folders().deleteCopy(id);
+          reportedAsKept.remove(id);
         } else {
           host.folders().delete(id);
           host.dropHistory(list.copied().get(id).namespace(), id);
@@ -223,6 +226,15 @@ final class Namespaces implements AutoCloseable {
                     && !list.replaced().contains(id));
     compared = waits ? null : list.byName();
     deletesAt = System.nanoTime();
+  }
+
+  private void reportKept(NamespaceInfo moved) {
+    if (reportedAsKept.add(moved.id())) {
+      LOG.info(
+          "Namespace '{}' has moved. Its old copy in {} stays until another coordinator serves it",
+          moved.name(),
+          host.folders().of(moved.id()));
+    }
   }
 
   private boolean isServedElsewhere(NamespaceInfo info) {
