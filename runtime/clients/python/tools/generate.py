@@ -16,7 +16,7 @@ from grpc_tools import protoc
 
 ROOT = Path(__file__).resolve().parents[4]
 PACKAGE = ROOT / "runtime/clients/python/src/distric"
-OPENAPI = ROOT / "verticles/server/src/main/resources/io/distric/verticle/admin/openapi.json"
+OPENAPI = ROOT / "verticles/server/src/main/resources/io/distric/verticle/route/openapi.json"
 PROTOS = ROOT / "runtime/grpc-api/src/main/proto"
 
 # The answers of the client's methods. The schemas that they contain are added.

@@ -4,7 +4,7 @@ import openapiTypeScript, { astToString } from "openapi-typescript";
 import protobuf from "protobufjs";
 
 const repository = new URL("../../../../", import.meta.url);
-const OPENAPI = "verticles/server/src/main/resources/io/distric/verticle/admin/openapi.json";
+const OPENAPI = "verticles/server/src/main/resources/io/distric/verticle/route/openapi.json";
 const PROTO = "runtime/grpc-api/src/main/proto/distric/v1/workers.proto";
 const OPTIONS = { defaultNonNullable: false, emptyObjectsUnknown: true, silent: true };
 

@@ -214,14 +214,20 @@ record DependencyRules(String root) {
             resideInAPackage(packageOf("verticle.*"))
                 .and(
                     resideOutsideOfPackages(
-                        packages("verticle.cli", "verticle.authoring", "verticle.diagnosis"))))
+                        packages(
+                            "verticle.cli",
+                            "verticle.authoring",
+                            "verticle.diagnosis",
+                            "verticle.node"))))
         .because("commands reach a node through its API");
   }
 
   ArchRule routesSendNoCommands() {
     return noClasses()
         .that()
-        .resideInAnyPackage(packages("verticle.admin", "verticle.http", "verticle.stream"))
+        .resideInAnyPackage(packages("verticle.http", "verticle.route", "verticle.stream"))
+        .or()
+        .haveNameMatching(root + "\\.verticle\\..*(Routes|(?<!Leader)Route|Json|Body)(\\$.*)?")
         .should()
         .dependOnClassesThat()
         .areAssignableTo("io.distric.command.Command")

@@ -23,24 +23,36 @@ record Layers(String parent, List<Set<String>> layers) {
 
   private static final int UNDECLARED = -1;
 
-  /** The empty name is the package {@code verticle} itself. */
+  /** The subjects are above {@code running}, and what they share is below it. */
   static Layers ofVerticles(String root) {
     return new Layers(
         root + ".verticle",
         List.of(
             Set.of("launch"),
-            Set.of("admin", "cli"),
-            Set.of("console", "ingest", "login", "stream"),
-            Set.of("entrance"),
-            Set.of("http"),
-            Set.of("news"),
-            Set.of("service"),
-            Set.of("authoring", "diagnosis"),
-            Set.of("cluster"),
-            Set.of("data"),
+            Set.of("cli", "doctor", "namespace", "sources"),
+            Set.of(
+                "access",
+                "backup",
+                "bulk",
+                "console",
+                "ingest",
+                "members",
+                "messages",
+                "monitoring",
+                "pauses",
+                "secrets",
+                "stream",
+                "webhooks"),
+            Set.of("catalog", "instances"),
+            Set.of("facts", "workers"),
+            Set.of("running"),
+            Set.of("entrance", "login"),
+            Set.of("authoring", "cluster", "diagnosis", "gateway", "route"),
+            Set.of("data", "http"),
             Set.of("coordinate", "evaluate", "execute", "gossip", "link"),
             Set.of("process"),
-            Set.of("")));
+            Set.of("refusal", "vertx"),
+            Set.of("node")));
   }
 
   /** Stored formats do not depend on public JSON, and neither depends on internal messages. */

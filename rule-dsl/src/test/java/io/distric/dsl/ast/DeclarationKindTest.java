@@ -27,7 +27,7 @@ final class DeclarationKindTest {
 
   private static final String HIGHLIGHTING = "grammar/vscode/syntaxes/distric.tmLanguage.json";
   private static final String OPENAPI =
-      "verticles/server/src/main/resources/io/distric/verticle/admin/openapi.json";
+      "verticles/server/src/main/resources/io/distric/verticle/route/openapi.json";
 
   /** A declaration with the name {@code a}. */
   private static String example(DeclarationKind kind) {

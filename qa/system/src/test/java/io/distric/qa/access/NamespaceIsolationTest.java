@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.GrpcClient;
 import io.distric.qa.fixtures.LocalNode;
-import io.distric.verticle.admin.NodeRoutes;
 import io.distric.verticle.http.OperationScope;
-import io.distric.verticle.http.Operations.Operation;
+import io.distric.verticle.members.NodeRoutes;
+import io.distric.verticle.route.Operations.Operation;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

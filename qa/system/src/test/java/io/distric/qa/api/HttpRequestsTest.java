@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.LocalNode;
-import io.distric.verticle.admin.RawStream;
 import io.distric.verticle.cli.Console;
+import io.distric.verticle.stream.RawStream;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.InetAddress;

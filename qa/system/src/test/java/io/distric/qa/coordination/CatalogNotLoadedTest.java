@@ -16,7 +16,7 @@ import io.distric.protocol.ReplyBatch;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.evaluate.EvaluateVerticle;
 import io.distric.verticle.evaluate.FactsAccess;
-import io.distric.verticle.process.LocalCodec;
+import io.distric.verticle.vertx.LocalCodec;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
 import java.util.List;

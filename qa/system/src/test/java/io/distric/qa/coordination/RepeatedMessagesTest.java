@@ -22,7 +22,7 @@ import io.distric.protocol.ReplyBatch;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.coordinate.CoordinateVerticle;
-import io.distric.verticle.process.LocalCodec;
+import io.distric.verticle.vertx.LocalCodec;
 import io.distric.workflow.PartitionEngine;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;

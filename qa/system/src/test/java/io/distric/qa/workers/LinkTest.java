@@ -21,7 +21,7 @@ import io.distric.replica.RelayedEntry;
 import io.distric.replica.ReplicaGroup;
 import io.distric.verticle.link.CoordinatorWithoutLogs;
 import io.distric.verticle.link.LinkVerticle;
-import io.distric.verticle.process.LocalCodec;
+import io.distric.verticle.vertx.LocalCodec;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -2,12 +2,12 @@ package io.distric.verticle.cli;
 
 import io.distric.config.LoadedConfig;
 import io.distric.config.NodeConfig;
-import io.distric.verticle.MemberPlan;
-import io.distric.verticle.NodeLauncher;
-import io.distric.verticle.RunningMember;
-import io.distric.verticle.RunningNode;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.node.MemberPlan;
+import io.distric.verticle.node.NodeLauncher;
+import io.distric.verticle.node.RunningMember;
+import io.distric.verticle.node.RunningNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.distric.config.CoordinateConfig;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.telemetry.MessageLimit;
-import io.distric.verticle.StorageLimits;
+import io.distric.verticle.refusal.StorageLimits;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;

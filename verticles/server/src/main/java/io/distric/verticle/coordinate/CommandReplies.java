@@ -12,7 +12,7 @@ import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
 import io.distric.protocol.ReplyBatch;
-import io.distric.verticle.Delivery;
+import io.distric.verticle.vertx.Delivery;
 import io.distric.workflow.decide.Applied;
 import io.distric.workflow.state.Outcome;
 import io.vertx.core.eventbus.EventBus;

@@ -10,7 +10,7 @@ import io.distric.partition.PartitionMachine;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.ReplyBatch;
-import io.distric.verticle.Delivery;
+import io.distric.verticle.vertx.Delivery;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.distric.api.ProblemCode;
 import io.distric.command.Command;
 import io.distric.config.CoordinateConfig;
 import io.distric.telemetry.MessageLimit;
-import io.distric.verticle.StorageLimits;
+import io.distric.verticle.refusal.StorageLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;

@@ -8,7 +8,7 @@ import io.distric.partition.PartitionMachine;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.WorkerHello;
 import io.distric.replica.ReplicaGroup;
-import io.distric.verticle.StorageLimits;
+import io.distric.verticle.refusal.StorageLimits;
 import io.distric.workflow.decide.Applied;
 import io.distric.workflow.state.EngineGauges;
 import io.vertx.core.Context;

@@ -1,7 +1,7 @@
 package io.distric.verticle.data;
 
 import io.distric.command.Hold;
-import io.distric.verticle.FailureText;
+import io.distric.verticle.node.FailureText;
 import io.distric.verticle.process.OpenResources;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;

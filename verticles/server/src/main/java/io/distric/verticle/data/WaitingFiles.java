@@ -3,7 +3,7 @@ package io.distric.verticle.data;
 import io.distric.config.CoordinateConfig;
 import io.distric.partition.PartitionMachine;
 import io.distric.telemetry.Metrics;
-import io.distric.verticle.StorageLimits;
+import io.distric.verticle.refusal.StorageLimits;
 import io.distric.workflow.state.InstanceDisk;
 import io.distric.workflow.state.InstanceFiles;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,9 +1,9 @@
 package io.distric.verticle.entrance;
 
-import io.distric.verticle.GrpcResponses;
 import io.distric.verticle.cluster.NamespaceDirectory.Holder;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.http.Refused;
+import io.distric.verticle.refusal.GrpcResponses;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;

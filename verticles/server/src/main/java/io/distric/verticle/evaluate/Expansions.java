@@ -8,7 +8,7 @@ import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
 import io.distric.protocol.ReplyBatch;
-import io.distric.verticle.Delivery;
+import io.distric.verticle.vertx.Delivery;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;

@@ -2,7 +2,7 @@ package io.distric.verticle.evaluate;
 
 import io.distric.api.Problem;
 import io.distric.facts.FactsLog;
-import io.distric.verticle.StorageLimits;
+import io.distric.verticle.refusal.StorageLimits;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;

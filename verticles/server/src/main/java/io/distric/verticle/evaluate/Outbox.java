@@ -5,7 +5,7 @@ import io.distric.protocol.Addresses;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.ReplyBatch;
-import io.distric.verticle.Delivery;
+import io.distric.verticle.vertx.Delivery;
 import io.vertx.core.eventbus.EventBus;
 import java.util.Collections;
 import java.util.List;

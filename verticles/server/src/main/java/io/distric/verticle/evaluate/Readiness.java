@@ -6,7 +6,7 @@ import io.distric.catalog.CatalogReference;
 import org.jspecify.annotations.Nullable;
 
 /** Whether a node has its rules. Without them, messages would be answered as unmatched. */
-enum Readiness {
+public enum Readiness {
   READY(null),
   /** The node has rules, but a workflow that it does not know may exist. */
   BEHIND(null),

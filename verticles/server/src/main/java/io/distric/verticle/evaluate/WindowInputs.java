@@ -21,7 +21,7 @@ import io.distric.message.JsonHash;
 import io.distric.message.Xxh64;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.Refusals;
-import io.distric.verticle.StorageLimits;
+import io.distric.verticle.refusal.StorageLimits;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

@@ -10,7 +10,7 @@ import io.distric.task.HideableTask;
 import io.distric.task.run.TaskRegistry;
 import io.distric.task.run.TaskRunner;
 import io.distric.tracing.Tracing;
-import io.distric.verticle.Delivery;
+import io.distric.verticle.vertx.Delivery;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.InstantSource;

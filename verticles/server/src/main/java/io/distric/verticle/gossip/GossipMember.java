@@ -4,7 +4,7 @@ import io.distric.config.GossipConfig;
 import io.distric.membership.Address;
 import io.distric.membership.packet.KeyRing;
 import io.distric.telemetry.Health;
-import io.distric.verticle.process.EventLoops;
+import io.distric.verticle.vertx.EventLoops;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.distric.verticle.http;
 
 import io.distric.config.NodeConfig;
-import io.distric.verticle.Http2Limits;
-import io.distric.verticle.ServerTls;
+import io.distric.verticle.vertx.Http2Limits;
+import io.distric.verticle.vertx.ServerTls;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;
 import java.util.concurrent.TimeUnit;

@@ -36,7 +36,7 @@ public final class NamespaceHeader {
   }
 
   /** Returns whether the query parameter counts: for streams, and beside the token of a login. */
-  static boolean isInUrl(HttpServerRequest request) {
+  public static boolean isInUrl(HttpServerRequest request) {
     String query = request.query();
     return query != null
         && query.contains(NAME)

@@ -23,11 +23,11 @@ public enum OperationScope {
       sendToEndpoint grpc.reflection.v1.ServerReflection/ServerReflectionInfo
       """),
 
-  /** The path names a workflow, which the {@link RequestGate} checks. */
+  /** The path names a workflow, which the {@code RequestGate} checks. */
   WORKFLOW_IN_PATH(
       "getWorkflow getWorkflowGraph moveInstances sendSignalByKey pauseWorkflow resumeWorkflow"),
 
-  /** The path names a live table, which the {@link RequestGate} checks. */
+  /** The path names a live table, which the {@code RequestGate} checks. */
   TABLE_IN_PATH("listRows clearTable getRow putRow deleteRow loadRows finishLoad"),
 
   /** The handler leaves out the tables that are outside of the scope. */
@@ -104,7 +104,7 @@ public enum OperationScope {
   }
 
   /** Returns whether the scope of a client allows such an operation, at least for some names. */
-  boolean isOpenTo(Client client) {
+  public boolean isOpenTo(Client client) {
     boolean allWorkflows = !client.scope().workflows().isLimited();
     return switch (this) {
       case OPEN, WORKFLOW_IN_PATH, MESSAGE, INSTANCES, TASKS -> true;

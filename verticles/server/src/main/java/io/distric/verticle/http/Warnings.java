@@ -1,7 +1,7 @@
 package io.distric.verticle.http;
 
 import io.distric.codec.JsonText;
-import io.distric.verticle.HeaderText;
+import io.distric.verticle.refusal.HeaderText;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;

@@ -1,7 +1,4 @@
-/**
- * The HTTP server, and the code that its routes share: keys, roles, origins, limits for clients,
- * bodies, responses and the audit log.
- */
+/** The HTTP server: its ports, keys, origins, limits for clients and responses. */
 @NullMarked
 package io.distric.verticle.http;
 

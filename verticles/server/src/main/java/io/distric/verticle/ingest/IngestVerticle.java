@@ -1,6 +1,5 @@
 package io.distric.verticle.ingest;
 
-import io.distric.verticle.Drain;
 import io.distric.verticle.cluster.NamespaceDirectory.Holder;
 import io.distric.verticle.entrance.Entrances;
 import io.distric.verticle.entrance.Fronts;
@@ -9,6 +8,7 @@ import io.distric.verticle.http.HttpPort;
 import io.distric.verticle.http.Refused;
 import io.distric.verticle.ingest.batch.IngestParts;
 import io.distric.verticle.ingest.tcp.FramePort;
+import io.distric.verticle.vertx.Drain;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;

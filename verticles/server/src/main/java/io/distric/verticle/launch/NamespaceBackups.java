@@ -2,10 +2,10 @@ package io.distric.verticle.launch;
 
 import io.distric.access.NamespaceInfo;
 import io.distric.api.ProblemCode;
-import io.distric.verticle.RefusedException;
-import io.distric.verticle.admin.BackupRoutes;
+import io.distric.verticle.backup.BackupRoutes;
 import io.distric.verticle.cluster.NamespaceDirectory.Holder;
 import io.distric.verticle.entrance.Fronts;
+import io.distric.verticle.refusal.RefusedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

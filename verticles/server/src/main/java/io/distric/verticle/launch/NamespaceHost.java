@@ -8,6 +8,8 @@ import io.distric.config.NodeConfig;
 import io.distric.config.Scope;
 import io.distric.storage.HistoryPackage;
 import io.distric.storage.HistoryTables;
+import io.distric.verticle.cluster.Cluster;
+import io.distric.verticle.namespace.NamespaceFolders;
 import java.io.IOException;
 import java.util.List;
 import org.slf4j.Logger;

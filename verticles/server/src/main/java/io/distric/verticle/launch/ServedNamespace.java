@@ -1,10 +1,10 @@
 package io.distric.verticle.launch;
 
 import io.distric.verticle.entrance.Entrance;
-import io.distric.verticle.http.ApiRouter;
+import io.distric.verticle.facts.FactsReads;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.ingest.IngestSetup;
-import io.distric.verticle.service.FactsReads;
+import io.distric.verticle.route.ApiRouter;
 import io.distric.verticle.stream.EventStreams;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;

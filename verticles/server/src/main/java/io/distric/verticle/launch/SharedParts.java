@@ -1,9 +1,10 @@
 package io.distric.verticle.launch;
 
 import io.distric.tracing.Tracing;
-import io.distric.verticle.admin.NamespaceMetrics;
 import io.distric.verticle.data.DiskWatch;
-import io.distric.verticle.process.EventLoops;
+import io.distric.verticle.monitoring.NamespaceMetrics;
+import io.distric.verticle.namespace.Budgets;
+import io.distric.verticle.vertx.EventLoops;
 
 /**
  * The parts of a node that all its namespaces use. Thread-safe.

@@ -1,4 +1,4 @@
-/** Starts a node: creates its parts, connects them, and deploys the verticles. */
+/** Starts nodes and workers, and connects the subjects, the verticles and the ports. */
 @NullMarked
 package io.distric.verticle.launch;
 

@@ -7,7 +7,7 @@ import io.distric.api.ProblemCode;
 import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.WorkerMessage;
 import io.distric.security.NodeTls;
-import io.distric.verticle.GrpcResponses;
+import io.distric.verticle.refusal.GrpcResponses;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.nio.charset.StandardCharsets;

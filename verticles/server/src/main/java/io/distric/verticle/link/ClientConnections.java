@@ -2,7 +2,7 @@ package io.distric.verticle.link;
 
 import io.distric.api.ProblemCode;
 import io.distric.config.ServerConfig;
-import io.distric.verticle.GrpcResponses;
+import io.distric.verticle.refusal.GrpcResponses;
 import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -3,7 +3,7 @@ package io.distric.verticle.link;
 import io.distric.access.NamespaceInfo;
 import io.distric.config.ClusterConfig;
 import io.distric.security.NodeTls;
-import io.distric.verticle.FailureText;
+import io.distric.verticle.node.FailureText;
 import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;

@@ -5,7 +5,7 @@ import io.distric.api.ProblemCode;
 import io.distric.config.ClusterConfig;
 import io.distric.config.ServerConfig;
 import io.distric.security.NodeTls;
-import io.distric.verticle.GrpcResponses;
+import io.distric.verticle.refusal.GrpcResponses;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;

@@ -1,8 +1,8 @@
 package io.distric.verticle.link;
 
 import io.distric.security.NodeTls;
-import io.distric.verticle.Http2Limits;
-import io.distric.verticle.ServerTls;
+import io.distric.verticle.vertx.Http2Limits;
+import io.distric.verticle.vertx.ServerTls;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.Http2Settings;

@@ -7,7 +7,7 @@ import io.distric.grpc.v1.CoordinatorMessage;
 import io.distric.grpc.v1.PeerRequest;
 import io.distric.grpc.v1.PeerResponse;
 import io.distric.grpc.v1.WorkerMessage;
-import io.distric.verticle.GrpcResponses;
+import io.distric.verticle.refusal.GrpcResponses;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.GrpcServer;

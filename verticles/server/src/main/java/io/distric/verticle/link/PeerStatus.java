@@ -2,6 +2,7 @@ package io.distric.verticle.link;
 
 import io.distric.api.NodeResources;
 import io.distric.grpc.v1.LogMembers;
+import io.distric.verticle.link.wire.WorkerMessages;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -11,7 +11,7 @@ import io.distric.grpc.reflection.v1.ServerReflectionResponse;
 import io.distric.grpc.reflection.v1.ServiceResponse;
 import io.distric.grpc.v1.SendRequest;
 import io.distric.grpc.v1.WorkerMessage;
-import io.distric.verticle.GrpcResponses;
+import io.distric.verticle.refusal.GrpcResponses;
 import io.vertx.grpc.common.GrpcMessageDecoder;
 import io.vertx.grpc.common.GrpcMessageEncoder;
 import io.vertx.grpc.common.GrpcStatus;

@@ -6,7 +6,7 @@ import io.distric.grpc.v1.WorkerMessage;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.ReportBatch;
 import io.distric.protocol.WorkerHello;
-import io.distric.verticle.Delivery;
+import io.distric.verticle.vertx.Delivery;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import io.distric.replica.ReplicaGroup;
 import io.distric.replica.Replicas;
 import io.distric.telemetry.Health;
 import io.distric.telemetry.Metrics;
+import io.distric.verticle.vertx.EventLoopWatch;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;

@@ -1,4 +1,4 @@
-/** The Java process of a node: its log, event loops and metrics, and the checks that end it. */
+/** The Java process of a node: its log and metrics, and the checks that end it. */
 @NullMarked
 package io.distric.verticle.process;
 

@@ -3,7 +3,7 @@ package io.distric.verticle.stream;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.config.StreamConfig;
-import io.distric.verticle.RefusedException;
+import io.distric.verticle.refusal.RefusedException;
 import io.vertx.core.Vertx;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.distric.api.Event.TaskChanged;
 import io.distric.api.EventJson;
 import io.distric.api.EventTypes;
 import io.distric.api.ProblemCode;
-import io.distric.verticle.RefusedException;
+import io.distric.verticle.refusal.RefusedException;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.UUID;

@@ -5,7 +5,7 @@ import io.distric.api.LiveEvent;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.codec.JsonText;
-import io.distric.verticle.RefusedException;
+import io.distric.verticle.refusal.RefusedException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 

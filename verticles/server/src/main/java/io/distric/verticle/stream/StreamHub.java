@@ -13,7 +13,7 @@ import io.distric.protocol.Addresses;
 import io.distric.protocol.EventBatch;
 import io.distric.storage.EventJournal;
 import io.distric.telemetry.Metrics;
-import io.distric.verticle.service.PartitionGateway;
+import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.stream.StreamRequest.From;
 import io.micrometer.core.instrument.Counter;
 import io.netty.channel.Channel;

@@ -11,7 +11,7 @@ import io.distric.protocol.Addresses;
 import io.distric.protocol.EvaluatedBatch;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.ReplyBatch;
-import io.distric.verticle.Delivery;
+import io.distric.verticle.vertx.Delivery;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;

@@ -25,7 +25,7 @@ import io.distric.protocol.InboundMessage;
 import io.distric.protocol.MessageBatch;
 import io.distric.protocol.ReplyBatch;
 import io.distric.tracing.Tracing;
-import io.distric.verticle.process.LocalCodec;
+import io.distric.verticle.vertx.LocalCodec;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
 import java.time.Duration;

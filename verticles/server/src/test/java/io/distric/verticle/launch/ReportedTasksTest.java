@@ -12,7 +12,7 @@ import io.distric.task.run.TaskRegistry;
 import io.distric.telemetry.Metrics;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.execute.ExecuteVerticle;
-import io.distric.verticle.process.LocalCodec;
+import io.distric.verticle.vertx.LocalCodec;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;

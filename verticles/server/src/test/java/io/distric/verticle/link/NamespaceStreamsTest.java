@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.distric.config.ClusterConfig;
 import io.distric.grpc.v1.PeerRequest;
 import io.distric.grpc.v1.PeerResponse;
-import io.distric.verticle.process.EventLoops;
+import io.distric.verticle.vertx.EventLoops;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.grpc.client.GrpcClient;
 import io.vertx.grpc.common.ServiceMethod;

@@ -7,6 +7,8 @@ import io.distric.api.NodeResources;
 import io.distric.grpc.v1.Hello;
 import io.distric.grpc.v1.Resources;
 import io.distric.grpc.v1.Status;
+import io.distric.verticle.link.wire.StreamSignatures;
+import io.distric.verticle.link.wire.WorkerMessages;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

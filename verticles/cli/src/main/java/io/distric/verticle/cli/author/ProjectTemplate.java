@@ -2,8 +2,8 @@ package io.distric.verticle.cli.author;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.distric.verticle.ProductVersion;
 import io.distric.verticle.cli.session.CliException;
+import io.distric.verticle.node.ProductVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

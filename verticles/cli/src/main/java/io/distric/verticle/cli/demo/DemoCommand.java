@@ -2,13 +2,13 @@ package io.distric.verticle.cli.demo;
 
 import io.distric.client.Client;
 import io.distric.config.ConfigLoader;
-import io.distric.verticle.RunningNode;
 import io.distric.verticle.cli.node.Nodes;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.node.RunningNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

@@ -7,7 +7,7 @@ import io.distric.client.DistricException;
 import io.distric.client.InstanceFilter;
 import io.distric.client.model.DeadLetter;
 import io.distric.client.model.Instance;
-import io.distric.verticle.RunningNode;
+import io.distric.verticle.node.RunningNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

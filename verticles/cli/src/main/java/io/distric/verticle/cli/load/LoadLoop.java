@@ -1,6 +1,6 @@
 package io.distric.verticle.cli.load;
 
-import io.distric.verticle.FailureText;
+import io.distric.verticle.node.FailureText;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;

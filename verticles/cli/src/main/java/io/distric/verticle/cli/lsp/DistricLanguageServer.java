@@ -1,7 +1,7 @@
 package io.distric.verticle.cli.lsp;
 
 import io.distric.dsl.task.TaskDescription;
-import io.distric.verticle.ProductVersion;
+import io.distric.verticle.node.ProductVersion;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

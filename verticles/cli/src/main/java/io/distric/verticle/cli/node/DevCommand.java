@@ -2,12 +2,12 @@ package io.distric.verticle.cli.node;
 
 import io.distric.client.Messages;
 import io.distric.config.NodeConfig;
-import io.distric.verticle.NodeLauncher;
-import io.distric.verticle.ProductVersion;
-import io.distric.verticle.RunningNode;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.node.NodeLauncher;
+import io.distric.verticle.node.ProductVersion;
+import io.distric.verticle.node.RunningNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -2,9 +2,9 @@ package io.distric.verticle.cli.node;
 
 import io.distric.config.LoadedConfig;
 import io.distric.membership.MemberRole;
-import io.distric.verticle.MemberPlan;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.Session;
+import io.distric.verticle.node.MemberPlan;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;

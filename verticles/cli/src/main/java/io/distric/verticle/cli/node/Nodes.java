@@ -2,11 +2,11 @@ package io.distric.verticle.cli.node;
 
 import io.distric.api.ProblemCode;
 import io.distric.config.NodeConfig;
-import io.distric.verticle.RunningMember;
-import io.distric.verticle.RunningNode;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Session;
+import io.distric.verticle.node.RunningMember;
+import io.distric.verticle.node.RunningNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.distric.verticle.cli.session;
 
 import io.distric.config.NodeConfig;
-import io.distric.verticle.MemberPlan;
-import io.distric.verticle.RunningMember;
+import io.distric.verticle.node.MemberPlan;
+import io.distric.verticle.node.RunningMember;
 import java.io.IOException;
 import java.util.function.Consumer;
 

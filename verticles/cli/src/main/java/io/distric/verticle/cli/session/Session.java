@@ -1,6 +1,6 @@
 package io.distric.verticle.cli.session;
 
-import io.distric.verticle.NodeLauncher;
+import io.distric.verticle.node.NodeLauncher;
 
 /**
  * Services that commands use.

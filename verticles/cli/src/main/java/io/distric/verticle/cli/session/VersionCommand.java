@@ -1,6 +1,6 @@
 package io.distric.verticle.cli.session;
 
-import io.distric.verticle.ProductVersion;
+import io.distric.verticle.node.ProductVersion;
 import picocli.CommandLine.Command;
 
 /** {@code distric version}. */

@@ -2,7 +2,7 @@ package io.distric.verticle.cli.session;
 
 import io.distric.config.ConfigException;
 import io.distric.config.LoadedConfig;
-import io.distric.verticle.RunningMember;
+import io.distric.verticle.node.RunningMember;
 import java.io.IOException;
 
 /** Starts workers in this JVM that run tasks for coordinators in other processes. */

@@ -9,7 +9,7 @@ import io.distric.api.StartReceipt;
 import io.distric.grpc.v1.MessageError;
 import io.distric.grpc.v1.MessageReceipt;
 import io.distric.grpc.v1.SendResponse;
-import io.distric.verticle.GrpcResponses;
+import io.distric.verticle.refusal.GrpcResponses;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;

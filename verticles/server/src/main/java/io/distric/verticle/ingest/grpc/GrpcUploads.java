@@ -1,9 +1,9 @@
 package io.distric.verticle.ingest.grpc;
 
 import io.distric.telemetry.MessageLimit;
-import io.distric.verticle.GrpcResponses;
 import io.distric.verticle.http.MemoryBudget;
 import io.distric.verticle.ingest.batch.IngestMeters;
+import io.distric.verticle.refusal.GrpcResponses;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClosedException;

@@ -5,7 +5,7 @@ import io.distric.api.ProblemCode;
 import io.distric.api.Reply;
 import io.distric.grpc.v1.SendRequest;
 import io.distric.grpc.v1.SendResponse;
-import io.distric.verticle.GrpcResponses;
+import io.distric.verticle.refusal.GrpcResponses;
 import io.vertx.grpc.server.GrpcServerRequest;
 import io.vertx.grpc.server.GrpcServerResponse;
 import org.jspecify.annotations.Nullable;

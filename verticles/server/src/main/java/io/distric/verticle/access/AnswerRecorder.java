@@ -1,0 +1,121 @@
+package io.distric.verticle.access;
+
+import io.distric.access.AuditRecord;
+import io.distric.access.VisibleText;
+import io.distric.api.Problem;
+import io.distric.catalog.keys.AccessService;
+import io.distric.catalog.keys.NamespaceAccess;
+import io.distric.catalog.log.Author;
+import io.distric.replica.Replicas;
+import io.distric.verticle.data.Partitions;
+import io.distric.verticle.gateway.PartitionGateway;
+import io.distric.workflow.decide.UnrecordedAnswer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes the answers to waits with roles to the audit log, for the partitions that this node leads.
+ * Has a thread of its own; thread-safe.
+ */
+public final class AnswerRecorder {
+  private static final Logger LOG = LoggerFactory.getLogger(AnswerRecorder.class);
+  private static final long CHECK_MILLIS = 200;
+  private static final long POLL_MILLIS = 20;
+  private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+  private static final int BATCH_MAX = 200;
+  private static final int CLOSE_SECONDS = 2;
+
+  private final Partitions partitions;
+  private final Replicas replicas;
+  private final PartitionGateway gateway;
+  private final AccessService access;
+  private final AccessService cluster;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("answer-audit").daemon().factory());
+
+  /** Starts the thread. */
+  public AnswerRecorder(
+      Partitions partitions, Replicas replicas, PartitionGateway gateway, NamespaceAccess access) {
+    this.partitions = partitions;
+    this.replicas = replicas;
+    this.gateway = gateway;
+    this.access = access.own();
+    this.cluster = access.cluster();
+    var _ =
+        thread.scheduleWithFixedDelay(
+            this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void check() {
+    try {
+      for (int partition = 0; partition < gateway.partitions(); partition++) {
+        List<UnrecordedAnswer> answers = oldest(partition);
+        if (!answers.isEmpty()
+            && access.isCurrent()
+            && replicas.group(Partitions.group(partition)).status().leads()) {
+          record(partition, answers);
+        }
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException | Error bug) {
+      LOG.error(
+          "Answers were not written to the audit log because of a bug; the node tries again", bug);
+    }
+  }
+
+  private List<UnrecordedAnswer> oldest(int partition) {
+    return UnrecordedAnswer.oldest(partitions.machine(partition).engine().values(), BATCH_MAX);
+  }
+
+  private void record(int partition, List<UnrecordedAnswer> answers) throws InterruptedException {
+    // An earlier leader may have written a record without removing its answer.
+    Set<String> known =
+        access.state().audit().stream().map(AuditRecord::what).collect(Collectors.toSet());
+    List<UnrecordedAnswer> recorded = new ArrayList<>();
+    for (UnrecordedAnswer answer : answers) {
+      String what = VisibleText.of(answer.what());
+      Optional<Problem> problem =
+          known.contains(what)
+              ? Optional.empty()
+              : access.record(new Author(cluster.state().logins().who(answer.who()), ""), what);
+      if (problem.isPresent()) {
+        LOG.debug("an answer is not in the audit log yet: {}", problem.get().detail());
+        break;
+      }
+      recorded.add(answer);
+    }
+    if (!recorded.isEmpty()) {
+      var _ =
+          gateway.send(partition, recorded.stream().map(UnrecordedAnswer::removal).toList()).join();
+    }
+  }
+
+  /** Waits up to five seconds until the audit log has the answers that this node knows. */
+  public void awaitRecords() throws InterruptedException {
+    long deadline = System.nanoTime() + WAIT_NANOS_MAX;
+    for (int partition = 0; partition < gateway.partitions(); partition++) {
+      for (UnrecordedAnswer answer : oldest(partition)) {
+        while (partitions.machine(partition).engine().values().containsKey(answer.key())
+            && System.nanoTime() - deadline < 0) {
+          TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        }
+      }
+    }
+  }
+
+  /** Ends the thread. The next leader writes the remaining answers. */
+  public void close() throws InterruptedException {
+    thread.shutdownNow();
+    var _ = thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+  }
+}

@@ -1,0 +1,34 @@
+package io.distric.verticle.backup;
+
+import io.distric.api.ClusterJson;
+import io.distric.api.ClusterStatus;
+import io.distric.codec.JsonText;
+import io.distric.verticle.gateway.Changed;
+import io.distric.verticle.route.BlockingReads;
+import io.distric.verticle.route.Handlers;
+import io.distric.verticle.route.PositionJson;
+import io.distric.verticle.route.Routes;
+
+/** The route that ends the hold of a restored cluster. */
+public final class ReleaseRoute implements Routes {
+
+  private final ClusterHold hold;
+  private final BlockingReads threads;
+
+  public ReleaseRoute(ClusterHold hold, BlockingReads threads) {
+    this.hold = hold;
+    this.threads = threads;
+  }
+
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("releaseCluster", call -> threads.json(call, this::release));
+  }
+
+  private JsonText release() {
+    Changed<ClusterStatus> released = hold.release();
+    JsonText out = new JsonText(1024);
+    ClusterJson.status(out, released.value());
+    return PositionJson.add(out, released.position());
+  }
+}

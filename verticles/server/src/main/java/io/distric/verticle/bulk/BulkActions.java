@@ -1,0 +1,169 @@
+package io.distric.verticle.bulk;
+
+import io.distric.access.Client;
+import io.distric.access.NamePatterns;
+import io.distric.access.Sha256;
+import io.distric.api.ProblemCode;
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.verticle.gateway.Changed;
+import io.distric.verticle.gateway.ClusterTable;
+import io.distric.verticle.gateway.PartitionGateway;
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.workflow.state.InstanceIds;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.UUID;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Starts, lists and stops bulk actions. The {@link BulkRunner} runs them. Thread-safe. */
+public final class BulkActions {
+  /** Maximum number of actions that run at once. */
+  private static final int RUNNING_MAX = 10;
+
+  private static final int ID_LENGTH = 16;
+
+  private final PartitionGateway gateway;
+  private final ClusterTable table;
+  private final BulkCommands commands;
+  private final BulkFilterCheck filters;
+  private final LongSupplier engineTime;
+  private final InstantSource clock = InstantSource.system();
+
+  /**
+   * An action and its progress.
+   *
+   * @param stoppedBy the client that has asked to stop it, or null
+   */
+  public record Action(BulkOrder order, BulkProgress progress, @Nullable String stoppedBy) {
+    static Action of(BulkOrder order, SortedMap<String, byte[]> values) {
+      byte[] stop = values.get(order.stopKey());
+      return new Action(
+          order,
+          order.progress(values),
+          stop == null ? null : new String(stop, StandardCharsets.UTF_8));
+    }
+
+    boolean runs() {
+      return progress.state() == BulkProgress.State.RUNNING;
+    }
+  }
+
+  /**
+   * Creates the service.
+   *
+   * @param engineTime returns the latest time of all partitions, which the ids of instances contain
+   */
+  public BulkActions(
+      PartitionGateway gateway,
+      ClusterTable table,
+      BulkCommands commands,
+      BulkFilterCheck filters,
+      LongSupplier engineTime) {
+    this.gateway = gateway;
+    this.table = table;
+    this.commands = commands;
+    this.filters = filters;
+    this.engineTime = engineTime;
+  }
+
+  /** Returns the actions that a client may see, the newest first. */
+  public List<Action> list(Client client) {
+    return all().stream().filter(it -> it.order.sender().isVisibleTo(client)).toList();
+  }
+
+  private List<Action> all() {
+    SortedMap<String, byte[]> values = table.values();
+    return BulkOrder.all(values).stream().map(order -> Action.of(order, values)).toList();
+  }
+
+  /** Returns an action. One that the client may not see counts as missing. */
+  public Action find(String id, Client client) throws IOException {
+    return gateway.confirmed(
+        () ->
+            BulkOrder.find(table.values(), id)
+                .filter(order -> order.sender().isVisibleTo(client))
+                .map(order -> Action.of(order, table.values()))
+                .orElseThrow(
+                    () ->
+                        new RefusedException(
+                            ProblemCode.BULK_ACTION_NOT_FOUND.problem(
+                                "there is no bulk action with the id " + id))));
+  }
+
+  /**
+   * Stores a new action.
+   *
+   * @param body the JSON of the request
+   * @param key a repeated request with this key gets the first action; null: none
+   * @param allowed the workflows that the sender may use
+   */
+  public Changed<Action> start(
+      BulkRequest request,
+      String body,
+      BulkOrder.Sender sender,
+      @Nullable String key,
+      NamePatterns allowed)
+      throws IOException {
+    RefusedException.ifPresent(gateway.catchUp().join());
+    if (!table.has(EngineFeature.BULK_ACTIONS)) {
+      throw new RefusedException(
+          ProblemCode.UPGRADE_UNFINISHED.problem(
+              "bulk actions need a finished upgrade; run 'distric cluster finish-upgrade'"));
+    }
+    String unique =
+        sender.name() + '\n' + sender.workflows() + '\n' + (key == null ? UUID.randomUUID() : key);
+    String id = Sha256.hex(unique).substring(0, ID_LENGTH);
+    Optional<BulkOrder> earlier = BulkOrder.find(table.values(), id);
+    if (earlier.isPresent()) {
+      return repeated(earlier.get(), body);
+    }
+    requireRoom();
+    UUID before = InstanceIds.lowestAt(engineTime.getAsLong() + 1);
+    filters.check(request, allowed, before);
+    BulkOrder order =
+        new BulkOrder(
+            id, body, sender, clock.millis(), before, commands.versions(request.operation()));
+    String position =
+        gateway.submit(
+            ClusterTable.PARTITION, new Command.SetValue(order.key(), order.toBytes(), null));
+    return new Changed<>(Action.of(order, table.values()), position);
+  }
+
+  private Changed<Action> repeated(BulkOrder earlier, String body) {
+    if (!earlier.body().equals(body)) {
+      throw new RefusedException(
+          ProblemCode.KEY_REUSED.problem(
+              "bulk action %s has the same idempotency key, but another body; use a new key"
+                  .formatted(earlier.id())));
+    }
+    return new Changed<>(Action.of(earlier, table.values()), gateway.position());
+  }
+
+  private void requireRoom() {
+    if (all().stream().filter(Action::runs).count() >= RUNNING_MAX) {
+      throw new RefusedException(
+          ProblemCode.NOT_POSSIBLE.problem(
+              "%d bulk actions are running, the maximum; wait for one, or stop it"
+                  .formatted(RUNNING_MAX)));
+    }
+  }
+
+  /** Asks the leader to stop an action. Has no effect on one that has ended. */
+  public Changed<Action> stop(String id, Client client) throws IOException {
+    Action action = find(id, client);
+    if (!action.runs() || action.stoppedBy != null) {
+      return new Changed<>(action, gateway.position());
+    }
+    byte[] who = client.who().getBytes(StandardCharsets.UTF_8);
+    String position =
+        gateway.submit(
+            ClusterTable.PARTITION, new Command.SetValue(action.order.stopKey(), who, null));
+    return new Changed<>(Action.of(action.order, table.values()), position);
+  }
+}

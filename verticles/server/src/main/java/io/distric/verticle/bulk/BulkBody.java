@@ -1,0 +1,269 @@
+package io.distric.verticle.bulk;
+
+import io.distric.api.InstanceFilter;
+import io.distric.command.MoveOptions;
+import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Value;
+import io.distric.verticle.instances.Conditions;
+import io.distric.verticle.instances.DeadLetterRoutes;
+import io.distric.verticle.instances.OperatorRoutes;
+import io.distric.verticle.instances.PageRequest;
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.route.JsonBody;
+import io.distric.verticle.route.Parameters;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the request for a bulk action. It refuses whatever it does not know, because an ignored
+ * condition would select more instances than the client meant.
+ */
+public final class BulkBody {
+  private static final int RATE = 100;
+  private static final int RATE_MAX = 10_000;
+  private static final int REASON_LENGTH_MAX = 500;
+  private static final int STEPS_MAX = 100;
+
+  private static final List<String> SHARED = List.of("action", "filter", "all", "rate", "dry_run");
+  private static final List<String> ACTIONS =
+      List.of("cancel", "signal", "retry", "discard", "move", "move_and_retry", "pause", "resume");
+  private static final List<String> FLAGS = List.of("needs_attention", "approvals", "paused");
+  private static final List<String> OF_DEAD_LETTERS =
+      List.of("step", "error_text", "failed_from", "failed_before");
+  private static final List<String> TEXTS =
+      List.of(
+          "status",
+          "workflow",
+          "rule",
+          "message",
+          "business_key",
+          "label",
+          "search",
+          "waiting_for",
+          "error_code",
+          "created_from",
+          "created_before",
+          "parent");
+  private static final List<String> CONDITIONS =
+      Stream.of(TEXTS, FLAGS, OF_DEAD_LETTERS).flatMap(List::stream).toList();
+
+  private final JsonBody body;
+
+  /** The keys that have a meaning for the action. */
+  private final Set<String> known = new TreeSet<>(SHARED);
+
+  private BulkBody(JsonBody body) {
+    this.body = body;
+  }
+
+  /** Reads a body that a node has stored. */
+  public static BulkRequest parse(String json) {
+    return read(new JsonBody((Value.Fields) Json.trusted(json.getBytes(StandardCharsets.UTF_8))));
+  }
+
+  static BulkRequest read(JsonBody body) {
+    return new BulkBody(body).request();
+  }
+
+  private BulkRequest request() {
+    Map<String, List<String>> conditions = conditions();
+    Conditions given = new Conditions(name -> conditions.getOrDefault(name, List.of()));
+    InstanceFilter filter = PageRequest.filter(given);
+    BulkOperation operation = operation(filter);
+    for (String key : body.fields().fields().keySet()) {
+      if (!known.contains(key)) {
+        throw RefusedException.badParameter(
+            "the action '%s' has no key '%s'; %s"
+                .formatted(operation.word(), key, Suggestion.hint(key, known)),
+            key);
+      }
+    }
+    if (!flag("all") && conditions.isEmpty()) {
+      throw RefusedException.badParameter(
+          "the filter has no condition; add one, or \"all\": true to select all instances",
+          "filter");
+    }
+    BulkRequest request =
+        new BulkRequest(
+            operation,
+            filter,
+            OF_DEAD_LETTERS.stream().anyMatch(conditions::containsKey)
+                ? DeadLetterRoutes.filter(given)
+                : null,
+            given.flag("needs_attention"),
+            rate(),
+            flag("dry_run"),
+            new String(body.json("filter"), StandardCharsets.UTF_8));
+    requireReach(request);
+    return request;
+  }
+
+  private static void requireReach(BulkRequest request) {
+    if (!request.selectsOpen() && !request.selectsDeadLetters()) {
+      BulkOperation operation = request.operation();
+      List<String> reach = new ArrayList<>();
+      if (operation.reachesOpen()) {
+        reach.add("open instances");
+      }
+      if (operation.reachesDeadLetters()) {
+        reach.add("dead letters");
+      }
+      throw RefusedException.badParameter(
+          "the action '%s' applies to %s, but the filter selects only other instances"
+              .formatted(operation.word(), String.join(" and ", reach)),
+          "filter");
+    }
+  }
+
+  /** Returns the conditions without the flags that are false, which select all instances. */
+  private Map<String, List<String>> conditions() {
+    Value filter = value("filter");
+    if (filter == null) {
+      return Map.of();
+    }
+    if (!(filter instanceof Value.Fields(var given))) {
+      throw RefusedException.badParameter("\"filter\" must be an object", "filter");
+    }
+    Map<String, List<String>> conditions = new HashMap<>();
+    given.forEach(
+        (name, value) -> {
+          List<String> values = condition(name, value);
+          if (!values.isEmpty()) {
+            conditions.put(name, values);
+          }
+        });
+    return conditions;
+  }
+
+  private static List<String> condition(String name, Value value) {
+    if (!CONDITIONS.contains(name)) {
+      throw RefusedException.badParameter(
+          "unknown filter '%s', so nothing was changed; %s"
+              .formatted(name, Suggestion.hint(name, CONDITIONS)),
+          name);
+    }
+    if (FLAGS.contains(name)) {
+      // A client that copies the query of a list has texts.
+      boolean set =
+          value instanceof Value.Text(String text) && !text.isEmpty()
+              ? Parameters.flag(name, text)
+              : flag(name, value);
+      return set ? List.of("true") : List.of();
+    }
+    return name.equals("label") ? texts(name, value) : List.of(text(name, value));
+  }
+
+  private BulkOperation operation(InstanceFilter filter) {
+    String action = body.text("action");
+    return switch (action) {
+      case "cancel" -> new BulkOperation.Cancel(reason("an operator cancelled it"), flag("now"));
+      case "signal" -> signal();
+      case "retry" -> new BulkOperation.Retry(value("from") == null ? null : body.text("from"));
+      case "discard" -> new BulkOperation.Discard();
+      case "move" -> move(filter, false);
+      case "move_and_retry" -> move(filter, true);
+      case "pause" -> new BulkOperation.Pause(reason(""));
+      case "resume" -> new BulkOperation.Resume();
+      default ->
+          throw RefusedException.badParameter(
+              "there is no action '%s'; %s".formatted(action, Suggestion.hint(action, ACTIONS)),
+              "action");
+    };
+  }
+
+  private BulkOperation signal() {
+    known.addAll(List.of("name", "payload"));
+    return new BulkOperation.Signal(
+        body.text("name"), new String(body.json("payload"), StandardCharsets.UTF_8));
+  }
+
+  private BulkOperation move(InstanceFilter filter, boolean retry) {
+    String workflow = filter.workflow();
+    if (workflow == null) {
+      throw RefusedException.badParameter("a move needs the filter 'workflow'", "workflow");
+    }
+    Value run = value("run");
+    List<String> steps = run == null ? List.of() : texts("run", run);
+    if (steps.size() > STEPS_MAX) {
+      throw RefusedException.badParameter(
+          "\"run\" can have at most " + STEPS_MAX + " steps", "run");
+    }
+    Value to = value("to");
+    String version =
+        to instanceof Value.Num
+            ? new String(body.json("to"), StandardCharsets.UTF_8)
+            : optionalText("to");
+    return new BulkOperation.Move(
+        workflow, OperatorRoutes.version(version), new MoveOptions(steps, retry));
+  }
+
+  private String reason(String otherwise) {
+    String reason = Objects.requireNonNullElse(optionalText("reason"), otherwise);
+    if (reason.length() > REASON_LENGTH_MAX) {
+      throw RefusedException.badParameter(
+          "\"reason\" can have at most " + REASON_LENGTH_MAX + " characters", "reason");
+    }
+    return reason;
+  }
+
+  private int rate() {
+    Value rate = value("rate");
+    if (rate == null) {
+      return RATE;
+    }
+    if (rate instanceof Value.Num(BigDecimal number)
+        && number.signum() > 0
+        && number.scale() <= 0
+        && number.compareTo(BigDecimal.valueOf(RATE_MAX)) <= 0) {
+      return number.intValue();
+    }
+    throw RefusedException.badParameter(
+        "\"rate\" must be a whole number from 1 to " + RATE_MAX + ", in instances per second",
+        "rate");
+  }
+
+  private @Nullable Value value(String key) {
+    known.add(key);
+    return body.fields().fields().get(key);
+  }
+
+  private @Nullable String optionalText(String key) {
+    Value value = value(key);
+    return value == null ? null : text(key, value);
+  }
+
+  private boolean flag(String key) {
+    Value value = value(key);
+    return value != null && flag(key, value);
+  }
+
+  private static boolean flag(String key, Value value) {
+    if (value instanceof Value.Bool(boolean set)) {
+      return set;
+    }
+    throw RefusedException.badParameter("\"" + key + "\" must be true or false", key);
+  }
+
+  private static String text(String key, Value value) {
+    if (value instanceof Value.Text(String text) && !text.isBlank()) {
+      return text;
+    }
+    throw RefusedException.badParameter("\"" + key + "\" must be a text that is not empty", key);
+  }
+
+  private static List<String> texts(String key, Value value) {
+    return value instanceof Value.Items(var all) && !all.isEmpty()
+        ? all.stream().map(each -> text(key, each)).toList()
+        : List.of(text(key, value));
+  }
+}

@@ -1,0 +1,133 @@
+package io.distric.verticle.bulk;
+
+import io.distric.access.Client;
+import io.distric.access.NamePatterns;
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import io.distric.verticle.gateway.ClusterTable;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * The stored part of a bulk action that never changes. The {@link ClusterTable} has up to three
+ * values for an action, and each has one writer: the order, the {@link BulkProgress} of the leader,
+ * and the wish to stop.
+ *
+ * @param body the JSON of the request
+ * @param sender the client that started the action
+ * @param before only instances with lower ids existed at the start
+ * @param versions for a move: the versions of the workflow and its children at the start
+ */
+public record BulkOrder(
+    String id, String body, Sender sender, long createdAt, UUID before, String versions) {
+  private static final String PREFIX = "bulk/order/";
+
+  /**
+   * The client whose rights an action has.
+   *
+   * @param keyId id of its access key; empty for a person, a certificate or the key of the node
+   */
+  public record Sender(
+      String name,
+      String displayName,
+      List<String> roles,
+      NamePatterns workflows,
+      String keyId,
+      String address) {
+
+    /** Copies the rights of a client. */
+    public static Sender of(Client client, String keyId, String address) {
+      return new Sender(
+          client.name(),
+          client.displayName(),
+          client.roleWords(),
+          client.scope().workflows(),
+          keyId,
+          address);
+    }
+
+    /** Returns the client, without the scope. */
+    public Client client() {
+      return Client.person(name, displayName, roles, "");
+    }
+
+    /** A key with a scope sees only its own actions, because others name other workflows. */
+    boolean isVisibleTo(Client other) {
+      NamePatterns allowed = other.scope().workflows();
+      return !allowed.isLimited() || (other.name().equals(name) && allowed.equals(workflows));
+    }
+  }
+
+  /** Returns all orders, the newest first. */
+  static List<BulkOrder> all(SortedMap<String, byte[]> values) {
+    return values.subMap(PREFIX, PREFIX + Character.MAX_VALUE).values().stream()
+        .map(BulkOrder::read)
+        .sorted(Comparator.comparingLong(BulkOrder::createdAt).reversed())
+        .toList();
+  }
+
+  static Set<String> ids(SortedMap<String, byte[]> values) {
+    return values.subMap(PREFIX, PREFIX + Character.MAX_VALUE).keySet().stream()
+        .map(key -> key.substring(PREFIX.length()))
+        .collect(Collectors.toSet());
+  }
+
+  static Optional<BulkOrder> find(SortedMap<String, byte[]> values, String id) {
+    return Optional.ofNullable(values.get(PREFIX + id)).map(BulkOrder::read);
+  }
+
+  String key() {
+    return PREFIX + id;
+  }
+
+  String progressKey() {
+    return "bulk/progress/" + id;
+  }
+
+  /** The value is the name of the client that has stopped the action. */
+  String stopKey() {
+    return "bulk/stop/" + id;
+  }
+
+  BulkProgress progress(SortedMap<String, byte[]> values) {
+    byte[] stored = values.get(progressKey());
+    return stored == null ? new BulkProgress(before) : BulkProgress.read(stored);
+  }
+
+  byte[] toBytes() {
+    WireWriter out = new WireWriter(512);
+    List.of(id, body, sender.name, sender.displayName).forEach(out::text);
+    for (List<String> texts : List.of(sender.roles, sender.workflows.patterns())) {
+      out.varint(texts.size());
+      texts.forEach(out::text);
+    }
+    out.text(sender.keyId);
+    out.text(sender.address);
+    out.varint(createdAt);
+    out.uuid(before);
+    out.text(versions);
+    return out.toByteArray();
+  }
+
+  private static BulkOrder read(byte[] bytes) {
+    WireReader in = new WireReader(bytes);
+    return new BulkOrder(
+        in.text(),
+        in.text(),
+        new Sender(
+            in.text(),
+            in.text(),
+            in.list(1, in::text),
+            new NamePatterns(in.list(1, in::text)),
+            in.text(),
+            in.text()),
+        in.varint(),
+        in.uuid(),
+        in.text());
+  }
+}

@@ -1,0 +1,158 @@
+package io.distric.verticle.bulk;
+
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.stream.LongStream;
+
+/** How far a bulk action has come. Not thread-safe: each reader decodes its own copy. */
+public final class BulkProgress {
+  private static final int MESSAGE_LENGTH_MAX = 500;
+
+  private State state = State.RUNNING;
+  private String message = "";
+  private long endedAt;
+  private long total = -1;
+  private long done;
+  private long unchanged;
+  private BulkTally tally = new BulkTally();
+
+  /** The instances with lower ids are left. */
+  private UUID reached;
+
+  /** The instances that were selected, and whose outcome is not stored yet. */
+  private List<Target> inflight = List.of();
+
+  /** The states of an action. Their names are stored. */
+  public enum State {
+    RUNNING,
+    /** It has handled all instances, or counted their refusals. */
+    COMPLETED,
+    /** A client has stopped it. */
+    STOPPED,
+    /** It cannot go on. */
+    FAILED;
+
+    /** Returns the name in the API. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * A selected instance.
+   *
+   * @param failedAt end of a dead letter, which tells it from a later failure; 0: it is open
+   */
+  record Target(UUID id, long failedAt) {}
+
+  BulkProgress(UUID before) {
+    this.reached = before;
+  }
+
+  public State state() {
+    return state;
+  }
+
+  /** Returns why the action waits or has ended early; empty if it does neither. */
+  public String message() {
+    return message;
+  }
+
+  /** Returns the end in milliseconds since the epoch; 0 while the action runs. */
+  public long endedAt() {
+    return endedAt;
+  }
+
+  /** Returns the number of instances that matched at the start; -1 until they are counted. */
+  public long total() {
+    return total;
+  }
+
+  /** Returns the number of instances that were changed, or that a dry run would change. */
+  public long done() {
+    return done;
+  }
+
+  /** Returns the number of instances that needed no change. */
+  public long unchanged() {
+    return unchanged;
+  }
+
+  /** Returns the instances whose outcome was not known when the action ended. */
+  public List<UUID> unknown() {
+    return state == State.RUNNING ? List.of() : inflight.stream().map(Target::id).toList();
+  }
+
+  /** Returns the refusals, and the effects that a dry run has found. */
+  public BulkTally tally() {
+    return tally;
+  }
+
+  UUID reached() {
+    return reached;
+  }
+
+  List<Target> inflight() {
+    return inflight;
+  }
+
+  void counted(long matching) {
+    total = matching;
+  }
+
+  void selected(List<Target> targets, int needless, UUID last) {
+    inflight = List.copyOf(targets);
+    unchanged += needless;
+    reached = last;
+  }
+
+  /**
+   * Notes the outcomes of the selected instances.
+   *
+   * @param open those whose command has to be sent again
+   * @param why the cause of this, or an empty text
+   */
+  void acted(int changed, List<Target> open, String why) {
+    done += changed;
+    inflight = List.copyOf(open);
+    message = BulkTally.shortened(why, MESSAGE_LENGTH_MAX);
+  }
+
+  void end(State last, String why, long now) {
+    state = last;
+    message = BulkTally.shortened(why, MESSAGE_LENGTH_MAX);
+    endedAt = now;
+  }
+
+  byte[] toBytes() {
+    WireWriter out = new WireWriter(512);
+    out.uuid(reached);
+    out.text(state.name());
+    out.text(message);
+    LongStream.of(endedAt, total, done, unchanged).forEach(out::signed);
+    out.varint(inflight.size());
+    for (Target target : inflight) {
+      out.uuid(target.id);
+      out.varint(target.failedAt);
+    }
+    tally.writeTo(out);
+    return out.toByteArray();
+  }
+
+  static BulkProgress read(byte[] bytes) {
+    WireReader in = new WireReader(bytes);
+    BulkProgress progress = new BulkProgress(in.uuid());
+    progress.state = State.valueOf(in.text());
+    progress.message = in.text();
+    progress.endedAt = in.signed();
+    progress.total = in.signed();
+    progress.done = in.signed();
+    progress.unchanged = in.signed();
+    progress.inflight = in.list(1, () -> new Target(in.uuid(), in.varint()));
+    progress.tally = BulkTally.read(in);
+    return progress;
+  }
+}

@@ -1,0 +1,38 @@
+package io.distric.verticle.bulk;
+
+import io.distric.api.InstanceFilter;
+import io.distric.api.Status;
+import io.distric.verticle.instances.DeadLetterSelection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The request for a bulk action. An instance has to meet all conditions.
+ *
+ * @param failure conditions that only dead letters can meet, or null
+ * @param attention whether only instances count that need attention
+ * @param rate maximum number of instances in a second; a dry run has no limit
+ * @param filterJson the conditions as the client wrote them
+ */
+public record BulkRequest(
+    BulkOperation operation,
+    InstanceFilter filter,
+    @Nullable DeadLetterSelection failure,
+    boolean attention,
+    int rate,
+    boolean dryRun,
+    String filterJson) {
+
+  /** Returns whether open instances can match. */
+  public boolean selectsOpen() {
+    return operation.reachesOpen()
+        && failure == null
+        && filter.statuses().stream().anyMatch(status -> !status.terminal());
+  }
+
+  /** Returns whether dead letters can match. */
+  public boolean selectsDeadLetters() {
+    return operation.reachesDeadLetters()
+        && !filter.paused()
+        && filter.statuses().contains(Status.FAILED);
+  }
+}

@@ -1,0 +1,123 @@
+package io.distric.verticle.bulk;
+
+import io.distric.access.Client;
+import io.distric.access.KeyScope;
+import io.distric.codec.JsonText;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Value;
+import io.distric.verticle.gateway.Changed;
+import io.distric.verticle.instances.SignalRoutes;
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.route.AuditedActions;
+import io.distric.verticle.route.BlockingReads;
+import io.distric.verticle.route.Call;
+import io.distric.verticle.route.Handlers;
+import io.distric.verticle.route.JsonBody;
+import io.distric.verticle.route.PositionJson;
+import io.distric.verticle.route.Routes;
+import io.vertx.core.http.HttpServerRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Routes for actions on all instances that match a filter. Thread-safe.
+ *
+ * @param keyIds returns the id of a request's access key; empty if it has none
+ * @param signalNames returns the names of the signals for which a workflow waits
+ */
+public record BulkRoutes(
+    BulkActions actions,
+    Function<HttpServerRequest, String> keyIds,
+    Function<String, Set<String>> signalNames,
+    BlockingReads threads)
+    implements Routes {
+  private static final int BYTES_MAX = 16 << 10;
+
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("startBulkAction", this::start);
+    handlers.on("listBulkActions", call -> threads.json(call, () -> list(call.client())));
+    handlers.on("getBulkAction", this::show);
+    handlers.on("stopBulkAction", this::stop);
+  }
+
+  private void start(Call call) {
+    if (!call.request().params().isEmpty()) {
+      String name = call.request().params().names().iterator().next();
+      throw RefusedException.badParameter(
+          "unknown parameter '%s', so nothing was changed; put the filter into the body"
+              .formatted(name),
+          name);
+    }
+    String key = SignalRoutes.idempotencyKey(call.request());
+    BulkOrder.Sender sender =
+        BulkOrder.Sender.of(call.client(), keyIds.apply(call.request()), call.author().from());
+    JsonBody.readAny(
+        call,
+        BYTES_MAX,
+        threads,
+        body -> {
+          BulkRequest request = BulkBody.read(body);
+          check(call, request);
+          String json = new String(Json.write(body.fields()), StandardCharsets.UTF_8);
+          Changed<BulkActions.Action> started =
+              actions.start(request, json, sender, key, call.workflows());
+          AuditedActions.describe(
+              call, List.of(record(started.value().order().id(), request, body)));
+          return json(started);
+        });
+  }
+
+  private void check(Call call, BulkRequest request) {
+    KeyScope scope = call.client().scope();
+    String workflow = request.filter().workflow();
+    if (workflow != null) {
+      RefusedException.ifPresent(scope.refusalOfWorkflow(workflow));
+    }
+    if (request.operation() instanceof BulkOperation.Signal signal) {
+      if (scope.rate() != null) {
+        // The rate of a key counts each signal, which an action in the background cannot do.
+        throw new RefusedException(scope.refusal("a signal to many instances"));
+      }
+      if (workflow != null) {
+        SignalRoutes.warnIfUnknown(
+            call.warnings(), signalNames.apply(workflow), workflow, signal.name(), true);
+      }
+    }
+  }
+
+  /** Leaves out the payload of a signal, which can have personal data. */
+  private static String record(String id, BulkRequest request, JsonBody body) {
+    LinkedHashMap<String, Value> shown = new LinkedHashMap<>(body.fields().fields());
+    shown.remove("payload");
+    return "done: start bulk action %s%s: %s"
+        .formatted(
+            id,
+            request.dryRun() ? " as a dry run" : "",
+            new String(Json.write(new Value.Fields(shown)), StandardCharsets.UTF_8));
+  }
+
+  private JsonText list(Client client) {
+    JsonText out = new JsonText(4096).object().name("bulk_actions").list();
+    actions.list(client).forEach(action -> BulkJson.write(out, action));
+    return out.endList().endObject();
+  }
+
+  private void show(Call call) {
+    String id = call.pathParam("id");
+    threads.json(call, () -> BulkJson.write(new JsonText(1024), actions.find(id, call.client())));
+  }
+
+  private void stop(Call call) {
+    String id = call.pathParam("id");
+    threads.json(call, () -> json(actions.stop(id, call.client())));
+  }
+
+  private static JsonText json(Changed<BulkActions.Action> changed) {
+    return PositionJson.add(
+        BulkJson.write(new JsonText(1024), changed.value()), changed.position());
+  }
+}

@@ -1,0 +1,308 @@
+package io.distric.verticle.bulk;
+
+import io.distric.access.VisibleText;
+import io.distric.catalog.keys.AccessService;
+import io.distric.catalog.keys.NamespaceAccess;
+import io.distric.catalog.log.Author;
+import io.distric.command.Command;
+import io.distric.command.Hold;
+import io.distric.telemetry.LogNamespace;
+import io.distric.verticle.bulk.BulkProgress.State;
+import io.distric.verticle.gateway.ClusterTable;
+import io.distric.verticle.gateway.PartitionGateway;
+import io.distric.verticle.instances.Reasons;
+import io.distric.verticle.process.Repeating;
+import io.distric.verticle.refusal.RefusedException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the bulk actions, on a thread of its own. Each coordinator has one, but only the leader of
+ * the first partition works. It keeps only the pace in memory, so another leader can go on.
+ */
+public final class BulkRunner {
+  private static final Logger LOG = LoggerFactory.getLogger(BulkRunner.class);
+  private static final long CHECK_MILLIS = 100;
+  private static final long IDLE_CHECK_MILLIS = 500;
+  private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final int CLOSE_SECONDS = 2;
+
+  /** Number of ended actions that are kept. */
+  private static final int ENDED_MAX = 100;
+
+  private final PartitionGateway gateway;
+  private final ClusterTable table;
+  private final BulkCommands commands;
+  private final AccessService access;
+  private final AccessService cluster;
+  private final Supplier<Reasons> reasons;
+  private final Function<String, BulkRequest> parser;
+  private final InstantSource clock = InstantSource.system();
+
+  /** The earliest time of each action's next step, by {@link System#nanoTime}. */
+  private final Map<String, Long> due = new HashMap<>();
+
+  /** Spares an idle leader from decoding the actions that have ended. */
+  private final Set<String> ended = new HashSet<>();
+
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          LogNamespace.inheriting(Thread.ofPlatform().name("bulk-actions").daemon().factory()));
+
+  /**
+   * Starts the thread.
+   *
+   * @param parser reads the body of a stored request
+   */
+  public BulkRunner(
+      PartitionGateway gateway,
+      ClusterTable table,
+      BulkCommands commands,
+      NamespaceAccess access,
+      Supplier<Reasons> reasons,
+      Function<String, BulkRequest> parser) {
+    this.gateway = gateway;
+    this.table = table;
+    this.commands = commands;
+    this.access = access.own();
+    this.cluster = access.cluster();
+    this.reasons = reasons;
+    this.parser = parser;
+    Repeating.start(thread, this::check, this::pauseMillis);
+  }
+
+  private long pauseMillis() {
+    return ended.containsAll(due.keySet()) ? IDLE_CHECK_MILLIS : CHECK_MILLIS;
+  }
+
+  private void check() {
+    try {
+      boolean busy = true;
+      while (busy && table.leads() && !Thread.currentThread().isInterrupted()) {
+        busy = false;
+        for (BulkOrder order : running()) {
+          busy |= advance(order);
+        }
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException | Error bug) {
+      if (!thread.isShutdown()) {
+        LOG.error("Bulk actions were delayed by a bug; the node tries again", bug);
+      }
+    }
+  }
+
+  private List<BulkOrder> running() {
+    SortedMap<String, byte[]> values = table.values();
+    Set<String> ids = BulkOrder.ids(values);
+    due.keySet().retainAll(ids);
+    ended.retainAll(ids);
+    return ids.stream()
+        .filter(id -> !ended.contains(id))
+        .flatMap(id -> BulkOrder.find(values, id).stream())
+        .toList();
+  }
+
+  /** Returns whether the action has made progress. */
+  private boolean advance(BulkOrder order) throws InterruptedException {
+    long start = System.nanoTime();
+    byte[] before = table.values().get(order.progressKey());
+    BulkActions.Action action = BulkActions.Action.of(order, table.values());
+    if (!action.runs()) {
+      ended.add(order.id());
+      return false;
+    }
+    boolean early = due.getOrDefault(order.id(), start) - start > 0;
+    if (action.stoppedBy() == null && (early || Hold.isIn(table.values()))) {
+      return false;
+    }
+    due.put(order.id(), start + SECOND_NANOS);
+    // A new leader may not have applied the last progress, or the effects of the last step.
+    boolean current = gateway.catchUp().join().isEmpty();
+    Stored stored = new Stored(order, before);
+    if (!stored.isCurrent()) {
+      due.remove(order.id());
+      return true;
+    }
+    try {
+      if (action.stoppedBy() != null) {
+        stop(action, stored, current);
+      } else if (current) {
+        step(action, stored, start);
+      }
+    } catch (RefusedException impossible) {
+      end(action, stored, State.FAILED, impossible.problem().detail());
+    } catch (IOException | UncheckedIOException unreadable) {
+      LOG.warn(
+          "Bulk action {} cannot read instances, and tries again: {}",
+          order.id(),
+          unreadable.getMessage());
+    } catch (RuntimeException bug) {
+      if (thread.isShutdown()) {
+        return false;
+      }
+      LOG.error("Bulk action {} has failed because of a bug", order.id(), bug);
+      end(action, stored, State.FAILED, "internal error; see the log of the leader");
+    }
+    return stored.changed;
+  }
+
+  private void step(BulkActions.Action action, Stored stored, long start)
+      throws IOException, InterruptedException {
+    BulkOrder order = action.order();
+    BulkRequest request = parser.apply(order.body());
+    String obstacle = obstacle(order, request);
+    if (obstacle != null) {
+      end(action, stored, State.FAILED, obstacle);
+      return;
+    }
+    boolean audited = !request.dryRun() && request.operation().meetsGuards();
+    if (!access.isCurrent()
+        || !cluster.isCurrent()
+        || (audited && commands.queries().isAuditBehind())) {
+      return;
+    }
+    BulkSelection selection =
+        new BulkSelection(commands.queries(), reasons.get(), request, order.sender().workflows());
+    BulkStep.Result result =
+        new BulkStep(order, request, action.progress(), commands, stored).run(selection);
+    if (result.last()) {
+      end(action, stored, State.COMPLETED, "");
+      return;
+    }
+    long pause = result.sent() * SECOND_NANOS / request.rate();
+    boolean smooth = stored.changed && action.progress().inflight().isEmpty();
+    due.put(order.id(), start + (smooth ? pause : Math.max(pause, SECOND_NANOS)));
+  }
+
+  /** Returns why an action must not go on, or null. */
+  private @Nullable String obstacle(BulkOrder order, BulkRequest request) {
+    String keyId = order.sender().keyId();
+    if (!keyId.isEmpty() && cluster.clientWithKeyId(keyId) == null) {
+      return "the key of client '%s' was revoked or has expired".formatted(order.sender().name());
+    }
+    return commands.versions(request.operation()).equals(order.versions())
+        ? null
+        : "the workflow was changed during the move; start a new action for the new version";
+  }
+
+  private void stop(BulkActions.Action action, Stored stored, boolean current)
+      throws IOException, InterruptedException {
+    if (current) {
+      settle(action);
+    }
+    end(action, stored, State.STOPPED, "stopped by " + action.stoppedBy());
+  }
+
+  /** Counts the instances of an interrupted step that were changed. The others stay unknown. */
+  private void settle(BulkActions.Action action) throws IOException {
+    BulkOperation operation = parser.apply(action.order().body()).operation();
+    List<BulkProgress.Target> open = new ArrayList<>();
+    for (BulkProgress.Target target : action.progress().inflight()) {
+      if (commands
+          .queries()
+          .find(target.id())
+          .filter(it -> commands.hasEffect(action.order(), operation, it, target.failedAt()))
+          .isEmpty()) {
+        open.add(target);
+      }
+    }
+    action.progress().acted(action.progress().inflight().size() - open.size(), open, "");
+  }
+
+  /** Writes the audit record first, so that each ended action has one. */
+  private void end(BulkActions.Action action, Stored stored, State state, String why)
+      throws InterruptedException {
+    BulkOrder order = action.order();
+    BulkProgress progress = action.progress();
+    progress.end(state, why, clock.millis());
+    String record =
+        "%s: bulk action %s: %d done, %d unchanged, %d refused, %d unknown%s"
+            .formatted(
+                state.word(),
+                order.id(),
+                progress.done(),
+                progress.unchanged(),
+                progress.tally().refused(),
+                progress.unknown().size(),
+                why.isEmpty() ? "" : "; " + progress.message());
+    Author author = new Author(order.sender().client().who(), order.sender().address());
+    if ((isDryRun(order) || access.record(author, VisibleText.of(record)).isEmpty())
+        && stored.put(progress)) {
+      removeOldest();
+    }
+  }
+
+  private boolean isDryRun(BulkOrder order) {
+    try {
+      return parser.apply(order.body()).dryRun();
+    } catch (RefusedException unreadable) {
+      return false;
+    }
+  }
+
+  private void removeOldest() throws InterruptedException {
+    SortedMap<String, byte[]> values = table.values();
+    List<Command.SetValue> removals =
+        BulkOrder.all(values).stream()
+            .filter(order -> order.progress(values).endedAt() != 0)
+            .sorted(Comparator.comparingLong(order -> -order.progress(values).endedAt()))
+            .skip(ENDED_MAX)
+            .flatMap(order -> Stream.of(order.key(), order.progressKey(), order.stopKey()))
+            .map(key -> new Command.SetValue(key, null, null))
+            .toList();
+    if (!removals.isEmpty()) {
+      var _ = table.put(removals);
+    }
+  }
+
+  /** Ends the thread. The next leader goes on with the actions. */
+  public void close() throws InterruptedException {
+    thread.shutdownNow();
+    var _ = thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /** Replaces a progress only if no other leader has changed it since this one has read it. */
+  private final class Stored implements BulkStep.Store {
+    private final String key;
+    private byte @Nullable [] known;
+    private boolean changed;
+
+    Stored(BulkOrder order, byte @Nullable [] known) {
+      this.key = order.progressKey();
+      this.known = known;
+    }
+
+    boolean isCurrent() {
+      return Arrays.equals(known, table.values().get(key));
+    }
+
+    @Override
+    public boolean put(BulkProgress progress) throws InterruptedException {
+      byte[] next = progress.toBytes();
+      changed = isCurrent() && table.put(List.of(new Command.SetValue(key, next, null)));
+      known = next;
+      return changed;
+    }
+  }
+}

@@ -1,0 +1,144 @@
+package io.distric.verticle.bulk;
+
+import io.distric.access.NamePatterns;
+import io.distric.api.InstanceRecord;
+import io.distric.verticle.instances.DeadLetterSelection;
+import io.distric.verticle.instances.Reasons;
+import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.state.DeadLetter;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the instances of a bulk action in the order of their ids, the highest first. An instance
+ * keeps its id when it fails or is retried, so it is found only once.
+ *
+ * @param allowed the workflows that the sender may use
+ */
+record BulkSelection(
+    InstanceQueries queries, Reasons reasons, BulkRequest request, NamePatterns allowed) {
+  private static final int COUNT_STEP = 1000;
+
+  /**
+   * A part of the instances. It can be empty although others follow.
+   *
+   * @param reached the instances with lower ids are left; null: none is left
+   */
+  record Part(List<InstanceRecord> instances, @Nullable UUID reached) {}
+
+  /** Counts the instances with ids below one. */
+  long count(UUID before) throws IOException {
+    long count = 0;
+    for (UUID reached = before; reached != null; ) {
+      Part part = next(reached, COUNT_STEP);
+      count += part.instances.size();
+      reached = part.reached;
+    }
+    return count;
+  }
+
+  /** Returns whether there is no instance with an id below one. */
+  boolean isEmpty(UUID before) throws IOException {
+    Part part = next(before, COUNT_STEP);
+    while (part.instances.isEmpty() && part.reached != null) {
+      part = next(part.reached, COUNT_STEP);
+    }
+    return part.instances.isEmpty();
+  }
+
+  /** Returns at most {@code limit} instances with ids below one. */
+  Part next(UUID before, int limit) throws IOException {
+    List<UUID> candidates = candidates(before, limit);
+    Map<UUID, InstanceRecord> found = new LinkedHashMap<>();
+    // The resume of a parent does not end the own pause of its child.
+    boolean resumes = request.operation() instanceof BulkOperation.Resume;
+    for (UUID id : candidates) {
+      InstanceRecord instance = queries.find(id).orElse(null);
+      if (instance != null && matches(instance) && (resumes || !hasSelectedOwner(instance))) {
+        InstanceRecord target = target(instance);
+        found.put(target.id(), target);
+      }
+    }
+    return new Part(
+        List.copyOf(found.values()), candidates.isEmpty() ? null : candidates.getLast());
+  }
+
+  /**
+   * A filter for signals finds the element or block that waits. Only a signal is meant for that
+   * part: to cancel it would make its instance fail.
+   */
+  private InstanceRecord target(InstanceRecord found) throws IOException {
+    InstanceRecord.Parent parent = found.parent();
+    if (parent == null
+        || !parent.part()
+        || request.filter().parent() != null
+        || request.operation() instanceof BulkOperation.Signal) {
+      return found;
+    }
+    InstanceRecord owner = queries.find(parent.instance()).orElse(null);
+    return owner == null ? found : target(owner);
+  }
+
+  private List<UUID> candidates(UUID before, int limit) {
+    // An instance that fails or is retried between two reads is in the first or in the third one.
+    NavigableSet<UUID> ids = new TreeSet<>(open(before, limit));
+    if (request.selectsDeadLetters()) {
+      deadLetters(before).limit(limit).forEach(ids::add);
+      ids.addAll(open(before, limit));
+    }
+    return ids.descendingSet().stream().limit(limit).toList();
+  }
+
+  private List<UUID> open(UUID before, int limit) {
+    if (!request.selectsOpen()) {
+      return List.of();
+    }
+    return request.attention()
+        ? reasons.suspectsBefore(before, limit)
+        : queries.openBefore(request.filter(), before, limit).stream()
+            .map(InstanceRecord::id)
+            .toList();
+  }
+
+  private Stream<UUID> deadLetters(UUID before) {
+    DeadLetterSelection failure = request.failure();
+    String workflow = request.filter().workflow();
+    return Stream.iterate(
+            queries.deadLettersBefore(before, COUNT_STEP),
+            step -> !step.isEmpty(),
+            step -> queries.deadLettersBefore(step.getLast().instance(), COUNT_STEP))
+        .flatMap(List::stream)
+        .filter(letter -> workflow == null || workflow.equals(letter.workflow()))
+        .filter(letter -> failure == null || failure.matches(letter))
+        .map(DeadLetter::instance);
+  }
+
+  private boolean matches(InstanceRecord instance) throws IOException {
+    boolean reached =
+        instance.completedAt() == 0
+            ? request.selectsOpen()
+            : request.selectsDeadLetters()
+                && queries.deadLetterPartition(instance.id()).isPresent();
+    return reached
+        && allowed.allows(instance.workflow())
+        && request.filter().matches(instance)
+        && (!request.attention() || reasons.needsAttention(instance));
+  }
+
+  /**
+   * An action on an instance includes its nested ones. A cancelled child would instead make its
+   * parent fail, and a signal would arrive twice.
+   */
+  private boolean hasSelectedOwner(InstanceRecord instance) throws IOException {
+    InstanceRecord.Parent parent = instance.parent();
+    InstanceRecord owner = parent == null ? null : queries.find(parent.instance()).orElse(null);
+    return owner != null && (matches(owner) || hasSelectedOwner(owner));
+  }
+}

@@ -1,0 +1,161 @@
+package io.distric.verticle.bulk;
+
+import io.distric.api.InstanceRecord;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.workflow.state.MoveEffect;
+import io.distric.workflow.state.Signal;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles the next instances of a bulk action. It stores their ids before it changes them, so that
+ * the next leader can finish the step. Used once, by the thread of the {@link BulkRunner}.
+ */
+final class BulkStep {
+  /** Maximum number of instances in a step. */
+  private static final int BATCH_MAX = 200;
+
+  private final BulkOrder order;
+  private final BulkRequest request;
+  private final BulkProgress progress;
+  private final BulkCommands commands;
+  private final Store store;
+
+  /** Stores the progress. */
+  interface Store {
+    /** Returns false if another leader may have taken over. */
+    boolean put(BulkProgress progress) throws InterruptedException;
+  }
+
+  /**
+   * The result of a step.
+   *
+   * @param sent number of instances that count for the rate
+   * @param last whether no instance is left
+   */
+  record Result(int sent, boolean last) {}
+
+  BulkStep(
+      BulkOrder order,
+      BulkRequest request,
+      BulkProgress progress,
+      BulkCommands commands,
+      Store store) {
+    this.order = order;
+    this.request = request;
+    this.progress = progress;
+    this.commands = commands;
+    this.store = store;
+  }
+
+  Result run(BulkSelection selection) throws IOException, InterruptedException {
+    if (progress.total() < 0) {
+      progress.counted(selection.count(order.before()));
+      var _ = store.put(progress);
+      return new Result(0, false);
+    }
+    if (progress.inflight().isEmpty()) {
+      if (!select(selection)) {
+        return new Result(0, true);
+      }
+      if (!request.dryRun() && !store.put(progress)) {
+        return new Result(0, false);
+      }
+    }
+    int sent = progress.inflight().size();
+    act();
+    var _ = store.put(progress);
+    return new Result(request.dryRun() ? 0 : sent, false);
+  }
+
+  /** Returns false if no instance is left. */
+  private boolean select(BulkSelection selection) throws IOException {
+    int limit = request.dryRun() ? BATCH_MAX : Math.min(BATCH_MAX, request.rate());
+    int size = commands.batchSize(request.operation(), limit);
+    List<BulkProgress.Target> targets = new ArrayList<>();
+    int needless = 0;
+    UUID reached = progress.reached();
+    // Instances that are left out cost no write to the log.
+    for (int read = 0; targets.isEmpty() && read < BATCH_MAX; read++) {
+      BulkSelection.Part part = selection.next(reached, size);
+      if (part.reached() == null) {
+        progress.selected(targets, needless, reached);
+        return false;
+      }
+      for (InstanceRecord instance : part.instances()) {
+        if (commands.hasEffect(order, request.operation(), instance, instance.completedAt())) {
+          needless++;
+        } else {
+          targets.add(new BulkProgress.Target(instance.id(), instance.completedAt()));
+        }
+      }
+      reached = part.reached();
+    }
+    progress.selected(targets, needless, reached);
+    return true;
+  }
+
+  private void act() throws InterruptedException {
+    List<BulkProgress.Target> targets = progress.inflight();
+    List<Future<List<MoveEffect>>> results;
+    // The commands wait at the same time, so that they share log entries.
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      results = threads.invokeAll(targets.stream().map(this::task).toList());
+    }
+    int done = 0;
+    List<BulkProgress.Target> open = new ArrayList<>();
+    String why = "";
+    for (int i = 0; i < targets.size(); i++) {
+      UUID id = targets.get(i).id();
+      Problem problem = problem(results.get(i));
+      if (problem == null) {
+        done++;
+        progress.tally().addEffects(id, results.get(i).resultNow());
+      } else if (isTemporary(problem)) {
+        open.add(targets.get(i));
+        why = problem.detail();
+      } else {
+        progress.tally().refuse(id, problem);
+      }
+    }
+    progress.acted(done, open, why);
+  }
+
+  private Callable<List<MoveEffect>> task(BulkProgress.Target target) {
+    if (request.dryRun()) {
+      return () -> commands.preview(order, request.operation(), target.id());
+    }
+    return () -> {
+      commands.apply(order, request.operation(), target);
+      return List.of();
+    };
+  }
+
+  private static @Nullable Problem problem(Future<?> result) {
+    if (result.state() == Future.State.SUCCESS) {
+      return null;
+    }
+    return switch (result.exceptionNow()) {
+      case RefusedException refused -> refused.problem();
+      case IOException unreadable ->
+          ProblemCode.NOT_READY.retry("cannot read an instance: " + unreadable.getMessage(), 1);
+      case Throwable bug ->
+          throw new IllegalStateException("a command of a bulk action has failed", bug);
+    };
+  }
+
+  /** An instance can lack room for signals for months, and would hold up all others. */
+  private static boolean isTemporary(Problem problem) {
+    return problem.outcomeUnknown()
+        || (problem.retryAfterSeconds() > 0 && !problem.detail().endsWith(Signal.NO_ROOM));
+  }
+}

@@ -1,0 +1,341 @@
+package io.distric.verticle.cluster;
+
+import io.distric.access.NamespaceInfo;
+import io.distric.api.ClusterStatus;
+import io.distric.api.NodeResources;
+import io.distric.catalog.CatalogService;
+import io.distric.catalog.log.CatalogMachine;
+import io.distric.config.NodeConfig;
+import io.distric.protocol.Addresses;
+import io.distric.replica.LocalMember;
+import io.distric.replica.Replicas;
+import io.distric.security.NodeTls;
+import io.distric.telemetry.Health;
+import io.distric.verticle.data.DataFolder;
+import io.distric.verticle.data.DiskWatch;
+import io.distric.verticle.data.Partitions;
+import io.distric.verticle.http.KeyGate;
+import io.distric.verticle.http.Refused;
+import io.distric.verticle.link.Destination;
+import io.distric.verticle.link.Hosting;
+import io.distric.verticle.link.LinkVerticle;
+import io.distric.verticle.link.PeerStatus;
+import io.distric.verticle.vertx.EventLoops;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.grpc.server.GrpcServerRequest;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects a node to the other nodes of its cluster, or a namespace to its other coordinators. The
+ * cluster of a namespace is a guest of that of its node, whose ports it shares.
+ */
+public final class Cluster {
+
+  /** Time in which a worker connects to all coordinators. */
+  private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private final NodeConfig config;
+  private final DataFolder folder;
+  private final @Nullable NodeTls tls;
+  private final ClusterMember member;
+  private final LinkVerticle link;
+  private final OtherReplicas others;
+  private final AutoCloseable deployed;
+  private final MissingEvents missingEvents;
+  private final @Nullable Cluster host;
+  private volatile @Nullable Replicas logs;
+  private volatile @Nullable NamespaceDirectory directory;
+  private volatile @Nullable NamespaceCommands namespaces;
+  private volatile @Nullable ClusterUpgrade upgrade;
+
+  /**
+   * Opens the port for other nodes, and connects to the coordinators.
+   *
+   * @param engineLevelMax highest engine level that this node supports; a level is a version of the
+   *     rules by which commands are processed
+   */
+  public Cluster(
+      NodeConfig config,
+      DataFolder folder,
+      DiskWatch disk,
+      EventLoops loops,
+      String session,
+      String key,
+      int engineLevelMax)
+      throws IOException, InterruptedException {
+    this.config = config;
+    this.folder = folder;
+    this.host = null;
+    this.tls = NodeTls.open(config).orElse(null);
+    this.member =
+        new ClusterMember(
+            config,
+            folder,
+            disk,
+            engineLevelMax,
+            () -> loops.vertx().eventBus().publish(Addresses.DRAIN, ""));
+    this.link =
+        new LinkVerticle(
+            config.cluster(),
+            config.ports().grpc(),
+            config.coordinate().leaseDuration(),
+            folder.identity().nodeId(),
+            session,
+            key,
+            tls,
+            InstantSource.system(),
+            member);
+    member.follow(link::peers);
+    this.others = new OtherReplicas(folder, link::peers, link);
+    this.deployed = loops.deploy(link);
+    this.missingEvents = new MissingEvents(new OtherJournals(link, folder), member::avoidsWriting);
+  }
+
+  /**
+   * Connects to the other coordinators of a namespace.
+   *
+   * @param host the cluster of the node, whose logs are open
+   * @param loops have the event bus of the namespace
+   * @param session id of this start of the namespace's worker
+   */
+  public Cluster(
+      Cluster host,
+      Placement placement,
+      NodeConfig config,
+      DataFolder folder,
+      DiskWatch disk,
+      EventLoops loops,
+      String session)
+      throws IOException, InterruptedException {
+    this.config = config;
+    this.folder = folder;
+    this.host = host;
+    this.tls = host.tls;
+    this.member =
+        new ClusterMember(config, folder, disk, host.member.status().engineLevel(), () -> {});
+    member.placeBy(placement, host.member);
+    this.link =
+        host.link.guest(
+            placement.info().id(),
+            () -> placement.info().holders(),
+            config.coordinate().leaseDuration(),
+            session,
+            member);
+    member.follow(link::peers);
+    this.others = new OtherReplicas(folder, link::peers, link);
+    this.missingEvents = new MissingEvents(new OtherJournals(link, folder), member::avoidsWriting);
+    missingEvents.follow(
+        member::hasStarted,
+        () -> placement.info().state() == NamespaceInfo.State.MOVING,
+        () -> placement.reachesHistory(folder.identity().nodeId(), link.peers(), host.members()));
+    member.report(
+        () ->
+            new Hosting(
+                0,
+                0,
+                Map.of(placement.info().id(), new Hosting.State(placement.serves(), 0, 0)),
+                !missingEvents.isComplete()));
+    this.deployed = loops.deployBeside(host.link.context(), link);
+  }
+
+  /** Waits until it is clear how this node opens its logs, see {@link ClusterStart}. */
+  public LocalMember.Start decideStart() throws IOException, InterruptedException {
+    return new ClusterStart(config, folder, link, member, others).decide();
+  }
+
+  /** Opens the replicated logs. */
+  public Replicas openLogs(LocalMember.Start start, Partitions partitions, CatalogMachine catalog)
+      throws IOException {
+    Replicas replicas =
+        partitions.openLogs(
+            folder,
+            config,
+            catalog,
+            start,
+            member.joinsFacts(),
+            tls,
+            others,
+            host == null ? null : host.logs);
+    logs = replicas;
+    member.use(replicas, partitions);
+    if (config.cluster().enabled()) {
+      missingEvents.start(partitions);
+    }
+    return replicas;
+  }
+
+  /**
+   * Starts the regular checks of {@link ClusterWatch}, and measures how long the certificate of
+   * this node is valid. Closing the result ends the checks.
+   */
+  public AutoCloseable watch(
+      Replicas replicas, CatalogService catalog, Health health, MeterRegistry registry) {
+    if (host == null) {
+      directory = new NamespaceDirectory(link, catalog.access());
+      namespaces = new NamespaceCommands(view(replicas), member, catalog.access());
+    }
+    if (host == null && tls != null) {
+      tls.register(registry, InstantSource.system());
+    }
+    if (host == null && config.cluster().addresses().size() <= 1) {
+      // The configuration lists no other coordinators, but theirs can list this node.
+      OtherCluster other = new OtherCluster(folder, link);
+      replicas.refuseWhile(other::conflict);
+      health.register("other-cluster", other::health);
+    }
+    ClusterWatch watch =
+        new ClusterWatch(
+            config.cluster().addresses().size(), folder, view(replicas), member, catalog, others);
+    if (config.cluster().enabled()) {
+      watch.start(health);
+    } else {
+      ReplicaComparison.registerAlone(health, folder.identity().nodeId(), member::replicaReport);
+    }
+    return watch;
+  }
+
+  /** Decides when the partitions get the engine level of a new release. */
+  public ClusterUpgrade upgrade(Replicas replicas, Partitions partitions) {
+    ClusterUpgrade created =
+        new ClusterUpgrade(view(replicas), partitions, member, host == null ? null : host.upgrade);
+    upgrade = created;
+    return created;
+  }
+
+  /** Whether the wall clock of this node differs too much from those of other coordinators. */
+  public boolean clockIsWrong() {
+    return member.clocks().differTooMuch();
+  }
+
+  /** Tells other coordinators which workers get no new tasks from a partition of this node. */
+  public void addPartition(Supplier<Map<String, String>> pausedWorkers) {
+    member.addPartition(pausedWorkers);
+  }
+
+  /**
+   * Adds the paused and missing workers, CPU and memory that this coordinator and the others
+   * report. For the node, also adds the placement of the namespaces.
+   */
+  public ClusterStatus addReports(ClusterStatus status) {
+    Map<String, String> paused = new TreeMap<>(member.pausedWorkers());
+    List<ClusterStatus.Coordinator> coordinators = new ArrayList<>();
+    coordinators.add(report(folder.identity().nodeId(), member.resources()));
+    for (PeerStatus peer : link.peers()) {
+      paused.putAll(peer.pausedWorkers());
+      coordinators.add(report(peer.node(), peer.resources()));
+    }
+    return status
+        .withReports(paused, coordinators)
+        .withNamespaces(host == null ? namespaces().list() : List.of());
+  }
+
+  private ClusterStatus.Coordinator report(String node, @Nullable NodeResources resources) {
+    List<String> missing = link.workers().missing(node, System.nanoTime() - CONNECT_NANOS);
+    return new ClusterStatus.Coordinator(node, resources, missing);
+  }
+
+  /** Returns the names of the other coordinators that answer. */
+  public List<String> connected() {
+    return link.peers().stream().map(PeerStatus::node).toList();
+  }
+
+  /** Carries out commands that change the members. */
+  public MemberCommands commands(Replicas replicas) {
+    return new ClusterCommands(
+        view(replicas), member, () -> host == null ? directory().all() : List.of());
+  }
+
+  /** Tells the other coordinators that this node has caught up, so that it can get leaderships. */
+  public void announceStarted() {
+    member.announceStarted();
+  }
+
+  /** Lets other coordinators lead, before this node stops. Takes at most half of the drain time. */
+  public void handOver(Replicas replicas) throws InterruptedException {
+    new HandOver(view(replicas), member).run(config.http().drainTimeout().dividedBy(2));
+  }
+
+  private List<String> members() {
+    return Objects.requireNonNull(logs).group("catalog").status().members();
+  }
+
+  private ClusterView view(Replicas replicas) {
+    return new ClusterView(folder.identity().nodeId(), replicas, link);
+  }
+
+  /**
+   * Serves gRPC clients on the port for other nodes.
+   *
+   * @param create creates the services on the event loop of the port
+   */
+  public <T extends Handler<HttpServerRequest>> T serveClients(
+      KeyGate gate, Function<Vertx, T> create) {
+    link.findNamespacesBy(request -> destination(gate, request));
+    return link.serveClients(config.http(), gate::identify, create).await();
+  }
+
+  private Destination destination(KeyGate gate, GrpcServerRequest<?, ?> request) {
+    try {
+      return directory().destination(gate.select(request));
+    } catch (Refused refused) {
+      return Destination.refused(refused.problem());
+    }
+  }
+
+  /** Tells where namespaces are served. Only the node has it, after {@link #watch}. */
+  public NamespaceDirectory directory() {
+    return Objects.requireNonNull(directory, "the cluster of the node is not watched yet");
+  }
+
+  /** Changes the list of namespaces. Only the node has this, after {@link #watch}. */
+  public NamespaceCommands namespaces() {
+    return Objects.requireNonNull(namespaces, "the cluster of the node is not watched yet");
+  }
+
+  /** Sets a function that returns what the node tells the others about its namespaces. */
+  public void report(Supplier<Hosting> hosting) {
+    member.report(hosting);
+  }
+
+  /** Whether an operator has drained this node. */
+  public boolean isDraining() {
+    return member.isDraining();
+  }
+
+  /** Lets the workers of a namespace use its access keys. */
+  public void identifyWorkers(KeyGate gate) {
+    link.identifyWorkersBy(gate::identify);
+  }
+
+  /** The certificates of this node; null: connections have no TLS. */
+  public @Nullable NodeTls tls() {
+    return tls;
+  }
+
+  public int port() {
+    return link.actualPort();
+  }
+
+  public void close() throws Exception {
+    missingEvents.close();
+    deployed.close();
+  }
+
+  public Coordinators coordinators(Replicas replicas) {
+    return new Coordinators(
+        () -> replicas.group(Partitions.group(0)).status().members(), link::ask);
+  }
+}

@@ -1,0 +1,149 @@
+package io.distric.verticle.doctor;
+
+import io.distric.client.json.Json;
+import io.distric.client.json.JsonMap;
+import io.distric.client.model.Endpoint;
+import io.distric.client.model.OpenPoint;
+import io.distric.client.model.SecretReport;
+import io.distric.codec.JsonText;
+import io.distric.protocol.Addresses;
+import io.distric.protocol.Question;
+import io.distric.verticle.cluster.Coordinators;
+import io.distric.verticle.diagnosis.Diagnosis;
+import io.distric.verticle.diagnosis.Finding;
+import io.distric.verticle.diagnosis.Findings;
+import io.distric.verticle.diagnosis.Metrics;
+import io.distric.verticle.members.NodeRoutes;
+import io.distric.verticle.monitoring.MonitoringRoutes;
+import io.distric.verticle.pauses.PauseRoutes;
+import io.distric.verticle.pauses.PausedWork;
+import io.distric.verticle.route.BlockingReads;
+import io.distric.verticle.route.Call;
+import io.distric.verticle.route.Handlers;
+import io.distric.verticle.route.Routes;
+import io.distric.verticle.secrets.EndpointRoutes;
+import io.distric.verticle.secrets.SecretRoute;
+import io.distric.verticle.workers.ConnectedWorkers;
+import io.distric.verticle.workers.Limits;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * The route with the findings of {@code distric doctor}. It takes the same answers as the command
+ * from the other routes, and asks each coordinator for its own.
+ */
+public record DoctorRoute(
+    String namespace,
+    Coordinators coordinators,
+    MonitoringRoutes monitoring,
+    NodeRoutes nodes,
+    EndpointRoutes endpoints,
+    SecretRoute secrets,
+    ConnectedWorkers workers,
+    Limits limits,
+    PausedWork pauses,
+    BlockingReads reads)
+    implements Routes {
+
+  @Override
+  public void bind(Handlers handlers) {
+    Vertx vertx = handlers.vertx();
+    vertx
+        .eventBus()
+        .localConsumer(
+            Addresses.question(Question.CONDITION),
+            question -> ownCondition(vertx).onSuccess(question::reply));
+    handlers.on("listFindings", this::list);
+  }
+
+  private Future<byte[]> ownCondition(Vertx vertx) {
+    return endpoints
+        .report(vertx)
+        .compose(report -> vertx.executeBlocking(() -> ownCondition(report), false));
+  }
+
+  private byte[] ownCondition(JsonText endpointReport) {
+    JsonText out = new JsonText(1 << 16).object();
+    out.name("health").raw(monitoring.readiness().toBytes());
+    out.name("metrics").text(monitoring.metrics());
+    out.name("namespace_faults").raw(json(monitoring.namespaceFaults()).toBytes());
+    return out.name("endpoints").raw(endpointReport.toBytes()).endObject().toBytes();
+  }
+
+  private void list(Call call) {
+    secrets
+        .report(call.vertx())
+        .onFailure(call::fail)
+        .onSuccess(
+            report ->
+                reads.json(call, () -> json(examine(report, call.client().administersCluster()))));
+  }
+
+  private List<Finding> examine(JsonText secretReport, boolean withNamespaces)
+      throws InterruptedException {
+    Coordinators.Answers answers = coordinators.ask(new Question(Question.CONDITION));
+    JsonObject cluster = new JsonObject(nodes.status(withNamespaces).toString());
+    JsonArray members = new JsonObject(nodes.members().toString()).getJsonArray("nodes");
+    JsonArray offers = new JsonArray();
+    workers
+        .all(System.nanoTime())
+        .forEach(
+            it ->
+                offers.add(
+                    JsonObject.of(
+                        "worker",
+                        it.worker(),
+                        "stuck",
+                        it.stuck(),
+                        "task_types",
+                        List.copyOf(it.types()))));
+    Findings findings = new Findings();
+    answers
+        .byNode()
+        .forEach(
+            (node, bytes) -> {
+              JsonMap answer = Json.parseObject(new String(bytes, StandardCharsets.UTF_8));
+              JsonObject health = new JsonObject(answer.object("health").toString());
+              Metrics metrics = Metrics.parse(answer.text("metrics"));
+              findings.add(
+                  new Diagnosis.Report(
+                      name(node), health, cluster, members, offers, metrics, namespace),
+                  answer.object("endpoints").objects("endpoints", Endpoint::new),
+                  List.copyOf(limits.all().keySet()));
+              if (withNamespaces) {
+                addFaults(answer, findings);
+              }
+            });
+    for (String node : answers.missing()) {
+      findings.addSilent(name(node), "check that it runs, and that it has the current release");
+    }
+    findings.add(new SecretReport(Json.parseObject(secretReport.toString())));
+    findings.addPauses(
+        Json.parseObject(PauseRoutes.page(pauses, null, null, Findings.PAUSES_MAX).toString()));
+    return findings.list();
+  }
+
+  /** The answer of an older release has no faults. */
+  private static void addFaults(JsonMap answer, Findings findings) {
+    answer
+        .findObject("namespace_faults")
+        .ifPresent(faults -> faults.objects("findings", OpenPoint::new).forEach(findings::add));
+  }
+
+  private static String name(String node) {
+    return "coordinator " + node;
+  }
+
+  static JsonText json(List<Finding> findings) {
+    JsonText out = new JsonText(1024).object().name("findings").list();
+    for (Finding finding : findings) {
+      out.object().name("kind").text(finding.kind()).name("what").text(finding.what());
+      out.name("advice").text(finding.advice()).endObject();
+    }
+    return out.endList().endObject();
+  }
+}

@@ -1,0 +1,133 @@
+package io.distric.verticle.facts;
+
+import io.distric.catalog.ActiveCatalog;
+import io.distric.catalog.CatalogReference;
+import io.distric.command.Command;
+import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Rule;
+import io.distric.dsl.match.WindowPlan;
+import io.distric.facts.FactsLog;
+import io.distric.facts.FactsMachine;
+import io.distric.replica.GroupSpec;
+import io.distric.replica.Member;
+import io.distric.replica.Replicas;
+import io.distric.verticle.data.DataFolder;
+import io.distric.verticle.data.Partitions;
+import io.distric.verticle.gateway.ClusterTable;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Creates the log {@code facts} when the catalog first needs it. The leader of the first partition
+ * stores the members of its log as a value of the cluster. Each coordinator then creates the new
+ * log with exactly these members, so that there is only one such log, and a majority can run it.
+ * Confined to one thread, except for the result of {@link #log}.
+ */
+public final class FactsCreation {
+
+  private static final Logger LOG = LoggerFactory.getLogger(FactsCreation.class);
+
+  private final FactsMachine machine;
+  private final Replicas replicas;
+  private final ClusterTable table;
+  private final CatalogReference catalogs;
+  private final BooleanSupplier upgraded;
+  private final String node;
+
+  /** Has the id of the cluster, because a restored cluster has other members. */
+  private final String key;
+
+  /** Keeps the last answer, because finding it reads all rules. */
+  private volatile Need need = new Need(-1, false);
+
+  private record Need(long catalogVersion, boolean needed) {}
+
+  /**
+   * Creates nothing yet.
+   *
+   * @param upgraded whether all coordinators know the log
+   */
+  public FactsCreation(
+      FactsMachine machine,
+      Replicas replicas,
+      ClusterTable table,
+      CatalogReference catalogs,
+      DataFolder.Identity identity,
+      BooleanSupplier upgraded) {
+    this.machine = machine;
+    this.replicas = replicas;
+    this.table = table;
+    this.catalogs = catalogs;
+    this.upgraded = upgraded;
+    this.node = identity.nodeId();
+    this.key = "facts/" + identity.clusterId();
+  }
+
+  /** Does the next step, unless this node has the log. Call it several times a second. */
+  public void check() throws IOException, InterruptedException {
+    if (replicas.find(FactsMachine.LOG).isPresent()) {
+      return;
+    }
+    if (!table.values().containsKey(key)
+        && isNeeded()
+        && table.leads()
+        && upgraded.getAsBoolean()) {
+      byte[] members = Member.text(members()).getBytes(StandardCharsets.UTF_8);
+      var _ = members.length > 0 && table.put(List.of(new Command.SetValue(key, members, null)));
+    }
+    byte[] stored = table.values().get(key);
+    if (stored != null) {
+      List<Member> first = Member.listOf(new String(stored, StandardCharsets.UTF_8));
+      boolean isFirst = first.stream().anyMatch(member -> member.nodeId().equals(node));
+      replicas.add(new GroupSpec(FactsMachine.LOG, machine), isFirst ? first : List.of());
+      LOG.info("This node has created its replica of the log 'facts'");
+    }
+  }
+
+  /** Returns the access to the log, which need not exist yet. */
+  public FactsLog log() {
+    return new FactsLog(machine, () -> replicas.find(FactsMachine.LOG), this::isAnnounced);
+  }
+
+  private boolean isAnnounced() {
+    return table.values().containsKey(key) || isNeeded();
+  }
+
+  /** The stored address of a node that was alone may be out of date. */
+  private List<Member> members() {
+    return replicas.group(Partitions.group(ClusterTable.PARTITION)).members().stream()
+        .map(member -> member.nodeId().equals(node) ? new Member(node, replicas.address()) : member)
+        .toList();
+  }
+
+  /** Whether the active catalog has windows, live tables or replies. */
+  private boolean isNeeded() {
+    ActiveCatalog catalog = catalogs.get();
+    Need known = need;
+    if (known.catalogVersion != catalog.version()) {
+      known = new Need(catalog.version(), needsLog(catalog));
+      need = known;
+    }
+    return known.needed;
+  }
+
+  private static boolean needsLog(ActiveCatalog catalog) {
+    WindowPlan plan = catalog.matcher().windows();
+    return !plan.isEmpty() || !plan.liveTables().isEmpty() || hasReplies(catalog);
+  }
+
+  private static boolean hasReplies(ActiveCatalog catalog) {
+    for (Rule rule : catalog.model().rules()) {
+      for (Effect effect : rule.effects()) {
+        if (effect instanceof Effect.Reply) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+}

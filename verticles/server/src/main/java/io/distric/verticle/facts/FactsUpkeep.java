@@ -1,0 +1,126 @@
+package io.distric.verticle.facts;
+
+import io.distric.catalog.ActiveCatalog;
+import io.distric.catalog.CatalogReference;
+import io.distric.command.EngineFeature;
+import io.distric.dsl.window.WindowShape;
+import io.distric.facts.FactsCommand;
+import io.distric.facts.FactsGauges;
+import io.distric.facts.FactsLimits;
+import io.distric.facts.FactsLog;
+import io.distric.facts.FactsOutcome;
+import io.distric.facts.SteadyClock;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The regular work of the leader of the log {@code facts}: it sets the key for hashes, the level
+ * and the limits, and frees removed windows and expired data. Confined to one thread.
+ */
+public final class FactsUpkeep {
+
+  private static final Logger LOG = LoggerFactory.getLogger(FactsUpkeep.class);
+  private static final int SECRET_BYTES = 16;
+
+  /** Time between two commands while the state changes, and while it does not. */
+  private static final long BUSY_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  private final FactsLog log;
+  private final CatalogReference catalogs;
+  private final Supplier<FactsLimits> currentLimits;
+  private final SteadyClock clock = new SteadyClock(InstantSource.system(), System::nanoTime);
+  private final IntSupplier clusterLevel;
+  private final BooleanSupplier clockIsWrong;
+  private @Nullable FactsLimits sentLimits;
+  private boolean complete;
+  private boolean responsible;
+  private long catalogVersion;
+  private long hash;
+  private long sentAt;
+
+  /**
+   * Creates the work of a node.
+   *
+   * @param limits returns the limits, which change with the budgets of namespaces
+   * @param clusterLevel returns the engine level of the first partition
+   * @param clockIsWrong whether the clock differs too much from those of other coordinators
+   */
+  public FactsUpkeep(
+      FactsLog log,
+      CatalogReference catalogs,
+      Supplier<FactsLimits> limits,
+      IntSupplier clusterLevel,
+      BooleanSupplier clockIsWrong) {
+    this.log = log;
+    this.catalogs = catalogs;
+    this.currentLimits = limits;
+    this.clusterLevel = clusterLevel;
+    this.clockIsWrong = clockIsWrong;
+  }
+
+  /** Sends a command if one is due, and waits for it. Call it several times a second. */
+  public void check() throws InterruptedException {
+    long now = clock.now(log.machine().time());
+    boolean leads = log.group().get().filter(group -> group.status().leads()).isPresent();
+    responsible = leads && catalogs.isLoaded() && !clockIsWrong.getAsBoolean();
+    if (!responsible) {
+      complete = false;
+      return;
+    }
+    ActiveCatalog catalog = catalogs.get();
+    FactsGauges state = log.machine().gauges();
+    long interval = state.hash() == hash ? IDLE_NANOS : BUSY_NANOS;
+    // A partition that is still being opened has a lower level than this log.
+    int level = Math.max(clusterLevel.getAsInt(), log.machine().level());
+    FactsLimits limits = currentLimits.get();
+    boolean isCurrent =
+        limits.equals(sentLimits)
+            && catalog.version() == catalogVersion
+            && level == log.machine().level();
+    if (complete && isCurrent && System.nanoTime() - sentAt < interval) {
+      return;
+    }
+    try {
+      FactsOutcome outcome =
+          log.submit(List.of(command(catalog, limits, level, now))).get().getFirst();
+      complete = outcome.equals(new FactsOutcome.Maintained(true));
+      catalogVersion = catalog.version();
+      sentLimits = limits;
+      if (!limits.equals(state.limits())) {
+        state
+            .beyond(limits)
+            .forEach(it -> LOG.warn("The stored data exceeds the new limit {}", it));
+      }
+      hash = log.machine().gauges().hash();
+      sentAt = System.nanoTime();
+    } catch (ExecutionException failed) {
+      LOG.debug("The regular command for the log 'facts' failed, and is repeated", failed);
+    }
+  }
+
+  /** Whether the last check has left work for the next one. */
+  public boolean isUnfinished() {
+    return responsible && !complete;
+  }
+
+  private FactsCommand command(ActiveCatalog catalog, FactsLimits limits, int level, long steady) {
+    byte[] secret = new byte[log.machine().secret().length == 0 ? SECRET_BYTES : 0];
+    new SecureRandom().nextBytes(secret);
+    List<Long> windows =
+        catalog.matcher().windows().shapes().stream().map(WindowShape::id).toList();
+    long wall = clock.wall();
+    long now = EngineFeature.FACTS_SURVIVE_WRONG_CLOCKS.isIn(level) ? steady : wall;
+    return new FactsCommand.Maintain(now, secret, limits, catalog.version(), windows, level, wall);
+  }
+}

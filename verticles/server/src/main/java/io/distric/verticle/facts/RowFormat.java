@@ -1,0 +1,122 @@
+package io.distric.verticle.facts;
+
+import io.distric.dsl.ast.KeyMatch;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.JsonWriter;
+import io.distric.dsl.value.MalformedJson;
+import io.distric.dsl.value.Paths;
+import io.distric.dsl.value.TextFunctions;
+import io.distric.dsl.value.Value;
+import io.distric.dsl.window.BadKeyException;
+import io.distric.dsl.window.StoredKeys;
+import io.distric.facts.LiveRow;
+import io.distric.verticle.refusal.RefusedException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/**
+ * Checks the keys and rows that users send for a live table, and converts them to the stored form.
+ * The methods throw a {@link RefusedException} for invalid ones.
+ *
+ * @param columns the key columns of the table
+ */
+record RowFormat(String table, List<String> columns, KeyMatch by) {
+
+  private static final int KEY_CHARS_MAX = 512;
+  private static final int ROW_BYTES_MAX = 16 << 10;
+
+  /**
+   * Returns the stored form of a key.
+   *
+   * @param key a text or a number; for several columns a list of them, or this list as JSON text
+   */
+  String key(Value key) {
+    return joined(parts(key), "the key");
+  }
+
+  /** Returns a row with a key. Adds the cells of the key that it lacks. */
+  LiveRow row(Value key, Value.Fields cells, long expiresAt) {
+    List<Value> parts = parts(key);
+    LinkedHashMap<String, Value> all = new LinkedHashMap<>();
+    for (int i = 0; i < parts.size(); i++) {
+      all.put(columns.get(i), parts.get(i));
+    }
+    all.putAll(cells.fields());
+    String wanted = joined(parts, "the key");
+    LiveRow row = row(new Value.Fields(all), expiresAt, "the row");
+    if (!row.key().equals(wanted)) {
+      throw RefusedException.badParameter(
+          "the row has another value in %s than its key; correct it, or leave it out"
+              .formatted(String.join(" or ", columns)),
+          "key");
+    }
+    return row;
+  }
+
+  /**
+   * Returns a row that contains its key.
+   *
+   * @param what names the row in errors
+   */
+  LiveRow row(Value row, long expiresAt, String what) {
+    List<Value> parts = new ArrayList<>(columns.size());
+    for (String column : columns) {
+      parts.add(Paths.field(row, column));
+    }
+    String key = joined(parts, what);
+    byte[] json = Json.write(row);
+    if (json.length > ROW_BYTES_MAX) {
+      throw RefusedException.badParameter(
+          "%s has %d bytes, but %d are allowed".formatted(what, json.length, ROW_BYTES_MAX),
+          "rows");
+    }
+    return new LiveRow(key, json, expiresAt);
+  }
+
+  private List<Value> parts(Value key) {
+    if (columns.size() == 1) {
+      return List.of(key);
+    }
+    Value list = key instanceof Value.Text(String text) ? parsed(text) : key;
+    if (list instanceof Value.Items(List<Value> parts) && parts.size() == columns.size()) {
+      return parts;
+    }
+    throw RefusedException.badParameter(
+        "the key of table '%s' is a JSON list with a value for each of %s"
+            .formatted(table, String.join(", ", columns)),
+        "key");
+  }
+
+  private static Value parsed(String text) {
+    try {
+      return Json.parse(text.getBytes(StandardCharsets.UTF_8));
+    } catch (MalformedJson notAList) {
+      return Value.Missing.MISSING;
+    }
+  }
+
+  private String joined(List<Value> parts, String what) {
+    Value key =
+        parts.size() == 1 ? parts.getFirst() : TextFunctions.rowKey(parts.toArray(Value[]::new));
+    String text =
+        switch (key) {
+          case Value.Text(String written) -> written;
+          case Value.Num(var number) -> JsonWriter.spell(number);
+          default -> "";
+        };
+    if (text.isEmpty() || text.length() > KEY_CHARS_MAX) {
+      throw RefusedException.badParameter(
+          "%s needs a text or a number with 1 to %d characters for %s"
+              .formatted(what, KEY_CHARS_MAX, String.join(" and ", columns)),
+          "key");
+    }
+    try {
+      return StoredKeys.of(by, text);
+    } catch (BadKeyException bad) {
+      throw RefusedException.badParameter(
+          "%s does not fit table '%s': %s".formatted(what, table, bad.sentence()), "key");
+    }
+  }
+}

@@ -1,0 +1,369 @@
+package io.distric.verticle.facts;
+
+import io.distric.api.ProblemCode;
+import io.distric.catalog.ActiveCatalog;
+import io.distric.catalog.CatalogReference;
+import io.distric.command.EngineFeature;
+import io.distric.dsl.ast.KeyMatch;
+import io.distric.dsl.ast.Table;
+import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.value.Times;
+import io.distric.dsl.value.Value;
+import io.distric.dsl.window.RangeKeys;
+import io.distric.dsl.window.StoredKeys;
+import io.distric.facts.FactsLog;
+import io.distric.facts.FactsOutcome;
+import io.distric.facts.FactsOutcome.OpenLoad;
+import io.distric.facts.LiveRow;
+import io.distric.facts.LiveTables;
+import io.distric.facts.RowCondition;
+import io.distric.facts.SortedRows;
+import io.distric.facts.TableCommand;
+import io.distric.facts.TableCommand.RowChange;
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.refusal.StorageLimits;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+
+/**
+ * Reads and changes the rows of live tables. Thread-safe; the methods block, and throw a {@link
+ * RefusedException} if they fail. A change is in force on this node when its method returns.
+ *
+ * <p>Below the level of {@link EngineFeature#CONDITIONAL_ROWS}, the log has no conditional command.
+ * A node therefore has one instance of this class, which then holds back its other changes between
+ * the check of a {@link RowCondition} and the change.
+ */
+public final class Tables {
+
+  /** A number with an exponent, as a whole key or as one of its columns. */
+  private static final Pattern ROUNDED =
+      Pattern.compile("(?:^|\")[0-9][.,][0-9]+E\\+[0-9]{2}(?:$|\")");
+
+  private static final Duration TTL_MAX = Duration.ofDays(3650);
+  private static final Duration LEADER_WAIT = Duration.ofSeconds(10);
+  private static final long RETRY_MILLIS = 20;
+  private static final InstantSource CLOCK = InstantSource.system();
+
+  private final FactsLog log;
+  private final CatalogReference catalogs;
+  private final BooleanSupplier diskIsFull;
+
+  /** Changes without a condition share the read lock. */
+  private final ReadWriteLock changes = new ReentrantReadWriteLock();
+
+  /**
+   * A live table.
+   *
+   * @param key its key columns; none if the table has rows, but the catalog does not declare it
+   */
+  public record Summary(String name, List<String> key, KeyMatch by, int rows, long bytes) {}
+
+  /** A change of rows, which blocks. */
+  @FunctionalInterface
+  private interface Change {
+    FactsOutcome run() throws InterruptedException;
+  }
+
+  /**
+   * Creates the access to the live tables of a node.
+   *
+   * @param diskIsFull whether this node has to refuse new rows
+   */
+  public Tables(FactsLog log, CatalogReference catalogs, BooleanSupplier diskIsFull) {
+    this.log = log;
+    this.catalogs = catalogs;
+    this.diskIsFull = diskIsFull;
+  }
+
+  /** Lists the tables that are declared or have rows, sorted by their names. */
+  public List<Summary> list() {
+    LiveTables tables = current();
+    Map<String, Summary> all = new TreeMap<>();
+    tables
+        .byName()
+        .forEach(
+            (name, rows) ->
+                all.put(
+                    name, new Summary(name, List.of(), KeyMatch.EXACT, rows.size(), rows.bytes())));
+    for (Table table : declared(catalogs.get())) {
+      SortedRows rows = tables.rows(table.name());
+      all.put(
+          table.name(),
+          new Summary(table.name(), table.keys(), table.by(), rows.size(), rows.bytes()));
+    }
+    return List.copyOf(all.values());
+  }
+
+  /** Returns the rows with greater keys than a text, in their order. */
+  public List<LiveRow> rows(String table, String after, int limit) {
+    LiveTables tables = current();
+    requireKnown(table, tables);
+    long now = CLOCK.millis();
+    return tables.rows(table).after(after).filter(it -> it.isAliveAt(now)).limit(limit).toList();
+  }
+
+  public LiveRow row(String table, Value key) {
+    Optional<LiveRow> row = find(table, format(table).key(key));
+    if (row.isEmpty()) {
+      throw new RefusedException(
+          ProblemCode.ROW_NOT_FOUND.problem("table '" + table + "' has no row with this key"));
+    }
+    return row.get();
+  }
+
+  private Optional<LiveRow> find(String table, String key) {
+    return Optional.ofNullable(current().rows(table).find(key))
+        .filter(row -> row.isAliveAt(CLOCK.millis()));
+  }
+
+  /** Changes a row if it meets a condition. Returns the number of rows in the table. */
+  private int changeIf(RowCondition condition, RowChange change) throws InterruptedException {
+    // The condition carries the time, at which a range that overlaps may have expired.
+    if (condition.equals(RowCondition.NONE) && !RangeKeys.isRange(change.key())) {
+      return submit(change);
+    }
+    if (!checksConditions()) {
+      awaitLevel();
+    }
+    if (checksConditions()) {
+      return submit(new TableCommand.ChangeIf(condition, CLOCK.millis(), change));
+    }
+    Change checked =
+        () -> {
+          Optional<FactsOutcome> refusal = condition.check(find(change.table(), change.key()));
+          return refusal.isPresent() ? refusal.get() : FactsWrites.submit(log, change);
+        };
+    return rowsAfter(change, locked(changes.writeLock(), checked));
+  }
+
+  /** A node that starts does not know the level of the log. A new log gets it with the secret. */
+  private void awaitLevel() throws InterruptedException {
+    new FactsReads(log).catchUp();
+    long deadline = System.nanoTime() + LEADER_WAIT.toNanos();
+    while (log.isInUse() && log.machine().secret().length == 0) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new RefusedException(FactsLog.unreachable("the cluster has not created it yet"));
+      }
+      TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+    }
+  }
+
+  /** The log reaches its level shortly after the catalog. Until then it would accept overlaps. */
+  private void requireOverlapCheck(RowFormat format) throws InterruptedException {
+    BooleanSupplier checks = () -> EngineFeature.SEARCHED_TABLES.isIn(log.machine().level());
+    if (format.by() != KeyMatch.RANGE || checks.getAsBoolean()) {
+      return;
+    }
+    awaitLevel();
+    if (!checks.getAsBoolean()) {
+      throw new RefusedException(FactsLog.unreachable("it does not check ranges yet"));
+    }
+  }
+
+  private boolean checksConditions() {
+    return EngineFeature.CONDITIONAL_ROWS.isIn(log.machine().level());
+  }
+
+  private static FactsOutcome locked(Lock lock, Change change) throws InterruptedException {
+    if (!lock.tryLock(LEADER_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+      throw new RefusedException(FactsLog.unreachable("earlier changes of rows still wait for it"));
+    }
+    try {
+      return change.run();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Adds or replaces a row. */
+  public LiveRow put(
+      String table, Value key, Value.Fields cells, Optional<Duration> ttl, RowCondition condition)
+      throws InterruptedException {
+    if (cells.fields().containsKey(LiveRow.EXPIRY_FIELD)) {
+      throw RefusedException.badParameter(
+          "only a load reads %s as an expiry, and no cell can have this name; remove it from the row, and give a ttl"
+              .formatted(LiveRow.EXPIRY_FIELD),
+          LiveRow.EXPIRY_FIELD);
+    }
+    RowFormat format = format(table);
+    LiveRow row = format.row(key, cells, expiry(ttl));
+    requireOverlapCheck(format);
+    requireDiskSpace();
+    var _ = changeIf(condition, new TableCommand.Put(table, row));
+    return row;
+  }
+
+  /** Deletes a row if it exists. Returns the number of rows in the table. */
+  public int delete(String table, Value key, RowCondition condition) throws InterruptedException {
+    return changeIf(condition, new TableCommand.Delete(table, format(table).key(key)));
+  }
+
+  /** Deletes all rows, also of a table that the catalog does not declare. */
+  public void clear(String table) throws InterruptedException {
+    requireKnown(table, current());
+    var _ = submit(new TableCommand.FinishLoad(table, UUID.randomUUID().toString(), 0));
+  }
+
+  /** Adds rows to a load. Returns the number of its rows. */
+  public int loadPart(String table, String load, List<Value> rows, Optional<Duration> ttl)
+      throws InterruptedException {
+    RowFormat format = format(table);
+    long expiresAt = expiry(ttl);
+    List<LiveRow> part = new ArrayList<>(rows.size());
+    rows.forEach(row -> part.add(loaded(format, row, expiresAt, "row " + (part.size() + 1))));
+    part.forEach(row -> refuseRounded(row.key()));
+    requireOverlapCheck(format);
+    requireDiskSpace();
+    return submit(new TableCommand.LoadPart(table, load, part));
+  }
+
+  /** Returns a row of a load, which can have its own expiry in place of that of the load. */
+  private static LiveRow loaded(RowFormat format, Value row, long expiresAt, String what) {
+    if (!(row instanceof Value.Fields all) || !all.fields().containsKey(LiveRow.EXPIRY_FIELD)) {
+      return format.row(row, expiresAt, what);
+    }
+    LinkedHashMap<String, Value> cells = new LinkedHashMap<>(all.fields());
+    Instant latest = CLOCK.instant().plus(TTL_MAX);
+    Optional<Instant> own =
+        cells.remove(LiveRow.EXPIRY_FIELD) instanceof Value.Text(String text)
+            ? Times.instant(text).filter(it -> it.toEpochMilli() > 0 && !it.isAfter(latest))
+            : Optional.empty();
+    if (own.isEmpty()) {
+      throw RefusedException.badParameter(
+          "%s of %s must be a time such as 2026-01-15T12:00:00Z, at most 3650 days from now"
+              .formatted(LiveRow.EXPIRY_FIELD, what),
+          "rows");
+    }
+    return format.row(new Value.Fields(cells), own.get().toEpochMilli(), what);
+  }
+
+  /** A load replaces all rows, so keys that have lost their digits would empty a block list. */
+  private static void refuseRounded(String key) {
+    if (key.indexOf('+') > 0 && ROUNDED.matcher(key).find()) {
+      throw RefusedException.badParameter(
+          ("a spreadsheet has rounded the key '%s'; format the column as text, enter its cells"
+                  + " again, and repeat the load")
+              .formatted(key),
+          "rows");
+    }
+  }
+
+  /** Replaces the rows of a table by those of a load, if it has the expected number of them. */
+  public int finishLoad(String table, String load, int rows) throws InterruptedException {
+    return submit(new TableCommand.FinishLoad(format(table).table(), load, rows));
+  }
+
+  private static long expiry(Optional<Duration> ttl) {
+    if (ttl.filter(it -> it.toSeconds() < 1 || it.compareTo(TTL_MAX) > 0).isPresent()) {
+      throw RefusedException.badParameter("ttl must be from 1s to 3650d", "ttl");
+    }
+    return ttl.map(it -> CLOCK.millis() + it.toMillis()).orElse(LiveRow.NEVER);
+  }
+
+  private void requireKnown(String table, LiveTables tables) {
+    if (tables.rows(table).size() == 0) {
+      var _ = format(table);
+    }
+  }
+
+  private RowFormat format(String name) {
+    ActiveCatalog catalog = catalogs.get();
+    List<Table> live = declared(catalog);
+    return live.stream()
+        .filter(table -> table.name().equals(name))
+        .map(table -> new RowFormat(name, table.keys(), table.by()))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new RefusedException(
+                    ProblemCode.TABLE_NOT_FOUND.problem(
+                        "catalog version %d has no live table '%s'; %s"
+                            .formatted(
+                                catalog.version(),
+                                name,
+                                live.isEmpty()
+                                    ? "declare one as in: table blocked key card live"
+                                    : Suggestion.hint(
+                                        name, live.stream().map(Table::name).toList())))));
+  }
+
+  private static List<Table> declared(ActiveCatalog catalog) {
+    return catalog.model().tables().stream().filter(Table::live).toList();
+  }
+
+  private LiveTables current() {
+    new FactsReads(log).catchUp();
+    return log.machine().tables();
+  }
+
+  private void requireDiskSpace() {
+    if (diskIsFull.getAsBoolean()) {
+      throw new RefusedException(StorageLimits.DISK_FULL);
+    }
+  }
+
+  private int submit(TableCommand command) throws InterruptedException {
+    return rowsAfter(command, locked(changes.readLock(), () -> FactsWrites.submit(log, command)));
+  }
+
+  /** Returns the number of rows, or throws the refusal of a command. */
+  private int rowsAfter(TableCommand command, FactsOutcome outcome) {
+    return switch (outcome) {
+      case FactsOutcome.RowDiffers(String state) ->
+          throw new RefusedException(
+              ProblemCode.ROW_CHANGED.problem(
+                  "table '%s' %s, so nothing was changed; read the row again, and repeat the change"
+                      .formatted(command.table(), state)));
+      case FactsOutcome.Overlap(String key, String other) ->
+          throw new RefusedException(
+              ProblemCode.RANGES_OVERLAP.problem(
+                  "table '%s' is unchanged, because %s"
+                      .formatted(
+                          command.table(),
+                          RangeKeys.overlap(StoredKeys.written(other), StoredKeys.written(key))
+                              .sentence())));
+      case FactsOutcome.Rows(int rows) -> rows;
+      case FactsOutcome.LoadDiffers(int rows) ->
+          throw new RefusedException(
+              ProblemCode.BAD_LOAD.problem(
+                  "the load has %d rows with different keys, and not the expected number, so the table is unchanged; send the missing parts, or remove repeated keys"
+                      .formatted(rows)));
+      case FactsOutcome.LoadFinished _ ->
+          throw new RefusedException(
+              ProblemCode.BAD_LOAD.problem("this load is finished; use a new id for another one"));
+      case FactsOutcome.TablesFull(List<OpenLoad> loads) ->
+          throw new RefusedException(
+              ProblemCode.TABLES_FULL.problem(
+                  "live tables would need more than facts.tableBytesMax (%d bytes), so table '%s' is unchanged; %sdelete rows, or raise the limit"
+                      .formatted(
+                          log.machine().gauges().limits().tableBytes(),
+                          command.table(),
+                          loads.isEmpty() ? "" : waitFor(loads.getFirst()))));
+      case FactsOutcome.Filled _,
+          FactsOutcome.FillRefused _,
+          FactsOutcome.Done _,
+          FactsOutcome.Maintained _,
+          FactsOutcome.Counted _ ->
+          throw new IllegalStateException("a command for a table has the outcome " + outcome);
+    };
+  }
+
+  private static String waitFor(OpenLoad load) {
+    return "the unfinished load '%s' of table '%s' uses %d bytes, and is dropped in about %d min unless it continues; wait for this, "
+        .formatted(load.id(), load.table(), load.bytes(), Math.ceilDiv(load.millisLeft(), 60_000));
+  }
+}

@@ -1,9 +1,0 @@
-package io.distric.verticle.http;
-
-/** The handlers of some operations of the HTTP API. All event loops share one object. */
-@FunctionalInterface
-public interface Routes {
-
-  /** Names the handler of each operation. Each event loop calls this once, when it starts. */
-  void bind(Handlers handlers);
-}

@@ -1,0 +1,168 @@
+package io.distric.verticle.instances;
+
+import io.distric.access.NamePatterns;
+import io.distric.api.Event;
+import io.distric.api.Problem;
+import io.distric.codec.JsonText;
+import io.distric.verticle.gateway.Changed;
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.route.AuditedActions;
+import io.distric.verticle.route.BlockingReads;
+import io.distric.verticle.route.Call;
+import io.distric.verticle.route.Handlers;
+import io.distric.verticle.route.JsonBody;
+import io.distric.verticle.route.PageJson;
+import io.distric.verticle.route.Parameters;
+import io.distric.verticle.route.Routes;
+import io.distric.workflow.state.DeadLetter;
+import io.distric.workflow.state.DeadLetterFilter;
+import io.distric.workflow.state.DeadLetterGroup;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Routes for dead letters: workflow instances that ended as {@code failed}, and were neither
+ * retried nor discarded. Thread-safe.
+ */
+public final class DeadLetterRoutes implements Routes {
+
+  private static final int BODY_BYTES_MAX = 64 << 10;
+
+  private final DeadLetters deadLetters;
+  private final BlockingReads threads;
+
+  public DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads) {
+    this.deadLetters = deadLetters;
+    this.threads = threads;
+  }
+
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("listDeadLetterCauses", this::causes);
+    handlers.on("listDeadLetters", this::instances);
+    handlers.on(
+        "retryDeadLetters",
+        call ->
+            each(call, "retry", ids -> deadLetters.retry(ids, call.workflows(), call.client())));
+    handlers.on(
+        "discardDeadLetters",
+        call -> each(call, "discard", ids -> deadLetters.discard(ids, call.workflows())));
+  }
+
+  /** Reads the conditions of a list of dead letters. */
+  public static DeadLetterSelection filter(Conditions given) {
+    return new DeadLetterSelection(
+        new DeadLetterFilter(given.get("workflow"), given.get("step"), given.get("error_code")),
+        given.get("business_key"),
+        PageRequest.search(given),
+        given.get("error_text"),
+        PageRequest.time(given, "failed_from", 0),
+        PageRequest.time(given, "failed_before", Long.MAX_VALUE));
+  }
+
+  private void causes(Call call) {
+    DeadLetterSelection filter = filter(Conditions.of(call.request()));
+    threads.json(call, () -> causes(filter, call.workflows()));
+  }
+
+  private JsonText causes(DeadLetterSelection filter, NamePatterns allowed) {
+    JsonText out = new JsonText(1024).object();
+    out.name("causes").list();
+    for (DeadLetterGroup group : deadLetters.groups(filter, allowed)) {
+      DeadLetter newest = group.newest();
+      out.object();
+      out.name("workflow_id").text(newest.workflow());
+      out.name("task_definition_id").text(newest.step());
+      out.name("error_code").text(newest.error().code());
+      out.name("count").number(group.count());
+      out.name("first_failed_at").time(group.firstFailedAt());
+      out.name("last_failed_at").time(newest.failedAt());
+      out.name("workflow_instance_id").id(newest.instance());
+      out.name("message").text(newest.error().message());
+      out.endObject();
+    }
+    return out.endList().endObject();
+  }
+
+  private void instances(Call call) {
+    DeadLetterSelection filter = filter(Conditions.of(call.request()));
+    int limit = PageRequest.limit(call.request());
+    DeadLetter.Position after = position(Parameters.after(call.request()));
+    threads.json(call, () -> instances(filter, call.workflows(), after, limit));
+  }
+
+  /** Returns the position of the last dead letter on the previous page. */
+  private static DeadLetter.Position position(String cursor) {
+    if (cursor.isEmpty()) {
+      return DeadLetter.Position.START;
+    }
+    try {
+      int space = cursor.indexOf(' ');
+      long failedAt = Long.parseLong(cursor.substring(0, Math.max(0, space)));
+      return new DeadLetter.Position(failedAt, UUID.fromString(cursor.substring(space + 1)));
+    } catch (IllegalArgumentException invalid) {
+      throw RefusedException.badCursor(cursor);
+    }
+  }
+
+  private JsonText instances(
+      DeadLetterSelection filter, NamePatterns allowed, DeadLetter.Position after, int limit) {
+    JsonText out = new JsonText(4096).object();
+    return PageJson.end(
+        out,
+        "instances",
+        deadLetters.list(filter, allowed, after, limit + 1).stream(),
+        limit,
+        letter -> write(out, letter),
+        letter -> letter.failedAt() + " " + letter.instance());
+  }
+
+  private static void write(JsonText out, DeadLetter letter) {
+    Event.Failure error = letter.error();
+    out.object();
+    out.name("workflow_instance_id").id(letter.instance());
+    out.name("workflow_id").text(letter.workflow());
+    out.name("workflow_version").number(letter.version());
+    out.optional("business_key", letter.businessKey());
+    out.name("task_definition_id").text(letter.step());
+    out.name("error").object();
+    out.name("code").text(error.code()).name("message").text(error.message()).endObject();
+    out.name("created_at").time(letter.createdAt());
+    out.name("failed_at").time(letter.failedAt());
+    out.endObject();
+  }
+
+  private void each(
+      Call call,
+      String action,
+      Function<Set<UUID>, Changed<Map<UUID, Optional<Problem>>>> command) {
+    JsonBody.read(
+        call,
+        BODY_BYTES_MAX,
+        Set.of("instances"),
+        threads,
+        body -> {
+          Changed<Map<UUID, Optional<Problem>>> changed = command.apply(body.instances());
+          Map<UUID, Optional<Problem>> outcomes = changed.value();
+          AuditedActions.describe(call, action + " dead letters", outcomes);
+          JsonText out = new JsonText(1024).object().name("results").list();
+          outcomes.forEach((id, problem) -> write(out, id, problem.orElse(null)));
+          return out.endList().name("position").text(changed.position()).endObject();
+        });
+  }
+
+  private static void write(JsonText out, UUID id, @Nullable Problem problem) {
+    out.object();
+    out.name("workflow_instance_id").id(id);
+    out.name("status").text(problem == null ? "done" : "refused");
+    if (problem != null) {
+      out.name("error").object();
+      out.name("code").text(problem.code()).name("message").text(problem.detail()).endObject();
+    }
+    out.endObject();
+  }
+}

@@ -1,0 +1,43 @@
+package io.distric.verticle.instances;
+
+import io.distric.api.InstanceSearch;
+import io.distric.workflow.state.DeadLetter;
+import io.distric.workflow.state.DeadLetterFilter;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects dead letters. All conditions must hold, and null is no condition.
+ *
+ * @param errorText a part of the error's message, in any case
+ * @param failedFrom lower limit of the time of failure in milliseconds since the epoch, inclusive
+ * @param failedBefore upper limit of the time of failure, exclusive
+ */
+public record DeadLetterSelection(
+    DeadLetterFilter cause,
+    @Nullable String businessKey,
+    @Nullable InstanceSearch search,
+    @Nullable String errorText,
+    long failedFrom,
+    long failedBefore) {
+
+  /** Returns whether the index of causes is enough to find the dead letters. */
+  boolean hasOnlyCause() {
+    return equals(new DeadLetterSelection(cause, null, null, null, 0, Long.MAX_VALUE));
+  }
+
+  /** Returns whether a dead letter meets all conditions. */
+  public boolean matches(DeadLetter letter) {
+    return cause.matches(letter.cause())
+        && (businessKey == null || businessKey.equals(letter.businessKey()))
+        && (search == null
+            || search.matches(letter.instance(), letter.messageId(), letter.fields()))
+        && (errorText == null || lower(letter.error().message()).contains(lower(errorText)))
+        && letter.failedAt() >= failedFrom
+        && letter.failedAt() < failedBefore;
+  }
+
+  private static String lower(String text) {
+    return text.toLowerCase(Locale.ROOT);
+  }
+}

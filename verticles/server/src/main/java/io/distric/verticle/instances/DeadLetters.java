@@ -1,0 +1,146 @@
+package io.distric.verticle.instances;
+
+import io.distric.access.Client;
+import io.distric.access.NamePatterns;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.command.Command;
+import io.distric.protocol.CommandResult;
+import io.distric.verticle.gateway.Changed;
+import io.distric.verticle.gateway.PartitionGateway;
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.state.DeadLetter;
+import io.distric.workflow.state.DeadLetterFilter;
+import io.distric.workflow.state.DeadLetterGroup;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Lists dead letters, and retries and discards many at once. Those of workflows that are not {@code
+ * allowed} count as missing. The result has for each instance the reason why it was refused, or an
+ * empty value. Thread-safe.
+ */
+public final class DeadLetters {
+  private static final int SEARCH_STEP = 1024;
+
+  private final PartitionGateway gateway;
+  private final InstanceQueries queries;
+
+  /** Creates the service. */
+  public DeadLetters(PartitionGateway gateway, InstanceQueries queries) {
+    this.gateway = gateway;
+    this.queries = queries;
+  }
+
+  /** Returns the dead letters by their causes, the last failure first. */
+  public List<DeadLetterGroup> groups(DeadLetterSelection selection, NamePatterns allowed) {
+    if (selection.hasOnlyCause()) {
+      return queries.deadLetterGroups(selection.cause()).stream()
+          .filter(group -> allowed.allows(group.newest().workflow()))
+          .toList();
+    }
+    Map<DeadLetter.Cause, DeadLetterGroup> groups = new LinkedHashMap<>();
+    matching(selection, allowed, DeadLetter.Position.START)
+        .forEach(
+            it ->
+                groups.merge(
+                    it.cause(), new DeadLetterGroup(it, 1, it.failedAt()), DeadLetterGroup::plus));
+    return List.copyOf(groups.values());
+  }
+
+  /** Returns dead letters after a position, the newest first. */
+  public List<DeadLetter> list(
+      DeadLetterSelection selection, NamePatterns allowed, DeadLetter.Position after, int limit) {
+    return selection.hasOnlyCause() && !allowed.isLimited()
+        ? queries.deadLetters(selection.cause(), after, limit)
+        : matching(selection, allowed, after).limit(limit).toList();
+  }
+
+  /** Reads in steps, so that a search does not delay the log entries. */
+  private Stream<DeadLetter> matching(
+      DeadLetterSelection selection, NamePatterns allowed, DeadLetter.Position after) {
+    DeadLetterFilter cause = selection.cause();
+    return Stream.iterate(
+            queries.deadLetters(cause, after, SEARCH_STEP),
+            step -> !step.isEmpty(),
+            step -> queries.deadLetters(cause, step.getLast().position(), SEARCH_STEP))
+        .flatMap(List::stream)
+        .filter(letter -> allowed.allows(letter.workflow()) && selection.matches(letter));
+  }
+
+  /** Continues each instance at its failed step. */
+  public Changed<Map<UUID, Optional<Problem>>> retry(
+      Set<UUID> ids, NamePatterns allowed, Client client) {
+    return each(ids, allowed, id -> new Command.RetryInstance(id, null, client.requester()));
+  }
+
+  /** Removes instances from the dead letters. */
+  public Changed<Map<UUID, Optional<Problem>>> discard(Set<UUID> ids, NamePatterns allowed) {
+    return each(ids, allowed, Command.DiscardDeadLetter::new);
+  }
+
+  /** Removes one instance from the dead letters, and returns the position after this change. */
+  public String discard(UUID id) {
+    int partition =
+        queries
+            .deadLetterPartition(id)
+            .orElseThrow(() -> new RefusedException(missing(id).orElseThrow()));
+    return gateway.submit(partition, new Command.DiscardDeadLetter(id));
+  }
+
+  private Changed<Map<UUID, Optional<Problem>>> each(
+      Set<UUID> ids, NamePatterns allowed, Function<UUID, Command> command) {
+    Optional<Problem> unconfirmed =
+        ids.stream().allMatch(id -> partition(id, allowed).isPresent())
+            ? Optional.empty()
+            : gateway.catchUp().join();
+    // Finds all partitions first, because each command changes the state that this reads.
+    Map<UUID, OptionalInt> partitions = new LinkedHashMap<>();
+    ids.forEach(id -> partitions.put(id, partition(id, allowed)));
+    Map<UUID, CompletableFuture<CommandResult>> sent = new LinkedHashMap<>();
+    partitions.forEach(
+        (id, partition) ->
+            partition.ifPresent(p -> sent.put(id, gateway.send(p, List.of(command.apply(id))))));
+    Map<UUID, Optional<Problem>> outcomes = new LinkedHashMap<>();
+    for (UUID id : ids) {
+      CompletableFuture<CommandResult> result = sent.get(id);
+      outcomes.put(id, result == null ? unconfirmed.or(() -> missing(id)) : problem(result.join()));
+    }
+    return new Changed<>(outcomes, gateway.latest());
+  }
+
+  private OptionalInt partition(UUID id, NamePatterns allowed) {
+    OptionalInt partition = queries.deadLetterPartition(id);
+    try {
+      boolean hidden =
+          partition.isPresent()
+              && allowed.isLimited()
+              && queries.find(id).filter(it -> allowed.allows(it.workflow())).isEmpty();
+      return hidden ? OptionalInt.empty() : partition;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Optional<Problem> missing(UUID id) {
+    return Optional.of(
+        ProblemCode.INSTANCE_NOT_FOUND.problem("there is no dead letter with the id " + id));
+  }
+
+  static Optional<Problem> problem(CommandResult result) {
+    return result instanceof CommandResult.Refused(Problem problem)
+        ? Optional.of(problem)
+        : Optional.empty();
+  }
+}

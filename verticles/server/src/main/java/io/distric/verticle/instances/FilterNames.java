@@ -1,0 +1,89 @@
+package io.distric.verticle.instances;
+
+import io.distric.access.NamePatterns;
+import io.distric.api.InstanceFilter;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.source.Suggestion;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the names in a filter that the catalog does not know. Instances of older versions can still
+ * have them, so ask only about a filter that matches nothing. Thread-safe.
+ *
+ * @param catalog returns the current workflows
+ */
+public record FilterNames(Supplier<List<Workflow>> catalog) {
+
+  /** The condition with an unknown name, and a message with a suggestion. */
+  public record Unknown(String parameter, String message) {}
+
+  /**
+   * Returns the first unknown name.
+   *
+   * @param step the failed step of dead letters, or null
+   * @param allowed the workflows whose names the client may see
+   */
+  public Optional<Unknown> unknown(
+      InstanceFilter filter, @Nullable String step, NamePatterns allowed) {
+    String id = filter.workflow();
+    if (id != null && !allowed.allows(id)) {
+      return Optional.empty();
+    }
+    List<Workflow> all = catalog.get().stream().filter(it -> allowed.allows(it.id())).toList();
+    List<Workflow> named = all.stream().filter(it -> id == null || it.id().equals(id)).toList();
+    String owner = id == null ? "the catalog" : "workflow '" + id + "'";
+    List<String> labels =
+        named.stream().flatMap(it -> it.labels().stream()).map(Expr.Entry::key).toList();
+    List<Step> steps = named.stream().flatMap(it -> it.allSteps().stream()).toList();
+    String signal =
+        InstanceFilter.APPROVAL.equals(filter.waitingFor()) ? null : filter.waitingFor();
+    return check("workflow", "the catalog has no workflow", id, all.stream().map(Workflow::id))
+        .or(
+            () ->
+                filter.labels().values().keySet().stream()
+                    .flatMap(
+                        name ->
+                            check("label", owner + " has no label", name, labels.stream()).stream())
+                    .findFirst())
+        .or(
+            () ->
+                check(
+                    "step", owner + " has no step", step, steps.stream().flatMap(FilterNames::ids)))
+        .or(
+            () ->
+                check(
+                    "waiting_for",
+                    owner + " has no wait for the signal",
+                    signal,
+                    steps.stream().flatMap(FilterNames::signals)));
+  }
+
+  private static Optional<Unknown> check(
+      String parameter, String lack, @Nullable String name, Stream<String> names) {
+    List<String> known = names.distinct().toList();
+    if (name == null || known.contains(name)) {
+      return Optional.empty();
+    }
+    String hint = known.isEmpty() ? "" : "; " + Suggestion.hint(name, known);
+    return Optional.of(new Unknown(parameter, "%s '%s'%s".formatted(lack, name, hint)));
+  }
+
+  private static Stream<String> ids(Step step) {
+    if (step instanceof Step.Wait wait && wait.block().isPresent()) {
+      return Stream.of(wait.id(), Step.Block.id(wait.id()));
+    }
+    return step instanceof Step.Task task
+        ? Stream.concat(Stream.of(task.id()), task.undo().map(Step.Undo::id).stream())
+        : Stream.of(step.id());
+  }
+
+  private static Stream<String> signals(Step step) {
+    return step instanceof Step.Wait wait ? wait.signals().stream() : Stream.empty();
+  }
+}

@@ -1,0 +1,42 @@
+package io.distric.verticle.instances;
+
+import io.distric.codec.JsonText;
+import io.distric.workflow.GraphStep;
+import java.util.List;
+
+/** Writes the graph of an instance as JSON. */
+final class GraphJson {
+
+  private GraphJson() {}
+
+  static JsonText of(List<GraphStep> steps) {
+    JsonText out = new JsonText(1024).object().name("steps");
+    write(out, steps);
+    return out.endObject();
+  }
+
+  /** Writes a list of steps. */
+  static void write(JsonText out, List<GraphStep> steps) {
+    out.list();
+    steps.forEach(step -> write(out, step));
+    out.endList();
+  }
+
+  private static void write(JsonText out, GraphStep step) {
+    out.object();
+    out.name("task_definition_id").text(step.id());
+    out.name("task_type").text(step.type());
+    out.name("part").text(step.part());
+    out.name("after").texts(step.after());
+    out.optional("undo", step.undo());
+    GraphStep.Progress progress = step.progress();
+    if (progress != null) {
+      out.name("elements_completed").number(progress.completed());
+      out.name("elements").number(progress.total());
+    }
+    if (step.input() != null) {
+      out.name("input").raw(step.input());
+    }
+    out.endObject();
+  }
+}

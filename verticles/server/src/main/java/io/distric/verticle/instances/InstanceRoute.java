@@ -1,0 +1,76 @@
+package io.distric.verticle.instances;
+
+import io.distric.access.Client;
+import io.distric.api.InstanceRecord;
+import io.distric.config.IngestConfig;
+import io.distric.verticle.http.Refused;
+import io.distric.verticle.http.WaitTimeout;
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.route.BlockingReads;
+import io.distric.verticle.route.Call;
+import io.distric.verticle.route.Handlers;
+import io.distric.verticle.route.PathIds;
+import io.distric.verticle.route.Routes;
+import java.io.IOException;
+import java.util.UUID;
+
+/** The route that shows one instance, at once or when it has ended. Thread-safe. */
+public final class InstanceRoute implements Routes {
+
+  /** Maximum number of waiting requests on one event loop. */
+  private static final int WAITS_MAX = 10_000;
+
+  private final Instances instances;
+  private final InstanceRoutes answers;
+  private final BlockingReads reads;
+  private final IngestConfig config;
+
+  /**
+   * Creates the route.
+   *
+   * @param answers writes instances as JSON
+   * @param config has the limits for waiting requests
+   */
+  public InstanceRoute(
+      Instances instances, InstanceRoutes answers, BlockingReads reads, IngestConfig config) {
+    this.instances = instances;
+    this.answers = answers;
+    this.reads = reads;
+    this.config = config;
+  }
+
+  @Override
+  public void bind(Handlers handlers) {
+    InstanceWaits waits =
+        new InstanceWaits(handlers.vertx().eventBus(), Math.min(WAITS_MAX, config.inflightMax()));
+    handlers.on("getInstance", call -> show(call, waits));
+  }
+
+  private void show(Call call, InstanceWaits waits) {
+    String wait = call.request().getParam("wait");
+    if (wait != null && !wait.equals("result") && !wait.equals("accepted")) {
+      throw RefusedException.badParameter(
+          "wait must be 'accepted' or 'result', not '" + wait + "'", "wait");
+    }
+    long timeoutMillis = timeoutMillis(call);
+    UUID id = PathIds.parse(call.pathParam("id"));
+    if ("result".equals(wait)) {
+      new InstanceWait(call, id, () -> read(id, call.client()), reads, waits).begin(timeoutMillis);
+    } else {
+      reads.json(call, () -> read(id, call.client()).json());
+    }
+  }
+
+  private long timeoutMillis(Call call) {
+    try {
+      return WaitTimeout.millis(call.request(), config);
+    } catch (Refused refused) {
+      throw new RefusedException(refused.problem());
+    }
+  }
+
+  private InstanceWait.State read(UUID id, Client client) throws IOException {
+    InstanceRecord instance = instances.findFor(client, id);
+    return new InstanceWait.State(answers.json(instance), instance.status().terminal());
+  }
+}

@@ -1,0 +1,249 @@
+package io.distric.verticle.instances;
+
+import io.distric.access.NamePatterns;
+import io.distric.api.ClusterStatus;
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceJson;
+import io.distric.api.InstanceRecord;
+import io.distric.api.InstanceRecord.TaskRecord;
+import io.distric.api.InstanceSearch;
+import io.distric.api.SentInputs;
+import io.distric.codec.JsonText;
+import io.distric.verticle.gateway.Changed;
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.route.BlockingReads;
+import io.distric.verticle.route.Call;
+import io.distric.verticle.route.Handlers;
+import io.distric.verticle.route.Parameters;
+import io.distric.verticle.route.PathIds;
+import io.distric.verticle.route.PositionJson;
+import io.distric.verticle.route.Routes;
+import io.distric.verticle.workers.ConnectedWorkers;
+import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.state.InstanceCounts;
+import io.distric.workflow.state.InstanceIds;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Routes that list and count workflow instances, and read tasks. */
+public final class InstanceRoutes implements Routes {
+
+  private final InstanceQueries queries;
+  private final Instances instances;
+  private final BlockingReads reads;
+  private final ConnectedWorkers workers;
+  private final Supplier<ClusterStatus> cluster;
+  private final InstanceJson writer;
+  private final InstanceNotes notes;
+  private final FilterNames names;
+
+  /**
+   * Creates the routes.
+   *
+   * @param cluster returns the state of the cluster
+   */
+  public InstanceRoutes(
+      InstanceQueries queries,
+      Instances instances,
+      BlockingReads reads,
+      ConnectedWorkers workers,
+      Supplier<ClusterStatus> cluster,
+      InstanceJson writer,
+      InstanceNotes notes,
+      FilterNames names) {
+    this.names = names;
+    this.notes = notes;
+    this.writer = writer;
+    this.workers = workers;
+    this.cluster = cluster;
+    this.queries = queries;
+    this.instances = instances;
+    this.reads = reads;
+  }
+
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("listInstances", this::listInstances);
+    handlers.on("countInstances", this::count);
+    handlers.on("getInstanceGraph", this::graph);
+    handlers.on("listTasks", this::listTasks);
+    handlers.on("getTask", this::task);
+  }
+
+  private void graph(Call call) {
+    String withInput = call.request().getParam("input_of");
+    UUID id = PathIds.parse(call.pathParam("id"));
+    reads.json(
+        call, () -> GraphJson.of(queries.graph(instances.findFor(call.client(), id), withInput)));
+  }
+
+  private void count(Call call) {
+    String workflow = call.request().getParam("workflow");
+    reads.json(call, () -> counts(workflow, call.workflows()));
+  }
+
+  private JsonText counts(@Nullable String workflow, NamePatterns allowed) {
+    SortedMap<String, InstanceCounts> counts = new TreeMap<>(queries.counts());
+    counts
+        .keySet()
+        .removeIf(id -> !allowed.allows(id) || (workflow != null && !workflow.equals(id)));
+    JsonText out = new JsonText(1024).object().name("total").object();
+    write(out, counts.values().stream().reduce(InstanceCounts.NONE, InstanceCounts::plus));
+    out.name("workflows").list();
+    counts.forEach((id, some) -> write(out.object().name("workflow_id").text(id), some));
+    return out.endList().endObject();
+  }
+
+  /** Adds counts to an open object, and closes it. */
+  static void write(JsonText out, InstanceCounts counts) {
+    out.name("pending").number(counts.pending());
+    out.name("running").number(counts.running());
+    out.name("compensating").number(counts.compensating());
+    out.name("dead_letters").number(counts.deadLetters()).endObject();
+  }
+
+  /** Returns the answer to a command for an instance. */
+  public JsonText json(Changed<InstanceRecord> changed) throws IOException {
+    return PositionJson.add(json(changed.value()), changed.position());
+  }
+
+  /** Returns the answer to a command without the reason, for a client that may not read it. */
+  JsonText plainJson(Changed<InstanceRecord> changed) {
+    JsonText out = new JsonText(512);
+    writer.write(out, changed.value());
+    return PositionJson.add(out, changed.position());
+  }
+
+  public JsonText json(InstanceRecord instance) throws IOException {
+    JsonText out = new JsonText(1024);
+    WorkerSupply supply = supply();
+    writer.write(
+        out,
+        instance,
+        task -> supply.waitingFor(instance.id(), task),
+        notes.of(instance, new Reasons(queries, supply)));
+    return out;
+  }
+
+  private WorkerSupply supply() {
+    return new WorkerSupply(workers, cluster.get(), queries);
+  }
+
+  private void task(Call call) {
+    UUID id = PathIds.parse(call.pathParam("id"));
+    reads.json(call, () -> task(id, call.workflows()));
+  }
+
+  private JsonText task(UUID id, NamePatterns allowed) throws IOException {
+    InstanceRecord instance = instances.withTask(allowed, id);
+    TaskRecord task = instance.task(id).orElseThrow();
+    JsonText out = new JsonText(512);
+    writer.write(
+        out, instance, task, supply().waitingFor(instance.id(), task), input(instance, task));
+    return out;
+  }
+
+  /** The record of an ended instance has the inputs, also if no partition has its definition. */
+  private byte @Nullable [] input(InstanceRecord instance, TaskRecord task) {
+    return queries.graph(instance, task.step()).stream()
+        .flatMap(step -> Stream.ofNullable(step.input()))
+        .findFirst()
+        .orElseGet(() -> SentInputs.find(instance, task.step()));
+  }
+
+  private void listInstances(Call call) {
+    PageRequest page = PageRequest.instances(call.request());
+    boolean attention = Parameters.flag(call.request(), "needs_attention");
+    reads.json(call, () -> instances(page, attention, call));
+  }
+
+  private JsonText instances(PageRequest request, boolean attention, Call call) throws IOException {
+    NamePatterns allowed = call.workflows();
+    Reasons reasons = new Reasons(queries, supply());
+    InstanceQueries.Page page =
+        attention ? needingAttention(request, reasons, allowed) : selected(request, allowed);
+    if (page.instances().isEmpty() && request.cursor().isEmpty()) {
+      names
+          .unknown(request.filter(), null, allowed)
+          .ifPresent(it -> call.warnings().add(it.message()));
+    }
+    JsonText out = new JsonText(4096);
+    out.object().name("instances").list();
+    for (InstanceRecord instance : page.instances()) {
+      writer.writeListed(out, instance, notes.of(instance, reasons));
+    }
+    return end(out, page.next());
+  }
+
+  private InstanceQueries.Page selected(PageRequest request, NamePatterns allowed)
+      throws IOException {
+    InstanceFilter filter = request.filter();
+    InstanceSearch search = filter.search();
+    // The search would read the whole history to find an old instance by its id.
+    UUID id = search == null || !request.cursor().isEmpty() ? null : search.id();
+    Optional<InstanceRecord> named =
+        id == null ? Optional.empty() : queries.find(InstanceIds.instanceOf(id));
+    List<InstanceRecord> found =
+        named.filter(it -> allowed.allows(it.workflow()) && filter.matches(it)).stream().toList();
+    return found.isEmpty()
+        ? page(allowed, filter, request.cursor(), request.limit())
+        : new InstanceQueries.Page(found, List.of(""), "");
+  }
+
+  private InstanceQueries.Page needingAttention(
+      PageRequest request, Reasons reasons, NamePatterns allowed) throws IOException {
+    Predicate<InstanceRecord> selected =
+        instance -> allowed.allows(instance.workflow()) && request.filter().matches(instance);
+    try {
+      return AttentionPages.read(queries, reasons, selected, request.cursor(), request.limit());
+    } catch (IllegalArgumentException e) {
+      throw RefusedException.badCursor(request.cursor());
+    }
+  }
+
+  private void listTasks(Call call) {
+    PageRequest page = PageRequest.tasks(call.request());
+    reads.json(call, () -> tasks(page, call.workflows()));
+  }
+
+  private JsonText tasks(PageRequest request, NamePatterns allowed) throws IOException {
+    TaskPage tasks = TaskPage.of(request, writer);
+    JsonText out = new JsonText(4096);
+    out.object().name("tasks").list();
+    String next =
+        tasks.write(
+            out,
+            id -> queries.find(id).filter(instance -> allowed.allows(instance.workflow())),
+            (filter, cursor, limit) -> page(allowed, filter, cursor, limit));
+    return end(out, next);
+  }
+
+  private JsonText end(JsonText out, String next) {
+    out.endList().name("next").text(next.isEmpty() ? null : next);
+    String missing = queries.missing();
+    if (!missing.isEmpty()) {
+      out.name("missing").text(missing);
+    }
+    return out.endObject();
+  }
+
+  private InstanceQueries.Page page(
+      NamePatterns allowed, InstanceFilter filter, String cursor, int limit) throws IOException {
+    if (cursor.isEmpty()) {
+      instances.catchUpFor(filter);
+    }
+    try {
+      return ScopedPages.read(queries, allowed, filter, cursor, limit);
+    } catch (IllegalArgumentException e) {
+      throw RefusedException.badCursor(cursor);
+    }
+  }
+}

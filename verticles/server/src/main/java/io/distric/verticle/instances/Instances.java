@@ -1,0 +1,454 @@
+package io.distric.verticle.instances;
+
+import io.distric.access.Client;
+import io.distric.access.NamePatterns;
+import io.distric.access.Role;
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.api.Receipt;
+import io.distric.api.Status;
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.Entry;
+import io.distric.command.MoveOptions;
+import io.distric.command.Pause;
+import io.distric.command.Repair;
+import io.distric.command.Starter;
+import io.distric.command.TaggedFields;
+import io.distric.command.TaggedFields.Field;
+import io.distric.protocol.InboundMessage;
+import io.distric.verticle.gateway.Changed;
+import io.distric.verticle.gateway.PartitionGateway;
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.state.InstanceIds;
+import io.distric.workflow.state.MoveEffect;
+import io.distric.workflow.state.MovePreview;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds, cancels, retries, repairs and moves workflow instances. An instance that any coordinator
+ * has acknowledged is never reported as missing. Thread-safe.
+ */
+public final class Instances {
+
+  /**
+   * Client name of the messages that start a new instance as a retry. The same for all operators,
+   * so that a repeated retry starts no further instance: ids are compared only within a client.
+   */
+  private static final String RETRIES = "retry";
+
+  private final PartitionGateway gateway;
+  private final InstanceQueries queries;
+  private final Function<String, List<Entry.Definition>> workflows;
+  private final InstantSource clock = InstantSource.system();
+
+  /**
+   * Creates the service.
+   *
+   * @param workflows returns the current definitions of a workflow and its child workflows; an
+   *     empty list if there is no such workflow
+   */
+  public Instances(
+      PartitionGateway gateway,
+      InstanceQueries queries,
+      Function<String, List<Entry.Definition>> workflows) {
+    this.gateway = gateway;
+    this.queries = queries;
+    this.workflows = workflows;
+  }
+
+  /** Returns an open or finished instance. */
+  public InstanceRecord find(UUID id) throws IOException {
+    return gateway.confirmed(() -> local(id));
+  }
+
+  /**
+   * Returns an instance that a client may read: any instance for a client with a reading role, else
+   * only one that this client started. Other instances get the same answer as missing ones.
+   */
+  public InstanceRecord findFor(Client client, UUID id) throws IOException {
+    return gateway.confirmed(
+        () -> queries.find(id).filter(it -> mayRead(client, it)).orElseThrow(() -> notFound(id)));
+  }
+
+  private static boolean mayRead(Client client, InstanceRecord instance) {
+    return client.scope().workflows().allows(instance.workflow())
+        && (client.has(Role.READERS) || Starter.isOwner(client.name(), instance.fields()));
+  }
+
+  /** Returns its argument, or throws as for a missing instance if it has another workflow. */
+  public UUID within(NamePatterns allowed, UUID id) throws IOException {
+    if (allowed.isLimited() && !allowed.allows(find(id).workflow())) {
+      throw notFound(id);
+    }
+    return id;
+  }
+
+  /** Returns an instance without asking a leader if it is missing. */
+  public InstanceRecord local(UUID id) throws IOException {
+    return queries.find(id).orElseThrow(() -> notFound(id));
+  }
+
+  private RefusedException notFound(UUID id) {
+    return new RefusedException(
+        ProblemCode.INSTANCE_NOT_FOUND.problem(
+            "there is no instance with the id " + id + missing()));
+  }
+
+  /** Returns the open or finished instance that has a task, among some workflows. */
+  public InstanceRecord withTask(NamePatterns allowed, UUID id) throws IOException {
+    return gateway.confirmed(
+        () ->
+            queries
+                .find(InstanceIds.instanceOf(id))
+                .filter(instance -> allowed.allows(instance.workflow()))
+                .filter(instance -> instance.task(id).isPresent())
+                .orElseThrow(
+                    () ->
+                        new RefusedException(
+                            ProblemCode.TASK_NOT_FOUND.problem(
+                                "there is no task with the id " + id + missing()))));
+  }
+
+  /** Returns a note for error messages if this node does not have all finished instances. */
+  private String missing() {
+    String missing = queries.missing();
+    return missing.isEmpty() ? "" : "; " + missing;
+  }
+
+  /**
+   * Prepares the first page of a list. If its filter names a message, a business key, a label or a
+   * parent, waits until this node has all acknowledged instances.
+   *
+   * @throws RefusedException if a leader does not confirm this, and the list would be empty
+   */
+  public void catchUpFor(InstanceFilter filter) throws IOException {
+    if (filter.messageId() == null
+        && filter.businessKey() == null
+        && filter.parent() == null
+        && filter.labels().isEmpty()) {
+      return;
+    }
+    Optional<Problem> unconfirmed = gateway.catchUp().join();
+    if (unconfirmed.isPresent() && queries.list(filter, "", 1).instances().isEmpty()) {
+      throw new RefusedException(unconfirmed.get());
+    }
+  }
+
+  /**
+   * Cancels an open instance.
+   *
+   * @param now whether it ends without undoing its tasks
+   */
+  public Changed<InstanceRecord> cancel(UUID id, String reason, boolean now, Client client)
+      throws IOException {
+    Command cancel = new Command.CancelInstance(id, reason, now, client.requester());
+    return gateway.confirmed(
+        () -> {
+          InstanceRecord instance = local(id);
+          OptionalInt partition = queries.partition(id);
+          if (instance.completedAt() != 0 || partition.isEmpty()) {
+            throw ended(local(id));
+          }
+          Changed<InstanceRecord> cancelled = submit(partition.getAsInt(), cancel, id);
+          if (cancelled.value().status() == Status.COMPLETED) {
+            throw ended(cancelled.value());
+          }
+          return cancelled;
+        });
+  }
+
+  /** Pauses an open instance, with its loops and child workflows. */
+  public Changed<InstanceRecord> pause(UUID id, String reason, Client client) throws IOException {
+    return toOpen(id, new Command.PauseWork(Pause.Target.of(id), reason, client.who()), "paused");
+  }
+
+  /** Ends the pause of an open instance. Other pauses can still apply to it. */
+  public Changed<InstanceRecord> resume(UUID id) throws IOException {
+    return toOpen(id, new Command.ResumeWork(Pause.Target.of(id)), "resumed");
+  }
+
+  private Changed<InstanceRecord> toOpen(UUID id, Command command, String verb) throws IOException {
+    return gateway.confirmed(
+        () -> {
+          InstanceRecord instance = local(id);
+          OptionalInt partition = queries.partition(id);
+          if (instance.completedAt() != 0 || partition.isEmpty()) {
+            throw ended(local(id), verb);
+          }
+          return submit(partition.getAsInt(), command, id);
+        });
+  }
+
+  private static RefusedException ended(InstanceRecord instance) {
+    return ended(instance, "cancelled");
+  }
+
+  private static RefusedException ended(InstanceRecord instance, String verb) {
+    return new RefusedException(
+        ProblemCode.INSTANCE_ENDED.problem(
+            "instance %s cannot be %s, because it has ended with the status '%s'"
+                .formatted(instance.id(), verb, instance.status().word())));
+  }
+
+  /**
+   * Continues a dead letter, or starts a new instance for one that was undone or cancelled.
+   *
+   * @param from the step at which a dead letter continues; null: the failed step
+   */
+  public Changed<InstanceRecord> retry(UUID id, @Nullable String from, Client client)
+      throws IOException {
+    return gateway.confirmed(() -> retry(outermost(id, "retry"), from, client));
+  }
+
+  private Changed<InstanceRecord> retry(InstanceRecord failed, @Nullable String from, Client client)
+      throws IOException {
+    UUID id = failed.id();
+
+    boolean undone = failed.status() == Status.COMPENSATED || failed.status() == Status.CANCELLED;
+    if (undone && from == null) {
+      return runAgain(failed, null, client);
+    }
+    OptionalInt partition = queries.deadLetterPartition(id);
+    if (partition.isEmpty()) {
+      throw refused(
+          failed,
+          undone
+              ? "can only be retried from its beginning; leave out 'from'"
+              : "cannot be retried, because it is not in the list of dead letters");
+    }
+    return submit(
+        partition.getAsInt(), new Command.RetryInstance(id, from, client.requester()), id);
+  }
+
+  /** Skips a failed step of a dead letter or supplies its result, and continues the instance. */
+  public Changed<InstanceRecord> repair(UUID id, Repair repair, Client client) throws IOException {
+    return gateway.confirmed(
+        () -> {
+          InstanceRecord failed = outermost(id, "repair");
+          OptionalInt partition = queries.deadLetterPartition(id);
+          if (partition.isEmpty()) {
+            throw refused(
+                failed, "cannot be repaired, because it is not in the list of dead letters");
+          }
+          Command retry = new Command.RetryInstance(id, null, client.requester(), repair);
+          return submit(partition.getAsInt(), retry, id);
+        });
+  }
+
+  /**
+   * Starts a new instance with a changed input, for a dead letter or an instance that was undone or
+   * cancelled. The dead letter is discarded.
+   *
+   * @param input the whole input, a JSON object
+   * @param warnings is told which effects can happen twice
+   */
+  public Changed<InstanceRecord> restart(
+      UUID id, byte[] input, Client client, Consumer<String> warnings) throws IOException {
+    return gateway.confirmed(() -> restart(outermost(id, "restart"), input, client, warnings));
+  }
+
+  private Changed<InstanceRecord> restart(
+      InstanceRecord ended, byte[] input, Client client, Consumer<String> warnings)
+      throws IOException {
+    if (!queries.supports(EngineFeature.REPAIRS)) {
+      throw refused(
+          ended, "cannot start with a changed input before 'distric cluster finish-upgrade'");
+    }
+    if (ended.status() == Status.COMPENSATED || ended.status() == Status.CANCELLED) {
+      Changed<InstanceRecord> started = startChanged(ended, input, client);
+      warnOfRepetition(ended, warnings);
+      return started;
+    }
+    OptionalInt partition = queries.deadLetterPartition(ended.id());
+    Optional<InstanceRecord> failed = queries.forNewStart(ended.id());
+    if (partition.isEmpty() || failed.isEmpty()) {
+      throw refused(
+          ended,
+          "cannot start again, because it is no dead letter, and was not cancelled or compensated");
+    }
+    // In this order, a refused start leaves the dead letter. A repeated request starts nothing.
+    Changed<InstanceRecord> started = startChanged(failed.get(), input, client);
+    warnOfRepetition(ended, warnings);
+    try {
+      gateway.submit(partition.getAsInt(), new Command.DiscardDeadLetter(ended.id()));
+    } catch (RefusedException e) {
+      // An error would hide the new instance.
+      warnings.accept(
+          "instance %s may not have been discarded, and can run beside the new one; check it: %s"
+              .formatted(ended.id(), e.getMessage()));
+    }
+    return new Changed<>(started.value(), gateway.position());
+  }
+
+  private static void warnOfRepetition(InstanceRecord ended, Consumer<String> warnings) {
+    List<String> started =
+        ended.tasks().stream()
+            .filter(task -> task.startedAt() != 0)
+            .map(InstanceRecord.TaskRecord::step)
+            .toList();
+    if (ended.status() != Status.COMPENSATED && !started.isEmpty()) {
+      warnings.accept(
+          "a restart undoes nothing, and all tasks run again with new idempotency keys; check whether these steps of instance %s have left effects: %s"
+              .formatted(ended.id(), String.join(", ", started)));
+    }
+  }
+
+  private Changed<InstanceRecord> startChanged(InstanceRecord ended, byte[] input, Client client)
+      throws IOException {
+    Changed<InstanceRecord> started;
+    try {
+      started = runAgain(ended, input, client);
+    } catch (RefusedException e) {
+      throw e.problem().code().equals(ProblemCode.KEY_REUSED.code())
+          ? new RefusedException(
+              ProblemCode.NOT_POSSIBLE.problem(
+                  "instance %s was already started again with another input; see 'distric instance list --message %s'"
+                      .formatted(ended.id(), retryId(ended))))
+          : e;
+    }
+    if (!started.value().messageId().equals(retryId(ended))) {
+      throw new RefusedException(
+          ProblemCode.NOT_POSSIBLE.problem(
+              "instance %s was not started again, because instance %s with its business key is open"
+                  .formatted(ended.id(), started.value().id())));
+    }
+    return started;
+  }
+
+  private static String retryId(InstanceRecord ended) {
+    return "retry-" + ended.id();
+  }
+
+  private InstanceRecord outermost(UUID id, String verb) throws IOException {
+    InstanceRecord instance = local(id);
+    InstanceRecord.Parent parent = instance.parent();
+    if (parent != null) {
+      throw new RefusedException(
+          ProblemCode.NOT_POSSIBLE.problem(
+              "instance %1$s belongs to instance %2$s; %3$s instance %2$s"
+                  .formatted(id, parent.instance(), verb)));
+    }
+    return instance;
+  }
+
+  /**
+   * Starts a workflow in the same way as {@code POST /api/v1/workflows/ID/run}.
+   *
+   * @param changed the input; null: that of the ended instance
+   */
+  private Changed<InstanceRecord> runAgain(
+      InstanceRecord ended, byte @Nullable [] changed, Client client) throws IOException {
+    TaggedFields fields =
+        Starter.ofRetry(ended.fields(), client.name())
+            .with(Field.MESSAGE, ended.fields().text(Field.MESSAGE))
+            .with(Field.BUSINESS_KEY, ended.fields().text(Field.BUSINESS_KEY))
+            .with(Field.KEY_LIMIT, ended.fields().text(Field.KEY_LIMIT));
+    byte[] input = changed == null ? ended.input() : changed;
+    InboundMessage message =
+        new InboundMessage(
+            0,
+            RETRIES,
+            retryId(ended),
+            null,
+            ended.fields().text(Field.MESSAGE_KEY),
+            null,
+            input,
+            0,
+            input.length,
+            ended.workflow(),
+            changed == null ? fields : fields.withBytes(Field.EARLIER_INPUT, ended.input()),
+            InboundMessage.Format.JSON,
+            null,
+            false,
+            null,
+            client,
+            false);
+    Receipt receipt = gateway.accept(message, clock.millis());
+    return new Changed<>(local(receipt.instances().getFirst()), receipt.position());
+  }
+
+  /**
+   * Moves an open instance or a dead letter to another version of its workflow.
+   *
+   * @param to the version; empty: the latest one
+   */
+  public Changed<InstanceRecord> move(UUID id, OptionalLong to, MoveOptions options, Client client)
+      throws IOException {
+    return gateway.confirmed(
+        () -> {
+          Move move = prepare(local(id), to, options, client);
+          return submit(move.partition, move.command, id);
+        });
+  }
+
+  /**
+   * Returns the effects that {@link #move} would have, and changes nothing.
+   *
+   * @throws RefusedException if the move would be refused
+   */
+  public List<MoveEffect> previewMove(UUID id, OptionalLong to, MoveOptions options, Client client)
+      throws IOException {
+    return gateway.confirmed(
+        () -> {
+          Move move = prepare(local(id), to, options, client);
+          MovePreview preview =
+              queries
+                  .previewMoves(move.partition, List.of(move.command), clock.millis())
+                  .getFirst();
+          RefusedException.ifPresent(WorkflowMoves.problem(preview.outcome()).orElse(null));
+          return preview.effects();
+        });
+  }
+
+  private record Move(int partition, Command.MoveInstance command) {}
+
+  private Move prepare(
+      InstanceRecord instance, OptionalLong to, MoveOptions options, Client client) {
+    UUID id = instance.id();
+    List<Entry.Definition> latest = workflows.apply(instance.workflow());
+    if (latest.isEmpty()) {
+      throw new RefusedException(
+          ProblemCode.ITEM_NOT_FOUND.problem(
+              "the catalog has no workflow '%s'".formatted(instance.workflow())));
+    }
+    OptionalInt partition =
+        instance.completedAt() == 0 ? queries.partition(id) : queries.deadLetterPartition(id);
+    if (partition.isEmpty()) {
+      throw refused(
+          instance, "cannot be moved, because it is neither open nor in the list of dead letters");
+    }
+    long newest = latest.getFirst().version();
+    long version = to.orElse(newest);
+    // The catalog has only the newest definitions, so the partition must already have others.
+    List<Entry.Definition> known = version == newest ? latest : List.of();
+    return new Move(
+        partition.getAsInt(),
+        new Command.MoveInstance(id, version, known, client.requester(), options));
+  }
+
+  private Changed<InstanceRecord> submit(int partition, Command command, UUID id)
+      throws IOException {
+    String position = gateway.submit(partition, command);
+    return new Changed<>(local(id), position);
+  }
+
+  static RefusedException refused(InstanceRecord instance, String why) {
+    return new RefusedException(
+        ProblemCode.NOT_POSSIBLE.problem(
+            "instance %s with the status '%s' %s"
+                .formatted(instance.id(), instance.status().word(), why)));
+  }
+}

@@ -1,0 +1,93 @@
+package io.distric.verticle.instances;
+
+import io.distric.api.Problem;
+import io.distric.codec.JsonText;
+import io.distric.verticle.gateway.Changed;
+import io.distric.verticle.instances.WorkflowMoves.Effect;
+import io.distric.verticle.route.AuditedActions;
+import io.distric.verticle.route.BlockingReads;
+import io.distric.verticle.route.Call;
+import io.distric.verticle.route.Handlers;
+import io.distric.verticle.route.Parameters;
+import io.distric.verticle.route.Routes;
+import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+
+/** The route that moves the open instances of a workflow to another version. Thread-safe. */
+public final class MoveAllRoute implements Routes {
+
+  private final WorkflowMoves moves;
+  private final BlockingReads threads;
+
+  /** Creates the route. */
+  public MoveAllRoute(WorkflowMoves moves, BlockingReads threads) {
+    this.moves = moves;
+    this.threads = threads;
+  }
+
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("moveInstances", this::move);
+  }
+
+  private void move(Call call) {
+    HttpServerRequest http = call.request();
+    WorkflowMoves.Request request =
+        new WorkflowMoves.Request(
+            call.pathParam("id"),
+            OperatorRoutes.version(http.getParam("to")),
+            OperatorRoutes.stepsToRun(http),
+            Parameters.flag(http, "dry_run"),
+            Objects.requireNonNullElse(http.getParam("cursor"), ""),
+            PageRequest.limit(http));
+    threads.json(call, () -> move(call, request));
+  }
+
+  private JsonText move(Call call, WorkflowMoves.Request request) throws IOException {
+    Changed<WorkflowMoves.Page> changed = moves.move(request, call.client());
+    WorkflowMoves.Page page = changed.value();
+    if (!request.dryRun()) {
+      audit(call, request.workflow(), page);
+    }
+    JsonText out = new JsonText(4096).object();
+    out.name("workflow_id").text(request.workflow());
+    out.name("workflow_version").number(page.version());
+    out.name("dry_run").bool(request.dryRun());
+    out.name("results").list();
+    page.results().forEach(result -> write(out, result));
+    out.endList().name("next").text(page.next().isEmpty() ? null : page.next());
+    return out.name("position").text(changed.position()).endObject();
+  }
+
+  private static void audit(Call call, String workflow, WorkflowMoves.Page page) {
+    Map<UUID, Optional<Problem>> outcomes = new LinkedHashMap<>();
+    page.results().stream()
+        .filter(result -> result.effect() != Effect.UNCHANGED)
+        .forEach(it -> outcomes.put(it.instance(), Optional.ofNullable(it.problem())));
+    if (!outcomes.isEmpty()) {
+      String action =
+          "move instances of workflow %s to version %d:".formatted(workflow, page.version());
+      AuditedActions.describe(call, action, outcomes);
+    }
+  }
+
+  private static void write(JsonText out, WorkflowMoves.Result result) {
+    out.object();
+    out.name("workflow_instance_id").id(result.instance());
+    out.name("from_version").number(result.fromVersion());
+    out.name("status").text(result.effect().name().toLowerCase(Locale.ROOT));
+    MoveEffectJson.write(out, result.effects());
+    Problem problem = result.problem();
+    if (problem != null) {
+      out.name("error").object();
+      out.name("code").text(problem.code()).name("message").text(problem.detail()).endObject();
+    }
+    out.endObject();
+  }
+}

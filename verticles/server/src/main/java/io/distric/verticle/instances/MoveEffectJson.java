@@ -1,0 +1,37 @@
+package io.distric.verticle.instances;
+
+import io.distric.codec.JsonText;
+import io.distric.verticle.route.PositionJson;
+import io.distric.workflow.state.MoveEffect;
+import java.util.List;
+
+/** Writes the effects of a move as JSON. */
+final class MoveEffectJson {
+
+  private MoveEffectJson() {}
+
+  /** Returns a complete object with the further field {@code effects}. */
+  static JsonText add(JsonText object, List<MoveEffect> effects) {
+    JsonText more = new JsonText(256).object();
+    write(more, effects);
+    return PositionJson.join(object, more.endObject());
+  }
+
+  /** Writes the field {@code effects} into an open object. */
+  static void write(JsonText out, List<MoveEffect> effects) {
+    out.name("effects").list();
+    for (MoveEffect effect : effects) {
+      out.object().name("kind").text(effect.kind().word());
+      out.optional("step", effect.step().isEmpty() ? null : effect.step());
+      out.optional("detail", effect.detail().isEmpty() ? null : effect.detail());
+      if (effect.from() != 0) {
+        out.name("from").time(effect.from());
+      }
+      if (effect.to() != 0) {
+        out.name("to").time(effect.to());
+      }
+      out.endObject();
+    }
+    out.endList();
+  }
+}

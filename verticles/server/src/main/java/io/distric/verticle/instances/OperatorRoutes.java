@@ -1,0 +1,185 @@
+package io.distric.verticle.instances;
+
+import io.distric.access.Client;
+import io.distric.api.InstanceRecord;
+import io.distric.codec.JsonText;
+import io.distric.command.MoveOptions;
+import io.distric.command.Repair;
+import io.distric.dsl.value.Value;
+import io.distric.verticle.gateway.Changed;
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.route.AuditedActions;
+import io.distric.verticle.route.BlockingReads;
+import io.distric.verticle.route.Call;
+import io.distric.verticle.route.Handlers;
+import io.distric.verticle.route.JsonBody;
+import io.distric.verticle.route.Parameters;
+import io.distric.verticle.route.PathIds;
+import io.distric.verticle.route.Routes;
+import io.distric.workflow.state.MoveEffect;
+import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Routes that cancel a workflow instance, retry, repair or restart it, or move it to another
+ * version. Thread-safe.
+ */
+public final class OperatorRoutes implements Routes {
+
+  /** Maximum size of a body with a result or an input, in bytes. */
+  private static final int BYTES_MAX = 1 << 20;
+
+  /** Maximum number of steps in the parameter {@code run}. */
+  private static final int STEPS_MAX = 100;
+
+  private final Instances instances;
+  private final InstanceRoutes answers;
+  private final RepairWarnings warnings;
+  private final BlockingReads threads;
+
+  /**
+   * Creates the routes.
+   *
+   * @param answers writes instances as JSON
+   */
+  public OperatorRoutes(
+      Instances instances, InstanceRoutes answers, RepairWarnings warnings, BlockingReads threads) {
+    this.instances = instances;
+    this.answers = answers;
+    this.warnings = warnings;
+    this.threads = threads;
+  }
+
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("cancelInstance", this::cancel);
+    handlers.on("retryInstance", this::retry);
+    handlers.on("moveInstance", this::move);
+    handlers.on("repairInstance", this::repair);
+    handlers.on("restartInstance", this::restart);
+  }
+
+  private void cancel(Call call) {
+    UUID id = PathIds.parse(call.pathParam("id"));
+    String reason =
+        Objects.requireNonNullElse(call.request().getParam("reason"), "an operator cancelled it");
+    boolean now = Parameters.flag(call.request(), "now");
+    threads.json(
+        call, () -> answers.json(instances.cancel(within(call, id), reason, now, call.client())));
+  }
+
+  private void retry(Call call) {
+    UUID id = PathIds.parse(call.pathParam("id"));
+    String from = call.request().getParam("from");
+    threads.json(call, () -> answers.json(instances.retry(within(call, id), from, call.client())));
+  }
+
+  private void move(Call call) {
+    UUID id = PathIds.parse(call.pathParam("id"));
+    OptionalLong to = version(call.request().getParam("to"));
+    MoveOptions options =
+        new MoveOptions(stepsToRun(call.request()), Parameters.flag(call.request(), "retry"));
+    if (Parameters.flag(call.request(), "dry_run")) {
+      threads.json(call, () -> preview(within(call, id), to, options, call.client()));
+    } else {
+      threads.json(
+          call, () -> answers.json(instances.move(within(call, id), to, options, call.client())));
+    }
+  }
+
+  private JsonText preview(UUID id, OptionalLong to, MoveOptions options, Client client)
+      throws IOException {
+    List<MoveEffect> effects = instances.previewMove(id, to, options, client);
+    return MoveEffectJson.add(answers.json(instances.find(id)), effects);
+  }
+
+  private void repair(Call call) {
+    UUID id = PathIds.parse(call.pathParam("id"));
+    JsonBody.read(
+        call,
+        BYTES_MAX,
+        Set.of("skip", "complete", "result"),
+        threads,
+        body -> {
+          Repair repair = repair(body);
+          Changed<InstanceRecord> changed =
+              instances.repair(within(call, id), repair, call.client());
+          warnings.ofRepair(changed.value(), repair).ifPresent(call.warnings()::add);
+          String what = repair.result() == null ? "skip" : "supply the result of";
+          AuditedActions.describe(
+              call, List.of("done: %s step %s of instance %s".formatted(what, repair.step(), id)));
+          return answers.json(changed);
+        });
+  }
+
+  private static Repair repair(JsonBody body) {
+    Set<String> keys = body.fields().fields().keySet();
+    if (keys.equals(Set.of("skip"))) {
+      return new Repair(body.text("skip"), null);
+    }
+    if (keys.equals(Set.of("complete", "result"))) {
+      return new Repair(
+          body.text("complete"), new String(body.json("result"), StandardCharsets.UTF_8));
+    }
+    throw RefusedException.badParameter(
+        "the body must be {\"skip\": STEP} or {\"complete\": STEP, \"result\": VALUE}", "");
+  }
+
+  private void restart(Call call) {
+    UUID id = PathIds.parse(call.pathParam("id"));
+    JsonBody.read(
+        call,
+        BYTES_MAX,
+        Set.of("input"),
+        threads,
+        body -> {
+          if (!(body.fields().fields().get("input") instanceof Value.Fields)) {
+            throw RefusedException.badParameter(
+                "the body needs \"input\", an object with the whole new input", "input");
+          }
+          InstanceRecord ended = instances.find(within(call, id));
+          Changed<InstanceRecord> started =
+              instances.restart(id, body.json("input"), call.client(), call.warnings()::add);
+          warnings.ofRestart(ended).ifPresent(call.warnings()::add);
+          AuditedActions.describe(
+              call,
+              List.of(
+                  "done: restart instance %s with a changed input as %s"
+                      .formatted(id, started.value().id())));
+          return answers.json(started);
+        });
+  }
+
+  /** Reads the inserted steps that a move runs. */
+  static List<String> stepsToRun(HttpServerRequest request) {
+    List<String> steps =
+        request.params().getAll("run").stream()
+            .flatMap(list -> Arrays.stream(list.split(",", -1)))
+            .map(String::strip)
+            .toList();
+    if (steps.size() > STEPS_MAX || steps.contains("")) {
+      throw RefusedException.badParameter(
+          "run must be 1 to " + STEPS_MAX + " ids of steps, separated by commas", "run");
+    }
+    return steps;
+  }
+
+  private UUID within(Call call, UUID id) throws IOException {
+    return instances.within(call.workflows(), id);
+  }
+
+  /** Reads the version to which an instance moves. Returns empty for the latest one. */
+  public static OptionalLong version(@Nullable String to) {
+    return to == null || to.equals("latest")
+        ? OptionalLong.empty()
+        : OptionalLong.of(Parameters.number(to, "to must be 'latest' or the number of a version"));
+  }
+}

@@ -1,0 +1,172 @@
+package io.distric.verticle.instances;
+
+import io.distric.api.InstanceFilter;
+import io.distric.api.InstanceSearch;
+import io.distric.api.ProblemCode;
+import io.distric.api.Status;
+import io.distric.command.Labels;
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.route.PathIds;
+import io.vertx.core.http.HttpServerRequest;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The query parameters of a list.
+ *
+ * @param filter selects the instances of the list, or those whose tasks are in the list
+ * @param statuses statuses of the listed instances or tasks; by default all
+ * @param cursor position in the list; empty: the newest items
+ * @param limit maximum number of items
+ */
+public record PageRequest(InstanceFilter filter, Set<Status> statuses, String cursor, int limit) {
+
+  private static final int LIMIT = 100;
+  private static final int LIMIT_MAX = 1000;
+  private static final Set<Status> INSTANCE_STATUSES =
+      Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(Status.SKIPPED)));
+  private static final Set<Status> TASK_STATUSES =
+      Collections.unmodifiableSet(EnumSet.allOf(Status.class));
+
+  /** Reads the parameters of a list of instances. */
+  static PageRequest instances(HttpServerRequest request) {
+    Set<Status> statuses = statuses(request.getParam("status"), INSTANCE_STATUSES);
+    return of(request, filter(Conditions.of(request), statuses, Set.of()), statuses);
+  }
+
+  /** Reads the parameters of a list of tasks. */
+  static PageRequest tasks(HttpServerRequest request) {
+    Set<Status> statuses = statuses(request.getParam("status"), TASK_STATUSES);
+    return of(request, filter(Conditions.of(request), Set.of(), statuses), statuses);
+  }
+
+  private static PageRequest of(
+      HttpServerRequest request, InstanceFilter filter, Set<Status> statuses) {
+    String cursor = request.getParam("cursor");
+    return new PageRequest(filter, statuses, cursor == null ? "" : cursor, limit(request));
+  }
+
+  /** Reads the conditions of a list of instances. */
+  public static InstanceFilter filter(Conditions given) {
+    return filter(given, statuses(given.get("status"), INSTANCE_STATUSES), Set.of());
+  }
+
+  private static InstanceFilter filter(
+      Conditions given, Set<Status> statuses, Set<Status> taskStatuses) {
+    String parent = given.get("parent");
+    return new InstanceFilter(
+        statuses,
+        given.get("workflow"),
+        given.get("rule"),
+        given.get("message"),
+        given.get("error_code"),
+        time(given, "created_from", 0),
+        time(given, "created_before", Long.MAX_VALUE),
+        taskStatuses,
+        parent == null ? null : PathIds.parse(parent),
+        given.get("business_key"),
+        waitingFor(given),
+        labels(given),
+        search(given),
+        taskStatuses.isEmpty() && given.flag("paused"));
+  }
+
+  static Labels labels(Conditions given) {
+    if (given.get("label") == null) {
+      return Labels.NONE;
+    }
+    try {
+      return Labels.parse(given.values().apply("label"));
+    } catch (IllegalArgumentException invalid) {
+      throw RefusedException.badParameter(String.valueOf(invalid.getMessage()), "label");
+    }
+  }
+
+  /** Reads the parameter {@code search}. An empty one is no condition. */
+  static @Nullable InstanceSearch search(Conditions given) {
+    String text = Objects.requireNonNullElse(given.get("search"), "").strip();
+    if (text.length() > InstanceSearch.LENGTH_MAX) {
+      throw RefusedException.badParameter(
+          "search can have at most " + InstanceSearch.LENGTH_MAX + " characters", "search");
+    }
+    return text.isEmpty() ? null : new InstanceSearch(text);
+  }
+
+  private static @Nullable String waitingFor(Conditions given) {
+    String signal = given.get("waiting_for");
+    if (!given.flag("approvals")) {
+      return signal;
+    }
+    if (signal != null) {
+      throw RefusedException.badParameter(
+          "'approvals' cannot be combined with 'waiting_for'; leave one out", "approvals");
+    }
+    return InstanceFilter.APPROVAL;
+  }
+
+  static long time(Conditions given, String parameter, long otherwise) {
+    String text = given.get(parameter);
+    if (text == null || text.isEmpty()) {
+      return otherwise;
+    }
+    try {
+      // A '+' that the client did not encode arrives as a space.
+      return OffsetDateTime.parse(text.replace(' ', '+')).toInstant().toEpochMilli();
+    } catch (DateTimeParseException | ArithmeticException invalid) {
+      throw RefusedException.badParameter(
+          "%s must be a time with a time zone such as 2026-01-31T08:00:00Z, not '%s'"
+              .formatted(parameter, text),
+          parameter);
+    }
+  }
+
+  private static Set<Status> statuses(@Nullable String words, Set<Status> known) {
+    if (words == null || words.isEmpty()) {
+      return known;
+    }
+    EnumSet<Status> statuses = EnumSet.noneOf(Status.class);
+    for (String word : words.split(",", -1)) {
+      statuses.add(status(word, known));
+    }
+    return statuses;
+  }
+
+  private static Status status(String word, Set<Status> known) {
+    return Arrays.stream(Status.values())
+        .filter(status -> known.contains(status) && status.word().equals(word))
+        .findFirst()
+        .orElseThrow(() -> unknown(word, known));
+  }
+
+  private static RefusedException unknown(String word, Set<Status> known) {
+    String words =
+        String.join(", ", known.stream().map(s -> s.name().toLowerCase(Locale.ROOT)).toList());
+    return new RefusedException(
+        ProblemCode.BAD_STATUS.at("there is no status '" + word + "'; use " + words, "status"));
+  }
+
+  public static int limit(HttpServerRequest request) {
+    String text = request.getParam("limit");
+    if (text == null) {
+      return LIMIT;
+    }
+    try {
+      int limit = Integer.parseInt(text);
+      if (limit >= 1 && limit <= LIMIT_MAX) {
+        return limit;
+      }
+    } catch (NumberFormatException e) {
+      // Refused below, like numbers outside the range.
+    }
+    throw new RefusedException(
+        ProblemCode.BAD_PAGE.at(
+            "limit must be a number from 1 to 1000, not '" + text + "'", "limit"));
+  }
+}

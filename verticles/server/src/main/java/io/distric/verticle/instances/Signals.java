@@ -1,0 +1,123 @@
+package io.distric.verticle.instances;
+
+import io.distric.access.NamePatterns;
+import io.distric.api.InstanceRecord;
+import io.distric.api.ProblemCode;
+import io.distric.command.Command;
+import io.distric.verticle.gateway.Changed;
+import io.distric.verticle.gateway.PartitionGateway;
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.state.SentSignal;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Sends signals to workflow instances. Thread-safe. */
+public final class Signals {
+
+  private final PartitionGateway gateway;
+  private final InstanceQueries queries;
+  private final Instances instances;
+
+  /**
+   * A signal of a client.
+   *
+   * @param payload JSON
+   * @param sender name of the client
+   * @param roles roles of the client
+   * @param key idempotency key: a repeated signal with this key has no further effect; null: none
+   */
+  public record Signal(
+      String name, byte[] payload, String sender, List<String> roles, @Nullable String key) {}
+
+  /**
+   * The receiver that a request names.
+   *
+   * @param instance finds the open instance, or throws a {@link RefusedException}
+   * @param businessKey the business key in the request, or null
+   * @param identity returns the identity of the signal for an idempotency key
+   */
+  private record Receiver(
+      Supplier<UUID> instance,
+      @Nullable String businessKey,
+      Function<String, SentSignal.Key> identity) {}
+
+  /** Creates the service. */
+  public Signals(PartitionGateway gateway, InstanceQueries queries, Instances instances) {
+    this.gateway = gateway;
+    this.queries = queries;
+    this.instances = instances;
+  }
+
+  /** Sends a signal to an open instance of some workflows, and returns the instance. */
+  public Changed<InstanceRecord> toInstance(NamePatterns allowed, UUID wanted, Signal signal)
+      throws IOException {
+    UUID id = instances.within(allowed, wanted);
+    Receiver receiver =
+        new Receiver(() -> id, null, key -> SentSignal.Key.of(signal.sender(), id, key));
+    return gateway.confirmed(() -> sendOnce(receiver, signal));
+  }
+
+  /** Sends a signal to the open instance with a business key, and returns the instance. */
+  public Changed<InstanceRecord> toBusinessKey(String workflow, String businessKey, Signal signal)
+      throws IOException {
+    Receiver receiver =
+        new Receiver(
+            () -> withKey(workflow, businessKey),
+            businessKey,
+            key -> SentSignal.Key.of(signal.sender(), workflow, businessKey, key));
+    return gateway.confirmed(() -> sendOnce(receiver, signal));
+  }
+
+  private UUID withKey(String workflow, String key) {
+    return queries
+        .withKey(workflow, key)
+        .orElseThrow(
+            () ->
+                new RefusedException(
+                    ProblemCode.INSTANCE_NOT_FOUND.problem(
+                        "workflow '%s' has no open instance with the business key '%s'"
+                            .formatted(workflow, key))));
+  }
+
+  private Changed<InstanceRecord> sendOnce(Receiver receiver, Signal signal) throws IOException {
+    Optional<UUID> earlier = earlier(receiver, signal);
+    if (earlier.isPresent()) {
+      return new Changed<>(instances.local(earlier.get()), gateway.position());
+    }
+    InstanceRecord instance = instances.local(receiver.instance().get());
+    OptionalInt partition = queries.partition(instance.id());
+    if (instance.completedAt() != 0 || partition.isEmpty()) {
+      throw Instances.refused(instance, "takes no signals, because it has ended");
+    }
+    Command command =
+        new Command.SendSignal(
+            instance.id(),
+            signal.name(),
+            signal.payload(),
+            signal.sender(),
+            signal.key(),
+            receiver.businessKey(),
+            signal.roles());
+    String position = gateway.submit(partition.getAsInt(), command);
+    // If the leader knew the key, the first request may have reached another instance.
+    return new Changed<>(
+        instances.local(earlier(receiver, signal).orElse(instance.id())), position);
+  }
+
+  /** Returns the instance that has received a signal with the same idempotency key. */
+  private Optional<UUID> earlier(Receiver receiver, Signal signal) {
+    Optional<SentSignal> sent =
+        Optional.ofNullable(signal.key()).map(receiver.identity()).flatMap(queries::sentSignal);
+    if (sent.isPresent() && !sent.get().had(signal.name(), signal.payload())) {
+      throw new RefusedException(ProblemCode.KEY_REUSED.problem(SentSignal.reuseOf(signal.key())));
+    }
+    return sent.map(SentSignal::instance);
+  }
+}

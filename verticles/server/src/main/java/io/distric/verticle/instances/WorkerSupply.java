@@ -1,0 +1,50 @@
+package io.distric.verticle.instances;
+
+import io.distric.api.ClusterStatus;
+import io.distric.api.InstanceRecord.TaskRecord;
+import io.distric.api.Status;
+import io.distric.api.TaskDemand;
+import io.distric.verticle.workers.ConnectedWorkers;
+import io.distric.workflow.InstanceQueries;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.UUID;
+
+/** Says what tasks wait for, from the workers and the state of the cluster at one moment. */
+public final class WorkerSupply implements Reasons.Workers {
+  private final ConnectedWorkers workers;
+  private final ClusterStatus status;
+  private final InstanceQueries queries;
+  private final long now = System.nanoTime();
+
+  /** Creates the view. */
+  public WorkerSupply(ConnectedWorkers workers, ClusterStatus status, InstanceQueries queries) {
+    this.workers = workers;
+    this.status = status;
+    this.queries = queries;
+  }
+
+  @Override
+  public boolean lack(TaskDemand demand) {
+    return workers.lack(demand, status.pausedWorkers().keySet(), now);
+  }
+
+  @Override
+  public Optional<String> waitingFor(UUID instance, TaskRecord task) {
+    if (status.held()) {
+      return Optional.of("the command 'distric cluster release' in this namespace, which is held")
+          .filter(reason -> task.status() == Status.PENDING || task.status() == Status.RUNNING);
+    }
+    return leader(instance)
+        .flatMap(known -> workers.waitingForConnection(task, known, now))
+        .or(() -> workers.waitingFor(task, status.pausedWorkers(), now));
+  }
+
+  /** Returns the leader of an instance's partition, if some coordinator lacks a worker. */
+  private Optional<ClusterStatus.Coordinator> leader(UUID instance) {
+    boolean workersMissing =
+        status.coordinators().stream().anyMatch(it -> !it.missingWorkers().isEmpty());
+    OptionalInt partition = workersMissing ? queries.partition(instance) : OptionalInt.empty();
+    return partition.isPresent() ? status.leader(partition.getAsInt()) : Optional.empty();
+  }
+}

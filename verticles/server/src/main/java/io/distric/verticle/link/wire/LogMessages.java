@@ -1,0 +1,52 @@
+package io.distric.verticle.link.wire;
+
+import io.distric.command.LogLines;
+import io.distric.grpc.v1.Log;
+import io.distric.grpc.v1.LogLine;
+import io.distric.task.api.TaskLog;
+
+/** Converts the logs of attempts to and from Protocol Buffers. */
+final class LogMessages {
+
+  private LogMessages() {}
+
+  static Log encode(LogLines log) {
+    Log.Builder encoded = Log.newBuilder().setDropped(log.dropped());
+    for (LogLines.Line line : log.lines()) {
+      encoded.addLines(
+          LogLine.newBuilder()
+              .setTimeMillis(line.time())
+              .setLevel(encode(line.level()))
+              .setText(line.text()));
+    }
+    return encoded.build();
+  }
+
+  private static LogLine.Level encode(TaskLog.Level level) {
+    return switch (level) {
+      case DEBUG -> LogLine.Level.LEVEL_DEBUG;
+      case INFO -> LogLine.Level.LEVEL_INFO;
+      case WARN -> LogLine.Level.LEVEL_WARN;
+      case ERROR -> LogLine.Level.LEVEL_ERROR;
+    };
+  }
+
+  /** Decodes a log. If it is above the limits, cuts lines and drops the first ones. */
+  static LogLines decode(Log log) {
+    LogLines.Builder lines =
+        new LogLines.Builder().dropped(Integer.toUnsignedLong(log.getDropped()));
+    for (LogLine line : log.getLinesList()) {
+      lines.add(line.getTimeMillis(), decode(line.getLevel()), line.getText());
+    }
+    return lines.build();
+  }
+
+  private static TaskLog.Level decode(LogLine.Level level) {
+    return switch (level) {
+      case LEVEL_DEBUG -> TaskLog.Level.DEBUG;
+      case LEVEL_INFO, UNRECOGNIZED -> TaskLog.Level.INFO;
+      case LEVEL_WARN -> TaskLog.Level.WARN;
+      case LEVEL_ERROR -> TaskLog.Level.ERROR;
+    };
+  }
+}

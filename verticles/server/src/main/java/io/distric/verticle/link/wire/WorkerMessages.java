@@ -1,0 +1,295 @@
+package io.distric.verticle.link.wire;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.distric.api.NodeResources;
+import io.distric.api.WorkerFeature;
+import io.distric.command.Command;
+import io.distric.command.TraceContext;
+import io.distric.grpc.v1.Assignments;
+import io.distric.grpc.v1.Failure;
+import io.distric.grpc.v1.Hello;
+import io.distric.grpc.v1.Released;
+import io.distric.grpc.v1.Report;
+import io.distric.grpc.v1.Reports;
+import io.distric.grpc.v1.Resources;
+import io.distric.grpc.v1.TaskType;
+import io.distric.protocol.Assignment;
+import io.distric.protocol.AssignmentBatch;
+import io.distric.protocol.ReportBatch;
+import io.distric.protocol.WorkerHello;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/** Converts messages between workers and coordinators to and from Protocol Buffers. */
+public final class WorkerMessages {
+
+  public static final int PROTOCOL = 1;
+
+  private static final int ID_BYTES = 16;
+
+  private WorkerMessages() {}
+
+  public static Hello encode(WorkerHello hello) {
+    Hello.Builder encoded =
+        Hello.newBuilder()
+            .setProtocol(PROTOCOL)
+            .setWorker(hello.worker())
+            // A session id is the name of the worker, a slash, and the id of its start.
+            .setBoot(hello.session().substring(hello.worker().length() + 1))
+            .setSlots(hello.capacity())
+            .putAllLabels(hello.labels())
+            .setZone(hello.labels().getOrDefault(WorkerHello.ZONE, ""));
+    if (hello.instances() != null) {
+      encoded.setInstances(hello.instances());
+    }
+    if (hello.resources() != null) {
+      encoded.setResources(encode(hello.resources()));
+    }
+    for (WorkerHello.Slots slots : hello.tasks()) {
+      encoded.addTaskTypes(
+          TaskType.newBuilder()
+              .setName(slots.type())
+              .setSlots(slots.capacity())
+              .setRunning(slots.running())
+              .setHideable(slots.hideable())
+              .setSecrets(slots.features().contains(WorkerFeature.SECRETS))
+              .setConnections(slots.features().contains(WorkerFeature.CONNECTIONS))
+              .setIsolates(slots.isolatedCapacity() > 0)
+              .setIsolatedSlots(slots.isolatedCapacity()));
+    }
+    return encoded.build();
+  }
+
+  public static String session(Hello hello) {
+    return WorkerHello.session(hello.getWorker(), hello.getBoot());
+  }
+
+  /**
+   * Decodes a heartbeat.
+   *
+   * @param address event-bus address that takes the orders for the worker
+   * @param signatures of the stream on which the heartbeat has arrived
+   */
+  public static WorkerHello decode(Hello hello, String address, StreamSignatures signatures) {
+    signatures.update(hello);
+    List<WorkerHello.Slots> slots = new ArrayList<>(hello.getTaskTypesCount());
+    for (TaskType type : hello.getTaskTypesList()) {
+      slots.add(
+          new WorkerHello.Slots(
+              type.getName(),
+              type.getSlots(),
+              type.getRunning(),
+              type.getHideable(),
+              ReferenceMessages.features(type),
+              IsolationMessages.capacity(type),
+              signatures.of(type.getName()),
+              type.getStuck()));
+    }
+    return new WorkerHello(
+        hello.getWorker(),
+        session(hello),
+        address,
+        slots,
+        hello.getSlots(),
+        hello.hasInstances() ? hello.getInstances() : null,
+        WorkerHello.withZone(hello.getLabelsMap(), hello.getZone()),
+        hello.hasResources() ? decode(hello.getResources()) : null);
+  }
+
+  public static Resources encode(NodeResources resources) {
+    return Resources.newBuilder()
+        .setCores(resources.cores())
+        .setCpuUsedMillicores(resources.cpuUsedMillicores())
+        .setMemoryLimitBytes(resources.memoryLimitBytes())
+        .setMemoryUsedBytes(resources.memoryUsedBytes())
+        .build();
+  }
+
+  /** Decodes resources. An unsigned number that is too large for its Java type becomes 0. */
+  public static NodeResources decode(Resources resources) {
+    return new NodeResources(
+        Math.max(0, resources.getCores()),
+        Math.max(0, resources.getCpuUsedMillicores()),
+        Math.max(0, resources.getMemoryLimitBytes()),
+        Math.max(0, resources.getMemoryUsedBytes()));
+  }
+
+  /**
+   * Encodes orders.
+   *
+   * @param now wall clock, in milliseconds since the epoch. The time left is sent instead of the
+   *     deadline, because the clocks of nodes differ
+   */
+  public static Assignments encode(AssignmentBatch batch, long now) {
+    Assignments.Builder encoded =
+        Assignments.newBuilder()
+            .setPartition(batch.partition())
+            .setTerm(batch.term())
+            .setComplete(batch.complete());
+    for (Assignment assignment : batch.start()) {
+      encoded.addStart(
+          IsolationMessages.add(
+                  assignment.isolation(), ReferenceMessages.encode(assignment.references()))
+              .setTask(encode(assignment.task()))
+              .setInstance(encode(assignment.instance()))
+              .setStep(assignment.step())
+              .setType(assignment.type())
+              .setAttempt(assignment.attempt())
+              .setMillisLeft(Math.max(0, assignment.deadline() - now))
+              .setIdempotencyKey(assignment.idempotencyKey())
+              .setInput(UnsafeByteOperations.unsafeWrap(assignment.input()))
+              .setExclusive(assignment.exclusive())
+              .setAtMostOnce(assignment.atMostOnce())
+              .setTraceparent(TraceContext.parent(assignment.trace()))
+              .setTracestate(TraceContext.state(assignment.trace())));
+    }
+    batch.cancel().forEach(task -> encoded.addCancel(encode(task)));
+    return encoded.build();
+  }
+
+  public static AssignmentBatch decode(Assignments batch, String session, long now) {
+    List<Assignment> start = new ArrayList<>(batch.getStartCount());
+    for (io.distric.grpc.v1.Assignment assignment : batch.getStartList()) {
+      start.add(
+          new Assignment(
+              batch.getPartition(),
+              id(assignment.getTask()),
+              id(assignment.getInstance()),
+              assignment.getStep(),
+              assignment.getType(),
+              assignment.getAttempt(),
+              WorkerHello.workerOf(session),
+              session,
+              now + assignment.getMillisLeft(),
+              assignment.getIdempotencyKey(),
+              assignment.getInput().toByteArray(),
+              assignment.getExclusive(),
+              assignment.getAtMostOnce(),
+              TraceContext.of(assignment.getTraceparent(), assignment.getTracestate()),
+              ReferenceMessages.decode(assignment),
+              IsolationMessages.decode(assignment)));
+    }
+    return new AssignmentBatch(
+        batch.getPartition(),
+        batch.getTerm(),
+        batch.getComplete(),
+        start,
+        batch.getCancelList().stream().map(WorkerMessages::id).toList());
+  }
+
+  public static Reports encode(long id, ReportBatch batch) {
+    Reports.Builder encoded = Reports.newBuilder().setId(id).setPartition(batch.partition());
+    for (Command command : batch.reports()) {
+      Report report = encode(command, batch.releaseReason());
+      encoded.addReports(
+          command instanceof Command.EndAttempt ended && !ended.log().isEmpty()
+              ? report.toBuilder().setLog(LogMessages.encode(ended.log())).build()
+              : report);
+    }
+    return encoded.build();
+  }
+
+  private static Report encode(Command command, String releaseReason) {
+    return switch (command) {
+      case Command.CompleteTask(var task, var attempt, var result, _) ->
+          Report.newBuilder()
+              .setTask(encode(task))
+              .setAttempt(attempt)
+              .setCompleted(UnsafeByteOperations.unsafeWrap(result))
+              .build();
+      case Command.FailTask failed ->
+          Report.newBuilder()
+              .setTask(encode(failed.task()))
+              .setAttempt(failed.attempt())
+              .setFailed(
+                  Failure.newBuilder()
+                      .setCode(failed.code())
+                      .setExactCode(failed.exactCode())
+                      .setMessage(failed.message())
+                      .setRetryable(failed.retryable())
+                      .setRetryAfterMillis(failed.retryAfterMillis())
+                      .setDetails(failed.details()))
+              .build();
+      case Command.ReleaseTask(var task, var attempt) ->
+          Report.newBuilder()
+              .setTask(encode(task))
+              .setAttempt(attempt)
+              .setReleased(Released.newBuilder().setReason(releaseReason))
+              .build();
+      default ->
+          throw new IllegalArgumentException(
+              "internal error: " + command + " is not a report of a worker");
+    };
+  }
+
+  /**
+   * Decodes reports.
+   *
+   * @param session of the worker that sent them
+   * @throws IllegalArgumentException if a report has no outcome or a wrong id
+   */
+  public static ReportBatch decode(Reports batch, String session) {
+    List<Command> reports = new ArrayList<>(batch.getReportsCount());
+    for (Report report : batch.getReportsList()) {
+      Command command = decode(report);
+      reports.add(
+          report.hasLog() && command instanceof Command.EndAttempt ended
+              ? ended.withLog(LogMessages.decode(report.getLog()))
+              : command);
+    }
+    String releaseReason =
+        batch.getReportsList().stream()
+            .map(report -> report.getReleased().getReason())
+            .filter(reason -> !reason.isEmpty())
+            .findFirst()
+            .orElse("");
+    return new ReportBatch(
+        batch.getPartition(), WorkerHello.workerOf(session), session, reports, releaseReason);
+  }
+
+  private static Command decode(Report report) {
+    UUID task = id(report.getTask());
+    int attempt = report.getAttempt();
+    return switch (report.getOutcomeCase()) {
+      case COMPLETED ->
+          new Command.CompleteTask(task, attempt, report.getCompleted().toByteArray());
+      case FAILED -> {
+        Failure failure = report.getFailed();
+        String exact = failure.getExactCode();
+        yield new Command.FailTask(
+            task,
+            attempt,
+            failure.getCode(),
+            exact.isEmpty() ? failure.getCode() : exact,
+            failure.getMessage(),
+            failure.getRetryable(),
+            failure.getRetryAfterMillis(),
+            failure.getDetailsBytes().size() > Command.FailTask.DETAILS_MAX
+                ? ""
+                : failure.getDetails());
+      }
+      case RELEASED -> new Command.ReleaseTask(task, attempt);
+      case OUTCOME_NOT_SET ->
+          throw new IllegalArgumentException(
+              "the worker's report about task " + task + " has no outcome");
+    };
+  }
+
+  public static ByteString encode(UUID id) {
+    ByteBuffer bytes = ByteBuffer.allocate(ID_BYTES);
+    bytes.putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
+    return UnsafeByteOperations.unsafeWrap(bytes.flip());
+  }
+
+  static UUID id(ByteString bytes) {
+    if (bytes.size() != ID_BYTES) {
+      throw new IllegalArgumentException(
+          "the id of a task must have 16 bytes, but has " + bytes.size());
+    }
+    ByteBuffer buffer = bytes.asReadOnlyByteBuffer();
+    return new UUID(buffer.getLong(), buffer.getLong());
+  }
+}

@@ -1,0 +1,67 @@
+package io.distric.verticle.members;
+
+import io.distric.api.ClusterJson;
+import io.distric.api.ClusterStatus;
+import io.distric.api.Problem;
+import io.distric.codec.JsonText;
+import io.distric.protocol.MemberChange.Action;
+import io.distric.verticle.cluster.MemberCommands;
+import io.distric.verticle.cluster.Upgrade;
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.route.BlockingReads;
+import io.distric.verticle.route.Call;
+import io.distric.verticle.route.Handlers;
+import io.distric.verticle.route.Routes;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Routes that change the members of a cluster. They answer with its new state. */
+public final class MemberRoutes implements Routes {
+
+  private static final int INFLIGHT_MAX = 8;
+
+  private final MemberCommands commands;
+  private final Upgrade upgrade;
+  private final Supplier<ClusterStatus> cluster;
+  private final BlockingReads threads = new BlockingReads(INFLIGHT_MAX);
+
+  /**
+   * Creates the routes of a node.
+   *
+   * @param cluster returns the state of the cluster
+   */
+  public MemberRoutes(MemberCommands commands, Upgrade upgrade, Supplier<ClusterStatus> cluster) {
+    this.commands = commands;
+    this.upgrade = upgrade;
+    this.cluster = cluster;
+  }
+
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("addCoordinator", call -> change(call, Action.ADD));
+    handlers.on("removeCoordinator", call -> change(call, Action.REMOVE));
+    handlers.on("transferLeader", call -> change(call, Action.LEAD));
+    handlers.on("drainCoordinator", call -> change(call, Action.DRAIN));
+    handlers.on("finishUpgrade", call -> change(call, upgrade::finish));
+  }
+
+  private void change(Call call, Action action) {
+    String node = call.pathParam("id");
+    change(call, () -> commands.run(action, node));
+  }
+
+  private void change(Call call, Callable<@Nullable Problem> change) {
+    threads.json(
+        call,
+        () -> {
+          RefusedException.ifPresent(change.call());
+          JsonText out = new JsonText(1024);
+          ClusterStatus status = cluster.get();
+          ClusterJson.status(
+              out, call.client().administersCluster() ? status : status.withNamespaces(List.of()));
+          return out;
+        });
+  }
+}

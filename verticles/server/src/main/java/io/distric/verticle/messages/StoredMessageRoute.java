@@ -1,0 +1,77 @@
+package io.distric.verticle.messages;
+
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.route.BlockingReads;
+import io.distric.verticle.route.Call;
+import io.distric.verticle.route.Handlers;
+import io.distric.verticle.route.Parameters;
+import io.distric.verticle.route.Routes;
+import io.vertx.core.http.HttpServerRequest;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** HTTP routes that list stored messages and decisions. Each event loop adds them to its router. */
+public final class StoredMessageRoute implements Routes {
+
+  private static final int FILTER_CHARS_MAX = 1000;
+
+  private final StoredMessages messages;
+  private final BlockingReads reads;
+
+  public StoredMessageRoute(StoredMessages messages, BlockingReads reads) {
+    this.messages = messages;
+    this.reads = reads;
+  }
+
+  @Override
+  public void bind(Handlers handlers) {
+    handlers.on("listStoredMessages", this::list);
+    handlers.on("listDecisions", this::decisions);
+  }
+
+  private void list(Call call) {
+    String since = call.request().getParam("since");
+    String cursor = call.request().getParam("cursor");
+    reads.json(call, () -> messages.page(millis(since), cursor));
+  }
+
+  private void decisions(Call call) {
+    HttpServerRequest request = call.request();
+    String before = request.getParam("before");
+    DecisionFilter filter =
+        new DecisionFilter(
+            millis(request.getParam("since")),
+            before == null ? Long.MAX_VALUE : millis(before, "before"),
+            text(request, "rule"),
+            text(request, "id"),
+            text(request, "reply"),
+            text(request, "text"));
+    String cursor = request.getParam("cursor");
+    int limit = Parameters.limit(request);
+    reads.json(call, () -> messages.decisions(filter, cursor, limit));
+  }
+
+  private static String text(HttpServerRequest request, String name) {
+    String text = Objects.requireNonNullElse(request.getParam(name), "");
+    if (text.length() > FILTER_CHARS_MAX) {
+      throw RefusedException.badParameter(
+          "%s can have at most %d characters".formatted(name, FILTER_CHARS_MAX), name);
+    }
+    return text;
+  }
+
+  static long millis(@Nullable String since) {
+    return since == null ? 0 : millis(since, "since");
+  }
+
+  static long millis(String time, String name) {
+    try {
+      return Math.max(0, Instant.parse(time).toEpochMilli());
+    } catch (DateTimeParseException | ArithmeticException e) {
+      throw RefusedException.badParameter(
+          name + " must be a time such as 2026-01-15T12:00:00Z", name);
+    }
+  }
+}

@@ -1,0 +1,162 @@
+package io.distric.verticle.monitoring;
+
+import io.distric.access.Client;
+import io.distric.access.Role;
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.codec.JsonText;
+import io.distric.config.TracingConfig;
+import io.distric.telemetry.Health;
+import io.distric.verticle.diagnosis.Finding;
+import io.distric.verticle.http.ClientAddress;
+import io.distric.verticle.http.Clients;
+import io.distric.verticle.http.HttpResponses;
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.route.BlockingReads;
+import io.distric.verticle.route.Call;
+import io.distric.verticle.route.Routes;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Sends the results of the health checks, and the metrics in the format of Prometheus. */
+public final class MonitoringRoutes {
+
+  private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
+  private static final String OPEN_METRICS =
+      "application/openmetrics-text; version=1.0.0; charset=utf-8";
+
+  private final Health health;
+  private final PrometheusMeterRegistry registry;
+  private final TracingConfig tracing;
+  private final NamespaceMetrics namespaces;
+  private final BlockingReads reads;
+
+  /**
+   * Creates the routes.
+   *
+   * @param tracing whether the metrics can contain exemplars, which are the traces of some values
+   * @param reads runs the collection of the metrics
+   */
+  public MonitoringRoutes(
+      Health health, PrometheusMeterRegistry registry, TracingConfig tracing, BlockingReads reads) {
+    this(health, registry, tracing, reads, NamespaceMetrics.none());
+  }
+
+  private MonitoringRoutes(
+      Health health,
+      PrometheusMeterRegistry registry,
+      TracingConfig tracing,
+      BlockingReads reads,
+      NamespaceMetrics namespaces) {
+    this.namespaces = namespaces;
+    this.health = health;
+    this.registry = registry;
+    this.tracing = tracing;
+    this.reads = reads;
+  }
+
+  /** Returns these routes with the metrics of other namespaces, for {@code default}. */
+  public MonitoringRoutes with(NamespaceMetrics others) {
+    return new MonitoringRoutes(health, registry, tracing, reads, others);
+  }
+
+  /**
+   * Returns the routes for the port of clients, on which other machines need a key for the metrics.
+   *
+   * @param clients returns the client that sent a request; null if its key is invalid
+   */
+  public Routes forClients(Clients clients) {
+    return handlers -> {
+      handlers.on("getLiveness", this::live);
+      handlers.on("getReadiness", this::ready);
+      handlers.on(
+          "getMetrics",
+          call -> {
+            Client client = clients.identify(call.request());
+            boolean trusted = local(call) && (client == null || !client.isOutside());
+            RefusedException.ifPresent(trusted ? null : refusal(client));
+            // Labels name the rules and task types of each namespace.
+            metrics(call, client == null || client.isUnchecked() || client.administersCluster());
+          });
+    };
+  }
+
+  private static boolean local(Call call) {
+    String host = ClientAddress.of(call.request());
+    return host != null && (host.startsWith("127.") || host.equals("0:0:0:0:0:0:0:1"));
+  }
+
+  private static @Nullable Problem refusal(@Nullable Client client) {
+    return client == null
+        ? ProblemCode.UNAUTHORIZED.problem(
+            "requests for metrics from other hosts need a valid key; send it in the header"
+                + " Authorization: Bearer dk_…")
+        : client.refusal(Role.CLIENTS);
+  }
+
+  void live(Call call) {
+    send(call, health.vitalReport());
+  }
+
+  void ready(Call call) {
+    send(call, health.report());
+  }
+
+  public JsonText readiness() {
+    return json(health.report());
+  }
+
+  private static void send(Call call, Health.Report report) {
+    HttpResponses.json(call.request(), report.up() ? 200 : 503, json(report));
+  }
+
+  private static JsonText json(Health.Report report) {
+    JsonText out = new JsonText(256);
+    out.object().name("status").text(word(report.up())).name("checks").list();
+    for (Health.Check check : report.checks()) {
+      out.object();
+      out.name("name").text(check.name());
+      out.name("status").text(word(check.result().up()));
+      out.name("detail").text(check.result().detail());
+      out.endObject();
+    }
+    return out.endList().endObject();
+  }
+
+  /** Returns the metrics for {@code doctor}, in the text format of Prometheus. Blocks. */
+  public String metrics() {
+    return namespaces.addTo(registry.scrape(PROMETHEUS), PROMETHEUS, false);
+  }
+
+  public List<Finding> namespaceFaults() {
+    return namespaces.faults();
+  }
+
+  public void metrics(Call call) {
+    metrics(call, false);
+  }
+
+  private void metrics(Call call, boolean withNamespaces) {
+    // Only OpenMetrics can contain exemplars.
+    String accepted = call.request().getHeader(HttpHeaders.ACCEPT);
+    String type =
+        tracing.enabled() && accepted != null && accepted.contains("application/openmetrics-text")
+            ? OPEN_METRICS
+            : PROMETHEUS;
+    reads.run(
+        call,
+        () ->
+            Buffer.buffer(
+                withNamespaces
+                    ? namespaces.addTo(registry.scrape(type), type, true)
+                    : registry.scrape(type)),
+        text -> call.response().putHeader(HttpHeaders.CONTENT_TYPE, type).end(text));
+  }
+
+  private static String word(boolean up) {
+    return up ? "up" : "down";
+  }
+}

@@ -1,0 +1,65 @@
+package io.distric.verticle.pauses;
+
+import io.distric.access.Client;
+import io.distric.api.ProblemCode;
+import io.distric.api.Receipt;
+import io.distric.catalog.ActiveCatalog;
+import io.distric.catalog.runs.InvalidStartException;
+import io.distric.dsl.ast.Schedule;
+import io.distric.dsl.match.MalformedMessage;
+import io.distric.protocol.Addresses;
+import io.distric.verticle.coordinate.ScheduledRuns;
+import io.distric.verticle.gateway.PartitionGateway;
+import io.distric.verticle.refusal.RefusedException;
+import io.distric.workflow.InstanceQueries;
+import java.time.InstantSource;
+import java.util.function.Supplier;
+
+/** Runs schedules outside of their planned times, and knows their last runs. Thread-safe. */
+public final class Schedules {
+
+  private final PartitionGateway gateway;
+  private final InstanceQueries queries;
+  private final Supplier<ActiveCatalog> catalog;
+  private final InstantSource clock = InstantSource.system();
+
+  /** Creates the service. */
+  public Schedules(
+      PartitionGateway gateway, InstanceQueries queries, Supplier<ActiveCatalog> catalog) {
+    this.gateway = gateway;
+    this.queries = queries;
+    this.catalog = catalog;
+  }
+
+  /** Returns the last planned time at which a schedule started its workflow; 0: never. */
+  public long lastRun(String schedule) {
+    return queries.plannedTimes().getOrDefault(schedule, 0L);
+  }
+
+  /**
+   * Starts the workflow of a schedule with its parameters and options.
+   *
+   * @param messageId a repetition with this id starts nothing, and gets the first receipt
+   */
+  public Receipt run(String id, Client client, String messageId) {
+    ActiveCatalog active = catalog.get();
+    Schedule schedule =
+        active.model().schedules().stream()
+            .filter(it -> it.id().equals(id))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new RefusedException(
+                        ProblemCode.ITEM_NOT_FOUND.problem("there is no schedule '" + id + "'")));
+    try {
+      ScheduledRuns.Manual run =
+          ScheduledRuns.manual(active, schedule, client.requester(), messageId, clock.millis());
+      return gateway.accept(Addresses.coordinate(0), run::withReplyTo);
+    } catch (MalformedMessage | InvalidStartException e) {
+      throw new RefusedException(
+          ProblemCode.NOT_POSSIBLE.problem(
+              "schedule '%s' cannot start its workflow: %s. Correct the schedule"
+                  .formatted(id, e.getMessage())));
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package io.distric.verticle.refusal;
+
+import io.distric.api.Problem;
+import io.distric.api.ProblemCode;
+import io.distric.command.Hold;
+import io.distric.config.CoordinateConfig;
+import io.distric.telemetry.MessageLimit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The limits at which a node stores no more messages, and the replies to their clients. They apply
+ * before each replicated log. A message that is written to no log passes them.
+ */
+public final class StorageLimits {
+
+  public static final Problem DISK_FULL =
+      ProblemCode.DISK_FULL.retry(
+          "the disk of the node is nearly full: it has less free space than replica.freeSpaceMin",
+          10);
+
+  /** The reply to a message that windows must not count, because its partition would refuse it. */
+  public static final Problem PARTITION_FULL =
+      ProblemCode.OVERLOADED.retry(
+          "open workflow instances fill coordinate.openInstancesMax or coordinate.openBytesMax, so"
+              + " the message was not counted or accepted; try again",
+          1);
+
+  private static final Problem WRONG_CLOCK =
+      ProblemCode.FACTS_UNAVAILABLE.retry(
+          "the clock of this coordinator differs by more than a minute from those of the others, so"
+              + " it counts no messages in windows; use another coordinator, and correct the clock",
+          1);
+
+  private StorageLimits() {}
+
+  /** Returns the reply of a partition while its namespace is restored and not released yet. */
+  public static Problem held(String namespace) {
+    return ProblemCode.NOT_READY.retry(Hold.reason(namespace), 5);
+  }
+
+  /** Returns why a node in this state must not count messages in windows, or null if it may. */
+  public static @Nullable Problem ofWindows(
+      String namespace, boolean diskIsFull, boolean isHeld, boolean clockIsWrong) {
+    if (diskIsFull) {
+      return DISK_FULL;
+    }
+    if (isHeld) {
+      return ProblemCode.NOT_READY.retry(Hold.reason(namespace), 10);
+    }
+    return clockIsWrong ? WRONG_CLOCK : null;
+  }
+
+  /** Returns the limit that the open instances of a partition have reached, or null. */
+  public static @Nullable MessageLimit ofPartition(
+      CoordinateConfig config, long openInstances, long openBytes) {
+    if (openInstances >= config.openInstancesMax()) {
+      return MessageLimit.OPEN_INSTANCES;
+    }
+    return openBytes >= openBytesMax(config) ? MessageLimit.OPEN_BYTES : null;
+  }
+
+  /** Returns the memory that the open instances of one partition may take. */
+  public static long openBytesMax(CoordinateConfig config) {
+    return config.openBytesMax().each(config.partitions());
+  }
+}

@@ -1,0 +1,137 @@
+package io.distric.verticle.route;
+
+import io.distric.access.Role;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The operations that the OpenAPI document describes. Immutable. */
+public final class Operations {
+
+  static final Operations NONE = new Operations();
+
+  /** All paths that begin with this need a key. */
+  static final String WITH_KEY = "/api/";
+
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
+  private static final String SHARED = "#/components/parameters/";
+
+  private final List<Operation> all = new ArrayList<>();
+
+  /**
+   * An operation of the HTTP API.
+   *
+   * @param id its {@code operationId}
+   * @param method HTTP method in upper case
+   * @param path its path, with parameters such as <code>{id}</code>
+   * @param parameters names of its query parameters
+   * @param roles roles that may use it: {@code x-roles}
+   * @param audit text for the audit log, with parameters of the path and the query: {@code
+   *     x-audit}. Null if it changes nothing, or if its result has an audit record anyway
+   */
+  public record Operation(
+      String id,
+      String method,
+      String path,
+      Set<String> parameters,
+      Set<Role> roles,
+      @Nullable String audit) {
+
+    public boolean reads() {
+      return method.equals("GET");
+    }
+
+    boolean needsKey() {
+      return path.startsWith(WITH_KEY);
+    }
+
+    /** Returns the methods of its requests. HEAD answers like GET, without a body. */
+    List<String> methods() {
+      return reads() ? List.of(method, "HEAD") : List.of(method);
+    }
+
+    /**
+     * Returns the text for the audit log with the values from a request.
+     *
+     * @param inPath values of the parameters in the path
+     * @param query returns the value of a query parameter, or null
+     */
+    String audit(Map<String, String> inPath, Function<String, @Nullable String> query) {
+      String text = String.valueOf(audit);
+      StringJoiner others = new StringJoiner(", ", " (", ")").setEmptyValue("");
+      for (String name : parameters) {
+        String value = query.apply(name);
+        if (value != null && !text.contains("{" + name + "}")) {
+          others.add(name + " '" + value + "'");
+        }
+      }
+      Function<String, String> value =
+          name -> inPath.getOrDefault(name, Objects.requireNonNullElse(query.apply(name), "none"));
+      return PLACEHOLDER
+              .matcher(text)
+              .replaceAll(found -> Matcher.quoteReplacement(value.apply(found.group(1))))
+          + others;
+    }
+  }
+
+  private Operations() {}
+
+  public Operations(JsonObject openApi) {
+    JsonObject shared = openApi.getJsonObject("components").getJsonObject("parameters");
+    JsonObject paths = openApi.getJsonObject("paths");
+    for (String path : paths.fieldNames()) {
+      JsonObject methods = paths.getJsonObject(path);
+      for (String method : methods.fieldNames()) {
+        all.add(operation(method, path, methods.getJsonObject(method), shared));
+      }
+    }
+  }
+
+  private static Operation operation(
+      String method, String path, JsonObject operation, JsonObject shared) {
+    Set<String> parameters = new TreeSet<>();
+    for (Object each : operation.getJsonArray("parameters", new JsonArray())) {
+      JsonObject parameter = (JsonObject) each;
+      String reference = parameter.getString("$ref");
+      if (reference != null) {
+        parameter = shared.getJsonObject(reference.substring(SHARED.length()));
+      }
+      if ("query".equals(parameter.getString("in"))) {
+        parameters.add(parameter.getString("name"));
+      }
+    }
+    Set<Role> roles = EnumSet.noneOf(Role.class);
+    for (Object word : operation.getJsonArray("x-roles", new JsonArray())) {
+      roles.add(Role.find(word.toString()).orElseThrow());
+    }
+    String name = method.toUpperCase(Locale.ROOT);
+    return new Operation(
+        operation.getString("operationId"),
+        name,
+        path,
+        parameters,
+        roles,
+        operation.getString("x-audit"));
+  }
+
+  public List<Operation> all() {
+    return List.copyOf(all);
+  }
+
+  /** Returns the path of an operation, with parameters such as <code>{id}</code>. */
+  String path(String id) {
+    return all.stream().filter(it -> it.id().equals(id)).findFirst().orElseThrow().path();
+  }
+}

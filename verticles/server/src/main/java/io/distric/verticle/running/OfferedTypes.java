@@ -1,0 +1,83 @@
+package io.distric.verticle.running;
+
+import io.distric.catalog.tasks.KnownType;
+import io.distric.catalog.tasks.TaskTypes;
+import io.distric.dsl.task.TaskDescription;
+import io.distric.protocol.WorkerHello;
+import io.distric.task.api.TaskPlugin;
+import io.distric.task.run.TaskRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The task types of this node's plugins and of the connected workers. Thread-safe. */
+public final class OfferedTypes implements TaskTypes {
+
+  private record Heartbeat(WorkerHello hello, long nanos) {}
+
+  private final TaskRegistry plugins;
+  private final long leaseNanos;
+  private final KnownTypes known;
+  private final Map<String, Heartbeat> workers = new ConcurrentHashMap<>();
+
+  /**
+   * Creates a list without workers.
+   *
+   * @param lease how long a worker counts as connected after its last heartbeat
+   */
+  public OfferedTypes(TaskRegistry plugins, Duration lease, KnownTypes known) {
+    this.plugins = plugins;
+    this.known = known;
+    this.leaseNanos = lease.toNanos();
+  }
+
+  /** Stores a heartbeat. A new worker removes the silent ones, which limits the table. */
+  public void onHeartbeat(WorkerHello hello) {
+
+    if (workers.put(hello.worker(), new Heartbeat(hello, System.nanoTime())) == null) {
+      removeSilent();
+    }
+  }
+
+  private void removeSilent() {
+    long now = System.nanoTime();
+    workers.values().removeIf(heartbeat -> now - heartbeat.nanos > leaseNanos);
+  }
+
+  @Override
+  public @Nullable TaskPlugin find(String type) {
+    return plugins.find(type);
+  }
+
+  @Override
+  public boolean isOffered(String type) {
+    removeSilent();
+    // A worker without a list runs all types.
+    return workers.values().stream()
+        .map(heartbeat -> heartbeat.hello.types())
+        .anyMatch(types -> types.isEmpty() || types.contains(type));
+  }
+
+  @Override
+  public boolean lacksIsolation(String type) {
+    removeSilent();
+    List<WorkerHello.Slots> offers =
+        workers.values().stream()
+            .flatMap(heartbeat -> heartbeat.hello.tasks().stream())
+            .filter(slots -> slots.type().equals(type) && !slots.hideable())
+            .toList();
+    return !offers.isEmpty() && offers.stream().allMatch(slots -> slots.isolatedCapacity() == 0);
+  }
+
+  @Override
+  public List<KnownType> known() {
+    return known.known();
+  }
+
+  @Override
+  public List<TaskDescription> described() {
+    return known.described();
+  }
+}

@@ -1,0 +1,104 @@
+package io.distric.verticle.running;
+
+import io.distric.catalog.folder.CatalogFolder;
+import io.distric.replica.ReplicaGroup;
+import io.distric.telemetry.Health;
+import io.distric.verticle.data.DataFolder;
+import io.distric.verticle.data.DiskWatch;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * Waits until a new node is ready: its logs are open and applied, and its rules are loaded. There
+ * is no time limit for this, but a fault that needs an operator ends the start.
+ */
+public final class Readiness {
+
+  private static final long POLL_MILLIS = 20;
+
+  private final Health health;
+  private final DiskWatch disk;
+  private final List<ReplicaGroup> groups;
+  private final DataFolder folder;
+
+  public Readiness(
+      Health health, DiskWatch disk, List<? extends ReplicaGroup> groups, DataFolder folder) {
+    this.health = health;
+    this.disk = disk;
+    this.groups = List.copyOf(groups);
+    this.folder = folder;
+  }
+
+  /** The node was removed from the cluster while it was stopped. Another start joins again. */
+  public static final class RemovedException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    RemovedException() {
+      super(
+          "the other coordinators have removed this node from the cluster; start it again, so that"
+              + " it joins as a new member");
+    }
+  }
+
+  /**
+   * Waits until all health checks are up.
+   *
+   * @param faultTimeout how long the disk may be full, or a log stopped, before the start fails
+   * @throws IOException if the start fails; its message is for the operator
+   */
+  public void await(Duration faultTimeout) throws IOException, InterruptedException {
+    await(faultTimeout, check -> false);
+  }
+
+  /**
+   * Waits until commands can reach the node: all health checks are up, except that of a watched
+   * folder that was refused.
+   *
+   * @param folderRead completes when the watched folder was read for the first time
+   */
+  public void awaitReachable(Duration faultTimeout, Future<?> folderRead)
+      throws IOException, InterruptedException {
+    await(faultTimeout, check -> check.equals(CatalogFolder.CHECK) && folderRead.isDone());
+  }
+
+  /** Runs an action if the watched folder keeps the node from being ready. */
+  public void ifFolderIsAwaited(Runnable action) {
+    if (health.report().checks().stream()
+        .anyMatch(check -> check.name().equals(CatalogFolder.CHECK) && !check.result().up())) {
+      action.run();
+    }
+  }
+
+  private void await(Duration faultTimeout, Predicate<String> ignored)
+      throws IOException, InterruptedException {
+    long lastWithoutFault = System.nanoTime();
+    while (!health.report().checks().stream()
+        .allMatch(check -> check.result().up() || ignored.test(check.name()))) {
+      if (folder.identity().membership() == DataFolder.Membership.REMOVED) {
+        throw new RemovedException();
+      }
+      Optional<String> fault = disk.shortage().or(this::stoppedLog);
+      if (fault.isEmpty()) {
+        lastWithoutFault = System.nanoTime();
+      } else if (System.nanoTime() - lastWithoutFault > faultTimeout.toNanos()) {
+        throw new IOException(fault.get());
+      }
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+  }
+
+  private Optional<String> stoppedLog() {
+    return groups.stream()
+        .filter(group -> !group.status().running())
+        .map(
+            group ->
+                "replicated log '%s' does not run: %s"
+                    .formatted(group.name(), group.status().detail()))
+        .findFirst();
+  }
+}

@@ -1,0 +1,113 @@
+package io.distric.verticle.sources;
+
+import io.distric.api.Problem;
+import io.distric.api.Reply;
+import io.distric.catalog.CatalogReference;
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.RefusedRecord;
+import io.distric.protocol.CommandResult;
+import io.distric.replica.Replicas;
+import io.distric.source.SourceNode;
+import io.distric.source.SourceRecord;
+import io.distric.verticle.data.Partitions;
+import io.distric.verticle.gateway.PartitionGateway;
+import io.distric.verticle.ingest.source.SourceIngest;
+import io.distric.verticle.refusal.RefusedException;
+import io.micrometer.core.instrument.Counter;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+/**
+ * Assigns each part of a source, such as a partition of a Kafka topic, to a partition of the
+ * cluster, whose leader reads it. The state of this partition contains the position and the refused
+ * records. Thread-safe.
+ */
+record SourceHome(
+    SourceIngest ingest,
+    Partitions partitions,
+    Replicas replicas,
+    CatalogReference catalogs,
+    PartitionGateway gateway,
+    Counter refusals)
+    implements SourceNode {
+
+  @Override
+  public String missing() {
+    if (!catalogs.isLoaded() || catalogs.get().matcher().size() == 0) {
+      return "waits for rules; add them with 'distric apply'";
+    }
+    for (int p = 0; p < partitions.size(); p++) {
+      if (!EngineFeature.SOURCE_POSITIONS.isIn(partitions.machine(p).gauges().level())) {
+        return "waits for the end of the upgrade; see 'distric cluster finish-upgrade'";
+      }
+    }
+    return "";
+  }
+
+  @Override
+  public boolean reads(String part) {
+    return replicas.group(Partitions.group(home(part))).status().leads();
+  }
+
+  @Override
+  public long position(String part) {
+    return partitions.machine(home(part)).engine().sourcePosition(part);
+  }
+
+  @Override
+  public long takenEnd(String part) {
+    return IntStream.range(0, partitions.size())
+        .mapToLong(p -> partitions.machine(p).engine().sourceEnd(part))
+        .max()
+        .orElse(-1);
+  }
+
+  @Override
+  public long mark(String part, String name) {
+    return partitions.machine(home(part)).engine().sourcePosition(markName(part, name));
+  }
+
+  @Override
+  public CompletableFuture<Void> raiseMark(String part, String name, long value) {
+    return store(home(part), new Command.AdvanceSource(markName(part, name), value, List.of()));
+  }
+
+  /** A mark is stored like the position of a further part, in the partition of its own part. */
+  private static String markName(String part, String name) {
+    return part + "@" + name;
+  }
+
+  @Override
+  public boolean storesEpochs() {
+    return IntStream.range(0, partitions.size())
+        .allMatch(p -> EngineFeature.SOURCE_EPOCHS.isIn(partitions.machine(p).gauges().level()));
+  }
+
+  @Override
+  public CompletableFuture<List<Reply>> take(List<SourceRecord> records) {
+    return ingest.take(records);
+  }
+
+  @Override
+  public CompletableFuture<Void> advance(String part, long next, List<RefusedRecord> refused) {
+    return store(home(part), new Command.AdvanceSource(part, next, refused))
+        .thenRun(() -> refusals.increment(refused.size()));
+  }
+
+  private CompletableFuture<Void> store(int home, Command command) {
+    return gateway
+        .send(home, List.of(command))
+        .thenAccept(
+            result -> {
+              if (result instanceof CommandResult.Refused(Problem problem)) {
+                throw new RefusedException(problem);
+              }
+            });
+  }
+
+  private int home(String part) {
+    return Math.floorMod(part.hashCode(), partitions.size());
+  }
+}

@@ -1,0 +1,132 @@
+package io.distric.verticle.sources;
+
+import io.distric.access.Client;
+import io.distric.catalog.CatalogReference;
+import io.distric.command.RefusedRecord;
+import io.distric.config.KafkaConfig;
+import io.distric.config.MqttConfig;
+import io.distric.config.NodeConfig;
+import io.distric.replica.Replicas;
+import io.distric.source.Source;
+import io.distric.source.SourcePackage;
+import io.distric.telemetry.Health;
+import io.distric.telemetry.Metrics;
+import io.distric.verticle.data.Partitions;
+import io.distric.verticle.gateway.PartitionGateway;
+import io.distric.verticle.ingest.source.SourceIngest;
+import io.distric.verticle.process.OpenResources;
+import io.distric.verticle.vertx.EventLoops;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/** The brokers from which this node reads messages. Thread-safe. */
+public final class Sources {
+
+  private final Partitions partitions;
+  private final PartitionGateway gateway;
+  private final Map<String, Source> open = new ConcurrentSkipListMap<>();
+
+  public Sources(Partitions partitions, PartitionGateway gateway) {
+    this.gateway = gateway;
+    this.partitions = partitions;
+  }
+
+  public SourceRoutes routes() {
+    return new SourceRoutes(open, this::refused);
+  }
+
+  /** Returns the refused records of all partitions, the last one first. */
+  private List<RefusedRecord> refused() {
+    List<RefusedRecord> all = new ArrayList<>();
+    for (int p = 0; p < partitions.size(); p++) {
+      all.addAll(partitions.machine(p).engine().refusedRecords());
+    }
+    all.sort(Comparator.comparingLong(RefusedRecord::at).reversed());
+    return all;
+  }
+
+  /**
+   * Begins to read from the brokers in the configuration.
+   *
+   * @param resources closes the sources
+   * @throws IOException if the configuration is wrong; the message is for the operator
+   */
+  public void start(
+      NodeConfig config,
+      EventLoops loops,
+      Replicas replicas,
+      CatalogReference catalogs,
+      OpenResources resources,
+      Health health,
+      MeterRegistry registry)
+      throws IOException, InterruptedException {
+    for (Section section : sections(config)) {
+      String name = section.name();
+      SourceIngest ingest =
+          new SourceIngest(config, name, section.client(), section.ignoreMessageId(), registry);
+      resources.add("ingest of " + name, loops.deploy(ingest));
+      SourceHome home =
+          new SourceHome(
+              ingest,
+              partitions,
+              replicas,
+              catalogs,
+              gateway,
+              registry.counter(Metrics.SOURCE_REFUSED, Metrics.SOURCE, name));
+      Source source = SourcePackage.open(name, section.packageDir(), config, home);
+      resources.add(name, source);
+      open.put(name, source);
+      health.register(name, () -> Health.Result.ok(source.state()));
+      Tags tags = Tags.of(Metrics.SOURCE, name);
+      registry.gauge(Metrics.SOURCE_LAG, tags, source, Source::lag);
+      registry.gauge(Metrics.SOURCE_FAILING, tags, source, it -> it.isFailing() ? 1 : 0);
+      FunctionCounter.builder(Metrics.SOURCE_DROPPED, source, Source::dropped)
+          .tags(tags)
+          .register(registry);
+      FunctionCounter.builder(Metrics.SOURCE_TOMBSTONES, source, Source::tombstones)
+          .tags(tags)
+          .register(registry);
+    }
+  }
+
+  /** Returns the sources that are configured. */
+  private static List<Section> sections(NodeConfig config) {
+    List<Section> sections = new ArrayList<>();
+    KafkaConfig kafka = config.kafka();
+    if (kafka.enabled()) {
+      sections.add(
+          new Section(
+              "kafka",
+              Client.named(kafka.name(), kafka.roleNames()),
+              kafka.packageDir(),
+              kafka.ignoreMessageId()));
+    }
+    MqttConfig mqtt = config.mqtt();
+    if (mqtt.enabled()) {
+      sections.add(
+          new Section(
+              "mqtt",
+              Client.named(mqtt.name(), mqtt.roleNames()),
+              mqtt.packageDir(),
+              mqtt.ignoreMessageId()));
+    }
+    return sections;
+  }
+
+  /**
+   * Configuration of a source.
+   *
+   * @param name name of the section
+   * @param client sender of the messages
+   * @param packageDir folder with the package of the source
+   * @param ignoreMessageId whether the field {@code message_id} is ordinary data
+   */
+  private record Section(String name, Client client, String packageDir, boolean ignoreMessageId) {}
+}

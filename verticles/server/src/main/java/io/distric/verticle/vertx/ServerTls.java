@@ -1,0 +1,27 @@
+package io.distric.verticle.vertx;
+
+import io.distric.security.NodeTls;
+import io.vertx.core.http.ClientAuth;
+import io.vertx.core.net.KeyCertOptions;
+import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.TrustOptions;
+
+/** Configures servers for TLS with the settings of the section {@code tls}. */
+public final class ServerTls {
+
+  private ServerTls() {}
+
+  /**
+   * Lets a server use TLS.
+   *
+   * @param tls certificates of the node
+   * @param clients whether clients have to send a certificate
+   */
+  public static void use(NetServerOptions options, NodeTls tls, ClientAuth clients) {
+    options
+        .setSsl(true)
+        .setClientAuth(clients)
+        .setKeyCertOptions(KeyCertOptions.wrap(tls.keyManager()))
+        .setTrustOptions(TrustOptions.wrap(tls.trustManager()));
+  }
+}

@@ -1,0 +1,229 @@
+package io.distric.verticle.workers;
+
+import io.distric.api.ClusterStatus;
+import io.distric.api.InstanceRecord.TaskRecord;
+import io.distric.api.Status;
+import io.distric.api.TaskDemand;
+import io.distric.protocol.WorkerHello;
+import io.distric.telemetry.Metrics;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
+
+/** The workers that send heartbeats to this node. Thread-safe. */
+public final class ConnectedWorkers {
+
+  private final ConcurrentSkipListMap<String, Heartbeat> byName = new ConcurrentSkipListMap<>();
+  private final long leaseNanos;
+
+  /**
+   * Creates an empty table.
+   *
+   * @param lease how long a worker counts as connected after its last heartbeat
+   */
+  public ConnectedWorkers(Duration lease) {
+    this.leaseNanos = lease.toNanos();
+  }
+
+  private record Heartbeat(WorkerHello hello, long nanos) {}
+
+  /** Adds the metrics of the connected workers. */
+  public void register(MeterRegistry registry) {
+    registry.gauge(Metrics.WORKERS_SLOTS, this, it -> it.sum(WorkerHello::capacity));
+    registry.gauge(Metrics.WORKERS_RUNNING, this, it -> it.sum(WorkerHello::running));
+  }
+
+  /**
+   * Stores the heartbeat of a worker. A new worker removes the silent ones, which limits the table.
+   *
+   * @param nanos time of the heartbeat, by {@link System#nanoTime}
+   */
+  void hello(WorkerHello hello, long nanos) {
+    if (byName.put(hello.worker(), new Heartbeat(hello, nanos)) == null) {
+      removeSilent(nanos);
+    }
+  }
+
+  private void removeSilent(long nanos) {
+    byName.values().removeIf(heartbeat -> nanos - heartbeat.nanos > leaseNanos);
+  }
+
+  /**
+   * Returns the last heartbeats, sorted by the names of the workers.
+   *
+   * @param nanos current time, by {@link System#nanoTime}
+   */
+  public List<WorkerHello> all(long nanos) {
+    removeSilent(nanos);
+    return byName.values().stream().map(Heartbeat::hello).toList();
+  }
+
+  /** Returns the sum of a number in the last heartbeats. */
+  int sum(ToIntFunction<WorkerHello> number) {
+    return all(System.nanoTime()).stream().mapToInt(number).sum();
+  }
+
+  /**
+   * Returns the last heartbeat of a worker.
+   *
+   * @param nanos current time, by {@link System#nanoTime}
+   */
+  Optional<WorkerHello> find(String worker, long nanos) {
+    removeSilent(nanos);
+    return Optional.ofNullable(byName.get(worker)).map(Heartbeat::hello);
+  }
+
+  /**
+   * Returns what a pending task waits for, if this is known.
+   *
+   * @param paused workers that get no new tasks, with the reason
+   * @param nanos current time, by {@link System#nanoTime}
+   */
+  public Optional<String> waitingFor(TaskRecord task, Map<String, String> paused, long nanos) {
+    if (task.waitingFor() != null) {
+      return Optional.of(task.waitingFor());
+    }
+    List<WorkerHello> workers = all(nanos);
+    if (task.status() != Status.PENDING || workers.isEmpty()) {
+      return Optional.empty();
+    }
+    String type = task.type();
+    List<WorkerHello> offers = workers.stream().filter(hello -> offers(hello, type)).toList();
+    if (offers.isEmpty()) {
+      return Optional.of("a worker that can run the task type '" + type + "'");
+    }
+    TaskDemand demand = task.demand();
+    if (demand == null) {
+      return Optional.empty();
+    }
+    List<WorkerHello> able = offers.stream().filter(hello -> supports(hello, demand)).toList();
+    if (able.isEmpty()) {
+      return Optional.of("a worker for '%s' that supports %s".formatted(type, demand.needsText()));
+    }
+    List<WorkerHello> fit = able.stream().filter(hello -> demand.allows(hello.labels())).toList();
+    if (fit.isEmpty()) {
+      return Optional.of(
+          "a worker for '%s' with the labels of %s".formatted(type, demand.locality()));
+    }
+    List<WorkerHello> active =
+        fit.stream().filter(hello -> !paused.containsKey(hello.worker())).toList();
+    if (active.isEmpty()) {
+      String worker = fit.getFirst().worker();
+      return Optional.of("worker '%s', which is paused: %s".formatted(worker, paused.get(worker)));
+    }
+    return Optional.of("a free slot for '%s' on %s".formatted(type, names(active)));
+  }
+
+  /**
+   * Returns the connection for which a ready task waits, if all workers that may be able to run it
+   * are connected only to other coordinators than the leader of its partition.
+   *
+   * @param nanos current time, by {@link System#nanoTime}
+   */
+  public Optional<String> waitingForConnection(
+      TaskRecord task, ClusterStatus.Coordinator leader, long nanos) {
+    TaskDemand demand = task.demand();
+    if (task.status() != Status.PENDING || task.waitingFor() != null || demand == null) {
+      return Optional.empty();
+    }
+    List<String> candidates = new ArrayList<>(leader.missingWorkers());
+    for (WorkerHello hello : all(nanos)) {
+      if (!offers(hello, task.type())
+          || !supports(hello, demand)
+          || !demand.allows(hello.labels())) {
+        candidates.remove(hello.worker());
+      } else if (!candidates.contains(hello.worker())) {
+        return Optional.empty();
+      }
+    }
+    return candidates.stream()
+        .findFirst()
+        .map(
+            worker ->
+                "a connection of worker '%s' to coordinator '%s', which assigns the task"
+                    .formatted(worker, leader.id()));
+  }
+
+  /**
+   * Returns whether no worker can run the tasks with a demand.
+   *
+   * @param unusable names of workers that get no tasks
+   * @param nanos current time, by {@link System#nanoTime}
+   */
+  public boolean lack(TaskDemand demand, Set<String> unusable, long nanos) {
+    return all(nanos).stream()
+        .filter(hello -> !unusable.contains(hello.worker()))
+        .noneMatch(
+            hello ->
+                offers(hello, demand.type())
+                    && supports(hello, demand)
+                    && demand.allows(hello.labels()));
+  }
+
+  private static boolean offers(WorkerHello hello, String type) {
+    return hello.types().isEmpty() || hello.types().contains(type);
+  }
+
+  private static boolean supports(WorkerHello hello, TaskDemand demand) {
+    return hello.features(demand.type()).containsAll(demand.needs());
+  }
+
+  private static String names(List<WorkerHello> workers) {
+    return workers.size() == 1
+        ? "worker '" + workers.getFirst().worker() + "'"
+        : workers.size() + " workers";
+  }
+
+  /**
+   * Adds load, labels and resources to the nodes of a cluster, and adds workers that are not
+   * members of the cluster, such as those in other languages.
+   *
+   * @param nanos current time, by {@link System#nanoTime}
+   * @param millis current time in milliseconds since the epoch
+   */
+  public List<ClusterStatus.Node> addTo(List<ClusterStatus.Node> members, long nanos, long millis) {
+    removeSilent(nanos);
+    Map<String, Heartbeat> others = new TreeMap<>(byName);
+    List<ClusterStatus.Node> nodes = new ArrayList<>();
+    for (ClusterStatus.Node member : members) {
+      Heartbeat heard = others.remove(member.id());
+      nodes.add(
+          heard == null
+              ? member
+              : member.withHeartbeat(
+                  heard.hello.running(), heard.hello.labels(), heard.hello.resources()));
+    }
+    others
+        .values()
+        .forEach(
+            heard -> {
+              long silence = TimeUnit.NANOSECONDS.toMillis(nanos - heard.nanos);
+              nodes.add(node(heard.hello, millis - silence));
+            });
+    return nodes;
+  }
+
+  private static ClusterStatus.Node node(WorkerHello hello, long seen) {
+    return new ClusterStatus.Node(
+        hello.worker(),
+        "worker",
+        "",
+        "active",
+        seen,
+        hello.capacity(),
+        hello.running(),
+        hello.labels().getOrDefault(WorkerHello.ZONE, ""),
+        "",
+        0,
+        hello.labels(),
+        hello.resources());
+  }
+}

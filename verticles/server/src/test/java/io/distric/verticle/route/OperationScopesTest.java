@@ -1,0 +1,67 @@
+package io.distric.verticle.route;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.verticle.http.OperationScope;
+import io.distric.verticle.members.NodeRoutes;
+import io.distric.verticle.route.Operations.Operation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class OperationScopesTest {
+
+  private static final Path PROTOS = Path.of("../../runtime/grpc-api/src/main/proto");
+  private static final Pattern DECLARATION =
+      Pattern.compile("^\\s*(package|service|rpc) +([\\w.]+)", Pattern.MULTILINE);
+
+  @Test
+  void shouldSayHowScopesTreatEachOperationAndMethod() throws IOException {
+    // given
+    Set<String> entrances = new TreeSet<>();
+    NodeRoutes.operations().all().forEach(operation -> entrances.add(operation.id()));
+    try (Stream<Path> files = Files.walk(PROTOS)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        addMethods(Files.readString(file), entrances);
+      }
+    }
+
+    // when
+    Set<String> missing = new TreeSet<>(entrances);
+    missing.removeAll(OperationScope.listed());
+
+    // then
+    assertEquals(Set.of(), missing, "add these to OperationScope");
+    assertEquals(entrances, new TreeSet<>(OperationScope.listed()));
+  }
+
+  @Test
+  void shouldFindTheCheckedNameInThePath() {
+    for (Operation operation : NodeRoutes.operations().all()) {
+      OperationScope scope = OperationScope.of(operation.id());
+      String path = operation.path();
+
+      assertTrue(scope != OperationScope.WORKFLOW_IN_PATH || path.contains("workflows/{id}"), path);
+      assertEquals(scope == OperationScope.TABLE_IN_PATH, path.contains("tables/{id}"), path);
+    }
+  }
+
+  private static void addMethods(String proto, Set<String> methods) {
+    String inPackage = "";
+    String service = "";
+    for (Matcher found = DECLARATION.matcher(proto); found.find(); ) {
+      switch (found.group(1)) {
+        case "package" -> inPackage = found.group(2);
+        case "service" -> service = found.group(2);
+        default -> methods.add(inPackage + "." + service + "/" + found.group(2));
+      }
+    }
+  }
+}

@@ -1,0 +1,119 @@
+package io.distric.verticle.workers;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.distric.api.ClusterStatus;
+import io.distric.api.InstanceRecord.TaskRecord;
+import io.distric.api.Status;
+import io.distric.api.TaskDemand;
+import io.distric.dsl.ast.Locality;
+import io.distric.protocol.WorkerHello;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+final class ConnectedWorkersTest {
+
+  private final ConnectedWorkers workers = new ConnectedWorkers(Duration.ofNanos(100));
+
+  @Test
+  void shouldReportATypeThatNoWorkerCanRun() {
+    // given
+    List<WorkerHello.Slots> slots =
+        List.of(new WorkerHello.Slots("http.get", 4, 0), new WorkerHello.Slots("http.post", 4, 0));
+    workers.hello(new WorkerHello("w1", "w1/1", "address", slots, 4, 1, Map.of()), 0);
+
+    // when
+    Optional<String> waits = workers.waitingFor(task("http.pst", Status.PENDING), Map.of(), 0);
+
+    // then
+    assertEquals(Optional.of("a worker that can run the task type 'http.pst'"), waits);
+    assertEquals(
+        Optional.empty(), workers.waitingFor(task("http.post", Status.PENDING), Map.of(), 0));
+    assertEquals(
+        Optional.empty(), workers.waitingFor(task("http.pst", Status.CANCELLED), Map.of(), 0));
+  }
+
+  @Test
+  void shouldForgetWorkersThatSendNoHeartbeats() {
+    // given
+    List<WorkerHello.Slots> special = List.of(new WorkerHello.Slots("special", 4, 0));
+    List<WorkerHello.Slots> usual = List.of(new WorkerHello.Slots("http.get", 4, 0));
+    workers.hello(new WorkerHello("w1", "w1/1", "address", special, 4, 1, Map.of()), 0);
+
+    // when
+    workers.hello(new WorkerHello("w2", "w2/1", "address", usual, 4, 1, Map.of()), 100);
+    Optional<String> within = workers.waitingFor(task("special", Status.PENDING), Map.of(), 100);
+    Optional<String> after = workers.waitingFor(task("special", Status.PENDING), Map.of(), 101);
+
+    // then
+    assertEquals(Optional.empty(), within);
+    assertEquals(Optional.of("a worker that can run the task type 'special'"), after);
+    assertEquals(1, workers.all(200).size());
+    assertEquals(List.of(), workers.all(201));
+    assertEquals(Optional.empty(), workers.find("w2", 201));
+  }
+
+  @Test
+  void shouldReportNothingWithoutWorkers() {
+    assertEquals(
+        Optional.empty(), workers.waitingFor(task("http.pst", Status.PENDING), Map.of(), 0));
+  }
+
+  @Test
+  void shouldReportLabelsThatNoWorkerHas() {
+    // given
+    List<WorkerHello.Slots> slots = List.of(new WorkerHello.Slots("http.get", 4, 0));
+    workers.hello(new WorkerHello("w1", "w1/1", "address", slots, 4, 1, Map.of("gpu", "no")), 0);
+    TaskRecord waits =
+        new TaskRecord(
+            new UUID(0, 1),
+            "a",
+            "http.get",
+            Status.PENDING,
+            null,
+            0,
+            0,
+            0,
+            null,
+            null,
+            new TaskDemand("http.get", new Locality(true, Map.of("gpu", "yes"))),
+            null);
+
+    // when
+    Optional<String> reason = workers.waitingFor(waits, Map.of(), 0);
+
+    // then
+    assertEquals(
+        Optional.of("a worker for 'http.get' with the labels of require(gpu: \"yes\")"), reason);
+  }
+
+  @Test
+  void shouldListWorkersThatAreNoMembersOfTheCluster() {
+    // given
+    ClusterStatus.Node member =
+        new ClusterStatus.Node("n1", "worker", "h:1", "active", 0, 4, 1, "", "2", 0, Map.of());
+    workers.hello(new WorkerHello("n1", "n1/1", "address", List.of(), 4, 1, Map.of("a", "b")), 0);
+    workers.hello(
+        new WorkerHello("js", "js/1", "address", List.of(), 3, 1, Map.of("zone", "eu")), 0);
+
+    // when
+    List<ClusterStatus.Node> nodes = workers.addTo(List.of(member), 0, 7);
+
+    // then
+    assertEquals(
+        new ClusterStatus.Node(
+            "n1", "worker", "h:1", "active", 0, 4, 0, "", "2", 0, Map.of("a", "b")),
+        nodes.getFirst());
+    assertEquals("js", nodes.get(1).id());
+    assertEquals("eu", nodes.get(1).zone());
+    assertEquals(List.of(member), workers.addTo(List.of(member), 101, 7));
+  }
+
+  private static TaskRecord task(String type, Status status) {
+    return new TaskRecord(new UUID(0, 1), "a", type, status, null, 0, 0, 0, null, null, null, null);
+  }
+}
