@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.qa.fixtures.GrpcClient;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.http.OperationScope;
-import io.distric.verticle.members.NodeRoutes;
+import io.distric.verticle.route.ApiDocuments;
 import io.distric.verticle.route.Operations.Operation;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -54,7 +54,7 @@ final class NamespaceIsolationTest {
     // then
     // OperationScopesTest compares this list with openapi.json and the proto files.
     assertEquals(new TreeSet<>(OperationScope.listed()), covered);
-    for (Operation operation : NodeRoutes.operations().all()) {
+    for (Operation operation : ApiDocuments.operations().all()) {
       String path = operation.path().replaceFirst("^(?!/api/v1)", "/").replace("/api/v1", "");
       String form =
           "(%s) %s([? ].*)?"

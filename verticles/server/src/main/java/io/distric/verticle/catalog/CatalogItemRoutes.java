@@ -123,7 +123,7 @@ final class CatalogItemRoutes implements Routes {
   }
 
   private void create(Call call) {
-    Parameters.checkWait(call.request());
+    CatalogRequest.checkWait(call.request());
     // The id is in the body.
     ItemKey any = new ItemKey(kind, "");
     CatalogBody.read(
@@ -132,9 +132,9 @@ final class CatalogItemRoutes implements Routes {
 
   private void put(Call call) {
     HttpServerRequest request = call.request();
-    Parameters.checkWait(request);
+    CatalogRequest.checkWait(request);
     ItemKey key = key(call);
-    OptionalLong expected = Parameters.ifMatch(request);
+    OptionalLong expected = CatalogRequest.ifMatch(request);
     boolean create = "*".equals(request.getHeader(HttpHeaders.IF_NONE_MATCH));
     Consumer<SourceText> taker = source -> store(call, key, source, create, expected);
     if (kind == ItemKind.DESCRIPTOR) {
@@ -176,7 +176,7 @@ final class CatalogItemRoutes implements Routes {
 
   private void delete(Call call) {
     ItemKey key = key(call);
-    OptionalLong expected = Parameters.ifMatch(call.request());
+    OptionalLong expected = CatalogRequest.ifMatch(call.request());
     writes.apply(
         call,
         new CatalogChange.Delete(key, expected),

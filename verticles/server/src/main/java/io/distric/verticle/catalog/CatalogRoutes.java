@@ -93,8 +93,8 @@ public final class CatalogRoutes implements Routes {
   private void apply(Call call) {
     HttpServerRequest request = call.request();
     boolean prune = Parameters.flag(request, "prune");
-    Parameters.checkWait(request);
-    OptionalLong expected = Parameters.catalogVersion(request);
+    CatalogRequest.checkWait(request);
+    OptionalLong expected = CatalogRequest.catalogVersion(request);
     boolean lint = Parameters.flag(request, "lint");
     if (lint && !Parameters.flag(request, "dry_run")) {
       throw Parameters.bad("lint=true works only for a dry run; add dry_run=true");
@@ -111,8 +111,8 @@ public final class CatalogRoutes implements Routes {
   }
 
   private void rollback(Call call) {
-    Parameters.checkWait(call.request());
-    OptionalLong expected = Parameters.catalogVersion(call.request());
+    CatalogRequest.checkWait(call.request());
+    OptionalLong expected = CatalogRequest.catalogVersion(call.request());
     CatalogBody.read(
         call,
         bodyBytesMax,

@@ -48,7 +48,7 @@ final class CatalogWrites {
    */
   void apply(Call call, CatalogChange change, Function<Done, Consumer<Call>> prepare) {
     HttpServerRequest request = call.request();
-    Parameters.checkWait(request);
+    CatalogRequest.checkWait(request);
     boolean dryRun = Parameters.flag(request, "dry_run");
     Context loop = Objects.requireNonNull(Vertx.currentContext(), "not on an event loop");
     Author author = call.author();

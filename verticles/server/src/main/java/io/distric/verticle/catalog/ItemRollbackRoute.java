@@ -40,7 +40,7 @@ final class ItemRollbackRoute implements Routes {
   }
 
   private void rollback(Call call) {
-    OptionalLong expected = Parameters.catalogVersion(call.request());
+    OptionalLong expected = CatalogRequest.catalogVersion(call.request());
     CatalogBody.read(
         call, BODY_BYTES_MAX, budget, source -> writes.apply(call, change(source, expected)));
   }

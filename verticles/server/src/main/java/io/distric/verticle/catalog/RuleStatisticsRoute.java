@@ -5,7 +5,6 @@ import io.distric.catalog.CatalogReference;
 import io.distric.codec.JsonText;
 import io.distric.dsl.ast.Rule;
 import io.distric.protocol.RuleUse;
-import io.distric.verticle.instances.PageRequest;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
@@ -39,7 +38,7 @@ public final class RuleStatisticsRoute implements Routes {
   private void list(Call call) {
     String only = call.request().getParam("rule");
     String after = Parameters.after(call.request());
-    int limit = PageRequest.limit(call.request());
+    int limit = Parameters.pageLimit(call.request());
     threads.json(call, () -> page(only, after, limit));
   }
 

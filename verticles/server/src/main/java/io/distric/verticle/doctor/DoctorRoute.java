@@ -13,18 +13,15 @@ import io.distric.verticle.diagnosis.Diagnosis;
 import io.distric.verticle.diagnosis.Finding;
 import io.distric.verticle.diagnosis.Findings;
 import io.distric.verticle.diagnosis.Metrics;
-import io.distric.verticle.members.NodeRoutes;
+import io.distric.verticle.members.MemberSubject;
 import io.distric.verticle.monitoring.MonitoringRoutes;
-import io.distric.verticle.pauses.PauseRoutes;
-import io.distric.verticle.pauses.PausedWork;
-import io.distric.verticle.route.BlockingReads;
+import io.distric.verticle.pauses.PauseSubject;
 import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.Routes;
-import io.distric.verticle.secrets.EndpointRoutes;
-import io.distric.verticle.secrets.SecretRoute;
-import io.distric.verticle.workers.ConnectedWorkers;
-import io.distric.verticle.workers.Limits;
+import io.distric.verticle.running.RunningNamespace;
+import io.distric.verticle.secrets.SecretSubject;
+import io.distric.verticle.workers.WorkerSubject;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -37,16 +34,12 @@ import java.util.List;
  * from the other routes, and asks each coordinator for its own.
  */
 public record DoctorRoute(
-    String namespace,
-    Coordinators coordinators,
+    RunningNamespace namespace,
     MonitoringRoutes monitoring,
-    NodeRoutes nodes,
-    EndpointRoutes endpoints,
-    SecretRoute secrets,
-    ConnectedWorkers workers,
-    Limits limits,
-    PausedWork pauses,
-    BlockingReads reads)
+    MemberSubject members,
+    SecretSubject secrets,
+    WorkerSubject workers,
+    PauseSubject pauses)
     implements Routes {
 
   @Override
@@ -61,8 +54,8 @@ public record DoctorRoute(
   }
 
   private Future<byte[]> ownCondition(Vertx vertx) {
-    return endpoints
-        .report(vertx)
+    return secrets
+        .endpoints(vertx)
         .compose(report -> vertx.executeBlocking(() -> ownCondition(report), false));
   }
 
@@ -76,20 +69,22 @@ public record DoctorRoute(
 
   private void list(Call call) {
     secrets
-        .report(call.vertx())
+        .secrets(call.vertx())
         .onFailure(call::fail)
         .onSuccess(
             report ->
-                reads.json(call, () -> json(examine(report, call.client().administersCluster()))));
+                namespace.reads.json(
+                    call, () -> json(examine(report, call.client().administersCluster()))));
   }
 
   private List<Finding> examine(JsonText secretReport, boolean withNamespaces)
       throws InterruptedException {
-    Coordinators.Answers answers = coordinators.ask(new Question(Question.CONDITION));
-    JsonObject cluster = new JsonObject(nodes.status(withNamespaces).toString());
-    JsonArray members = new JsonObject(nodes.members().toString()).getJsonArray("nodes");
+    Coordinators.Answers answers = namespace.coordinators().ask(new Question(Question.CONDITION));
+    JsonObject cluster = new JsonObject(members.status(withNamespaces).toString());
+    JsonArray nodes = new JsonObject(members.nodes().toString()).getJsonArray("nodes");
     JsonArray offers = new JsonArray();
     workers
+        .connected()
         .all(System.nanoTime())
         .forEach(
             it ->
@@ -111,9 +106,15 @@ public record DoctorRoute(
               Metrics metrics = Metrics.parse(answer.text("metrics"));
               findings.add(
                   new Diagnosis.Report(
-                      name(node), health, cluster, members, offers, metrics, namespace),
+                      name(node),
+                      health,
+                      cluster,
+                      nodes,
+                      offers,
+                      metrics,
+                      namespace.config.scope().name()),
                   answer.object("endpoints").objects("endpoints", Endpoint::new),
-                  List.copyOf(limits.all().keySet()));
+                  workers.limitedTypes());
               if (withNamespaces) {
                 addFaults(answer, findings);
               }
@@ -122,8 +123,7 @@ public record DoctorRoute(
       findings.addSilent(name(node), "check that it runs, and that it has the current release");
     }
     findings.add(new SecretReport(Json.parseObject(secretReport.toString())));
-    findings.addPauses(
-        Json.parseObject(PauseRoutes.page(pauses, null, null, Findings.PAUSES_MAX).toString()));
+    findings.addPauses(Json.parseObject(pauses.list(Findings.PAUSES_MAX).toString()));
     return findings.list();
   }
 

@@ -9,12 +9,12 @@ import io.distric.dsl.window.StoredKeys;
 import io.distric.facts.LiveRow;
 import io.distric.facts.RowCondition;
 import io.distric.verticle.http.HttpResponses;
-import io.distric.verticle.instances.PageRequest;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.JsonBody;
+import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.Routes;
 import io.vertx.core.http.HttpHeaders;
 import java.time.Duration;
@@ -70,7 +70,7 @@ public final class TableRoutes implements Routes {
   private void rows(Call call) {
     String table = call.pathParam("id");
     String after = Objects.requireNonNullElse(call.request().getParam("cursor"), "");
-    int limit = PageRequest.limit(call.request());
+    int limit = Parameters.pageLimit(call.request());
     threads.json(call, () -> page(tables.rows(table, after, limit + 1), limit));
   }
 

@@ -90,7 +90,7 @@ public final class DeadLetterRoutes implements Routes {
 
   private void instances(Call call) {
     DeadLetterSelection filter = filter(Conditions.of(call.request()));
-    int limit = PageRequest.limit(call.request());
+    int limit = Parameters.pageLimit(call.request());
     DeadLetter.Position after = position(Parameters.after(call.request()));
     threads.json(call, () -> instances(filter, call.workflows(), after, limit));
   }

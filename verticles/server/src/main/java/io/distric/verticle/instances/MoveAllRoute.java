@@ -45,7 +45,7 @@ public final class MoveAllRoute implements Routes {
             OperatorRoutes.stepsToRun(http),
             Parameters.flag(http, "dry_run"),
             Objects.requireNonNullElse(http.getParam("cursor"), ""),
-            PageRequest.limit(http));
+            Parameters.pageLimit(http));
     threads.json(call, () -> move(call, request));
   }
 

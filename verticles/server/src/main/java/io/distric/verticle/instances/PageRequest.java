@@ -6,6 +6,7 @@ import io.distric.api.ProblemCode;
 import io.distric.api.Status;
 import io.distric.command.Labels;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.PathIds;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.OffsetDateTime;
@@ -28,8 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record PageRequest(InstanceFilter filter, Set<Status> statuses, String cursor, int limit) {
 
-  private static final int LIMIT = 100;
-  private static final int LIMIT_MAX = 1000;
   private static final Set<Status> INSTANCE_STATUSES =
       Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(Status.SKIPPED)));
   private static final Set<Status> TASK_STATUSES =
@@ -50,7 +49,8 @@ public record PageRequest(InstanceFilter filter, Set<Status> statuses, String cu
   private static PageRequest of(
       HttpServerRequest request, InstanceFilter filter, Set<Status> statuses) {
     String cursor = request.getParam("cursor");
-    return new PageRequest(filter, statuses, cursor == null ? "" : cursor, limit(request));
+    return new PageRequest(
+        filter, statuses, cursor == null ? "" : cursor, Parameters.pageLimit(request));
   }
 
   /** Reads the conditions of a list of instances. */
@@ -150,23 +150,5 @@ public record PageRequest(InstanceFilter filter, Set<Status> statuses, String cu
         String.join(", ", known.stream().map(s -> s.name().toLowerCase(Locale.ROOT)).toList());
     return new RefusedException(
         ProblemCode.BAD_STATUS.at("there is no status '" + word + "'; use " + words, "status"));
-  }
-
-  public static int limit(HttpServerRequest request) {
-    String text = request.getParam("limit");
-    if (text == null) {
-      return LIMIT;
-    }
-    try {
-      int limit = Integer.parseInt(text);
-      if (limit >= 1 && limit <= LIMIT_MAX) {
-        return limit;
-      }
-    } catch (NumberFormatException e) {
-      // Refused below, like numbers outside the range.
-    }
-    throw new RefusedException(
-        ProblemCode.BAD_PAGE.at(
-            "limit must be a number from 1 to 1000, not '" + text + "'", "limit"));
   }
 }

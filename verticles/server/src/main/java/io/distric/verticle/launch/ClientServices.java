@@ -6,7 +6,6 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.Evaluator;
-import io.distric.tracing.Tracing;
 import io.distric.verticle.entrance.Entrance;
 import io.distric.verticle.http.ClientAddress;
 import io.distric.verticle.http.HttpResponses;
@@ -14,8 +13,8 @@ import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.ingest.grpc.GrpcIngest;
 import io.distric.verticle.link.Reflection;
 import io.distric.verticle.refusal.GrpcResponses;
-import io.distric.verticle.stream.EventStreams;
-import io.micrometer.core.instrument.MeterRegistry;
+import io.distric.verticle.running.RunningNamespace;
+import io.distric.verticle.stream.StreamSubject;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
@@ -39,13 +38,11 @@ final class ClientServices implements Entrance {
 
   ClientServices(
       Vertx vertx,
-      NodeConfig config,
-      KeyGate gate,
+      RunningNamespace namespace,
       List<? extends Evaluator> evaluators,
-      EventStreams streams,
-      MeterRegistry registry,
-      Tracing tracing) {
-    this.gate = gate;
+      StreamSubject streams) {
+    NodeConfig config = namespace.config;
+    gate = namespace.clients.gate();
     GrpcServerOptions options =
         new GrpcServerOptions()
             .setMaxMessageSize(config.ingest().messageBytesMax() + FIELDS_BYTES_MAX)
@@ -53,9 +50,11 @@ final class ClientServices implements Entrance {
             .removeEnabledProtocol(GrpcProtocol.WEB_TEXT)
             .removeEnabledProtocol(GrpcProtocol.TRANSCODING);
     server = GrpcServer.server(vertx, options);
-    ingest = new GrpcIngest(vertx, config, gate, evaluators, registry, tracing);
+    ingest =
+        new GrpcIngest(
+            vertx, config, gate, evaluators, namespace.registry, namespace.shared.tracing());
     ingest.mount(server);
-    streams.mount(vertx, server, gate::identify);
+    streams.mount(vertx, server);
     Reflection.mount(server);
   }
 

@@ -8,14 +8,12 @@ import io.distric.config.NodeConfig;
 import io.distric.protocol.Addresses;
 import io.distric.telemetry.Health;
 import io.distric.telemetry.LogNamespace;
-import io.distric.verticle.cluster.Cluster;
 import io.distric.verticle.cluster.Placement;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.StoredData;
 import io.distric.verticle.link.Hosting;
 import io.distric.verticle.node.FailureText;
-import io.distric.verticle.process.Exemplars;
-import io.distric.verticle.vertx.EventLoops;
+import io.distric.verticle.running.RunningNamespace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -86,7 +84,7 @@ final class HeldNamespace {
   void check() {
     Namespace running = open;
     Optional<String> gaveUp =
-        running == null ? Optional.empty() : running.engine().replicas.gaveUp();
+        running == null ? Optional.empty() : running.parts().replicas.gaveUp();
     if (gaveUp.isPresent()) {
       fault = gaveUp.get();
     }
@@ -159,11 +157,11 @@ final class HeldNamespace {
       return Hosting.State.KNOWN;
     }
     long leads =
-        running.engine().replicas.groups().stream()
+        running.parts().replicas.groups().stream()
             .map(log -> log.status().leader())
             .filter(leader -> leader.isEmpty() || leader.equals(host.node()))
             .count();
-    return new Hosting.State(!withdrawn, (int) leads, running.engine().upgrade.ownLevel());
+    return new Hosting.State(!withdrawn, (int) leads, running.parts().upgrade.ownLevel());
   }
 
   /** Whether the namespace does not work on this node, although it has had time to open. */
@@ -201,20 +199,17 @@ final class HeldNamespace {
     Path dir = host.folders().of(id);
     NodeConfig config =
         NamespaceSettings.derive(
-            host.config(),
-            host.shared().budgets().scopeOf(placement.info()),
+            host.home().config,
+            host.budgets().scopeOf(placement.info()),
             dir,
-            host.config().cluster().addresses());
+            host.home().config.cluster().addresses());
     host.folders().takeRestored(id);
     DataFolder data = openFolder(id);
     if (isRemoved()) {
       return;
     }
-    StoredData.check(data, config, host.shared().engineLevelMax());
-    Namespace.Place place =
-        new Namespace.Place(config, data, health, Exemplars.registry(config.tracing()));
-    Namespace running =
-        Namespace.open(host.shared(), host.ports(), place, loops -> connect(place, loops));
+    StoredData.check(data, config, host.home().shared.engineLevelMax());
+    Namespace running = new Namespace(host, placement, config, data, health);
     open = running;
     LOG.info("Namespace '{}' is open", name);
     placement.setServes(true);
@@ -235,39 +230,26 @@ final class HeldNamespace {
     return openFolder(id);
   }
 
-  private Cluster connect(Namespace.Place place, EventLoops loops)
-      throws IOException, InterruptedException {
-    SharedParts shared = host.shared();
-    return new Cluster(
-        host.cluster(),
-        placement,
-        place.config(),
-        place.folder(),
-        shared.disk(),
-        loops,
-        shared.session());
-  }
-
   private void follow(Namespace running) throws InterruptedException {
-    NamespaceEngine engine = running.engine();
+    RunningNamespace parts = running.parts();
     boolean drained = false;
     while (!closing) {
       if (placement.standing() == Placement.Standing.LEAVING) {
         leave(running);
         return;
       }
-      if (!drained && host.cluster().isDraining()) {
+      if (!drained && host.home().cluster.isDraining()) {
         drained = true;
-        engine.loops.vertx().eventBus().publish(Addresses.DRAIN, "");
+        parts.loops.vertx().eventBus().publish(Addresses.DRAIN, "");
       }
-      if (engine.config.catalog().dir().isEmpty()
-          && !NamespaceSettings.watchedFolder(engine.config, name).isEmpty()) {
+      if (parts.config.catalog().dir().isEmpty()
+          && !NamespaceSettings.watchedFolder(parts.config, name).isEmpty()) {
         LOG.info("Namespace '{}' is opened again, to watch its new folder", name);
         stop(true);
         return;
       }
       // Without a cluster, nothing watches the members.
-      settle(engine.config.cluster().enabled() ? placement.reached() : List.of(host.node()));
+      settle(parts.config.cluster().enabled() ? placement.reached() : List.of(host.node()));
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
   }
@@ -278,7 +260,7 @@ final class HeldNamespace {
    */
   private void leave(Namespace running) throws InterruptedException {
     withdrawn = true;
-    running.engine().loops.vertx().eventBus().publish(Addresses.DRAIN, "");
+    running.parts().loops.vertx().eventBus().publish(Addresses.DRAIN, "");
     TimeUnit.MILLISECONDS.sleep(NEWS_MILLIS);
     interrupting.lock();
     try {

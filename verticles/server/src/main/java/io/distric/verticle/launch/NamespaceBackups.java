@@ -26,7 +26,7 @@ import javax.net.ssl.TrustManager;
  * Gets the backups of the namespaces for a backup of the cluster: from this node if it serves them,
  * and otherwise from one of their coordinators. Thread-safe.
  */
-final class NamespaceBackups {
+public final class NamespaceBackups {
 
   private static final int RETRY_SECONDS = 10;
   private static final int CONNECT_MILLIS_MAX = 5_000;
@@ -41,14 +41,12 @@ final class NamespaceBackups {
   /** By the ids of the namespaces. */
   private final Map<String, BackupRoutes.Source> local = new ConcurrentHashMap<>();
 
-  NamespaceBackups(Fronts fronts) {
+  public NamespaceBackups(Fronts fronts) {
     this.fronts = fronts;
   }
 
   /** Uses a namespace of this node until the result is closed. */
-  AutoCloseable add(NamespaceEngine engine) {
-    String id = engine.config.scope().id();
-    NodeBackup source = new NodeBackup(engine, this);
+  AutoCloseable add(String id, BackupRoutes.Source source) {
     local.put(id, source);
     return () -> local.remove(id, source);
   }

@@ -8,8 +8,11 @@ import io.distric.config.NodeConfig;
 import io.distric.config.Scope;
 import io.distric.storage.HistoryPackage;
 import io.distric.storage.HistoryTables;
-import io.distric.verticle.cluster.Cluster;
+import io.distric.verticle.http.ClientPorts;
+import io.distric.verticle.monitoring.NamespaceMetrics;
+import io.distric.verticle.namespace.Budgets;
 import io.distric.verticle.namespace.NamespaceFolders;
+import io.distric.verticle.running.RunningNamespace;
 import java.io.IOException;
 import java.util.List;
 import org.slf4j.Logger;
@@ -18,17 +21,14 @@ import org.slf4j.LoggerFactory;
 /**
  * The node on which namespaces run. Thread-safe.
  *
- * @param node id of the node
- * @param cluster the cluster of the node
- * @param access has the list of namespaces
+ * @param home the namespace {@code default}
  */
 record NamespaceHost(
-    String node,
-    NodeConfig config,
-    SharedParts shared,
-    NodePorts ports,
-    Cluster cluster,
-    AccessService access,
+    RunningNamespace home,
+    Budgets budgets,
+    NamespaceMetrics metrics,
+    ClientPorts ports,
+    NamespaceSubject.Server server,
     NamespaceFolders folders) {
 
   private static final Logger LOG = LoggerFactory.getLogger(NamespaceHost.class);
@@ -80,10 +80,19 @@ record NamespaceHost(
 
   private NodeConfig settings(String name, String id) throws IOException {
     Scope scope = new Scope(name, id, () -> 0, MessageRate.NONE);
-    return NamespaceSettings.derive(config, scope, folders.of(id), List.of());
+    return NamespaceSettings.derive(home.config, scope, folders.of(id), List.of());
+  }
+
+  String node() {
+    return home.identity.nodeId();
+  }
+
+  /** Returns the service that has the list of namespaces. */
+  AccessService access() {
+    return home.clients.service();
   }
 
   NamespaceList list() {
-    return access.state().namespaceList();
+    return access().state().namespaceList();
   }
 }

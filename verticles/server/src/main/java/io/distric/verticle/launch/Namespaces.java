@@ -89,8 +89,8 @@ final class Namespaces implements AutoCloseable {
 
   void start() throws IOException {
     host.folders().finishDeletions();
-    host.shared().metrics().addFaults(this::faults);
-    host.cluster().report(() -> hosting);
+    host.metrics().addFaults(this::faults);
+    host.home().cluster.report(() -> hosting);
     var _ = thread.scheduleWithFixedDelay(this::check, 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
@@ -103,7 +103,7 @@ final class Namespaces implements AutoCloseable {
       pauses.keySet().removeIf(id -> heldHere(list, id).isEmpty());
       list.byName().values().forEach(info -> openIfDue(info, current));
       hosting = report(list);
-      host.shared().metrics().watch();
+      host.metrics().watch();
       if (current && !list.byName().equals(compared) && System.nanoTime() - deletesAt >= 0) {
         deleteUnused(list);
       }
@@ -178,7 +178,7 @@ final class Namespaces implements AutoCloseable {
         states.put(info.id(), Hosting.State.KNOWN);
       }
     }
-    ClientPorts ports = host.ports().ports();
+    ClientPorts ports = host.ports();
     return new Hosting(ports.http(), ports.tcp(), states, false);
   }
 
@@ -238,7 +238,7 @@ final class Namespaces implements AutoCloseable {
   }
 
   private boolean isServedElsewhere(NamespaceInfo info) {
-    return !host.cluster().directory().serving(info).isEmpty();
+    return !host.home().cluster.directory().serving(info).isEmpty();
   }
 
   /**

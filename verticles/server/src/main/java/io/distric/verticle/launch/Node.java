@@ -1,16 +1,13 @@
 package io.distric.verticle.launch;
 
-import io.distric.catalog.keys.AccessService;
 import io.distric.config.HostPort;
 import io.distric.config.NamespaceSettings;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.WorkerHello;
 import io.distric.replica.Replicas;
-import io.distric.task.run.TaskRegistry;
 import io.distric.telemetry.Health;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.cluster.Cluster;
-import io.distric.verticle.cluster.NodeStatus;
 import io.distric.verticle.cluster.RemovedMember;
 import io.distric.verticle.data.ApiKey;
 import io.distric.verticle.data.DataFolder;
@@ -18,18 +15,15 @@ import io.distric.verticle.data.DiskWatch;
 import io.distric.verticle.data.NodeFile;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.data.StoredData;
-import io.distric.verticle.entrance.Directory;
 import io.distric.verticle.gossip.GossipMember;
 import io.distric.verticle.gossip.GossipParts;
 import io.distric.verticle.gossip.MembersFile;
 import io.distric.verticle.gossip.PacketFilter;
 import io.distric.verticle.http.ClientPorts;
-import io.distric.verticle.members.MemberNewsPublisher;
-import io.distric.verticle.members.NodeNews;
+import io.distric.verticle.members.MemberSubject;
 import io.distric.verticle.monitoring.NamespaceMetrics;
 import io.distric.verticle.namespace.Budgets;
 import io.distric.verticle.namespace.NamespaceFolders;
-import io.distric.verticle.namespace.NamespaceRoutes;
 import io.distric.verticle.node.ProductVersion;
 import io.distric.verticle.node.RunningNode;
 import io.distric.verticle.process.Exemplars;
@@ -37,18 +31,21 @@ import io.distric.verticle.process.JvmMeters;
 import io.distric.verticle.process.Logging;
 import io.distric.verticle.process.NodeWatch;
 import io.distric.verticle.process.OpenResources;
+import io.distric.verticle.running.Place;
 import io.distric.verticle.running.Readiness;
+import io.distric.verticle.running.RunningNamespace;
+import io.distric.verticle.running.SharedParts;
 import io.distric.verticle.vertx.EventLoops;
 import io.distric.workflow.PartitionEngine;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,7 +69,7 @@ public final class Node implements RunningNode {
   private final PrometheusMeterRegistry registry;
   private final CompletableFuture<Optional<String>> ended = new CompletableFuture<>();
   private final OpenResources resources = new OpenResources();
-  private final NodeNews nodeNews;
+
   private final CompletableFuture<EventLoops> starting;
   private DataFolder folder;
   private DataFolder.Identity identity;
@@ -90,8 +87,7 @@ public final class Node implements RunningNode {
   private Node(NodeConfig config, int engineLevelMax) {
     this.config = NamespaceSettings.withMemory(config, budgets::partOfDefault);
     this.engineLevelMax = engineLevelMax;
-    this.nodeNews =
-        new NodeNews(config.coordinate().leaseDuration(), config.execute().silenceMax());
+
     this.registry = Exemplars.registry(config.tracing());
     // Event loops start slowly, so the data folder is checked at the same time.
     this.starting =
@@ -187,76 +183,57 @@ public final class Node implements RunningNode {
     long startedAt = System.currentTimeMillis();
     DiskWatch disk = openFolder();
     identify();
-    TaskRegistry tasks = NamespaceEngine.loadTasks(config, resources);
-    OpenResources journals = closedLast();
+    Place place = Place.prepare(config, folder, health, registry, resources);
     Cluster cluster = connect(disk);
+    SharedParts shared =
+        new SharedParts(loops, disk, session, engineLevelMax, tracing, key.orElse(null));
+    RunningNamespace home = new RunningNamespace(shared, place, loops, cluster, null);
+    identity = home.identity;
+
+    NodePorts opened = new NodePorts(home);
+    NamespaceBackups backups = new NamespaceBackups(opened.fronts());
     NamespaceMetrics metrics =
         new NamespaceMetrics(identity.nodeId(), budgets::namespaces, System::nanoTime);
-    SharedParts shared =
-        new SharedParts(loops, disk, session, engineLevelMax, tracing, budgets, metrics);
-    Namespace.Place place = new Namespace.Place(config, folder, health, registry);
-    NamespaceEngine engine = new NamespaceEngine(shared, place, loops, tasks, resources);
-    engine.start(cluster, journals);
-    identity = engine.identity;
-    AccessService access = engine.catalog.access();
-    budgets.follow(identity.nodeId(), () -> access.state().namespaces());
+    NamespaceSubject namespaces = new NamespaceSubject(home, budgets, metrics);
+    Subjects subjects = new Subjects(home, namespaces, backups, metrics);
+    budgets.follow(identity.nodeId(), () -> home.clients.service().state().namespaces());
     disk.start(loops.vertx(), health);
-    watch(engine.replicas);
-    ClientServers servers = new ClientServers(engine, NodeAccess.open(key.orElse(null), engine));
-    NodePorts opened = openPorts(servers);
-    String gossip = startGossip(engine, servers.status());
-    engine.handOverAtClose(() -> handsOver);
-    servers.startLeaderWork(nodeNews);
-    startNamespaces(shared, opened, cluster);
-    Readiness readiness = engine.readiness();
-    readiness.awaitReachable(FAULT_TIMEOUT, engine.folderRead);
+    watch(home.replicas);
+    opened.open(subjects);
+    ports = opened.ports();
+    home.status.setHttpPort(ports.http());
+    String gossip = startGossip(home, subjects.members);
+    subjects.startLeaderWork(() -> handsOver);
+    namespaces.start(
+        folder.dir(),
+        ports,
+        (other, entrances, wanted) ->
+            serve(new Subjects(other, namespaces, backups, metrics), opened, entrances, wanted),
+        () -> handsOver);
+
+    Readiness readiness = home.readiness();
+    subjects.awaitReachable(readiness);
     cluster.announceStarted();
-    servers.startSources(this::giveUp);
-    writeNodeFile(startedAt, engine.replicas, cluster.port(), gossip);
+    subjects.sources.start(this::giveUp);
+    writeNodeFile(startedAt, home.replicas, cluster.port(), gossip);
     awaitReady(readiness, onWaiting);
   }
 
-  /** The journals close last, but open after the decision whether the data is used. */
-  private OpenResources closedLast() {
-    OpenResources journals = new OpenResources();
-    resources.add("journals", journals::close);
-    return journals;
-  }
-
-  private NodePorts openPorts(ClientServers servers) throws IOException, InterruptedException {
-    NodeAccess access = servers.keys();
-    Directory directory =
-        new Directory(
-            () -> access.service().state().namespaces(),
-            access.service()::isCurrent,
-            namespace -> servers.engine().cluster.directory().serving(namespace));
-    NamespaceRoutes namespaces = new NamespaceRoutes(servers.engine().cluster.namespaces());
-    NodePorts opened = new NodePorts(config, access, directory, List.of(namespaces));
-    opened.open(
-        servers.engine(), servers.start(access.gate(), opened.clusterRoutes(), opened.backups()));
-    ports = opened.ports();
-    servers.status().setHttpPort(ports.http());
-    return opened;
-  }
-
-  /** The other namespaces open in the background, and close before all other parts. */
-  private void startNamespaces(SharedParts shared, NodePorts opened, Cluster cluster)
-      throws IOException {
-    NamespaceHost host =
-        new NamespaceHost(
-            identity.nodeId(),
-            config,
-            shared,
-            opened,
-            cluster,
-            opened.access().service(),
-            new NamespaceFolders(folder.dir()));
-    Namespaces namespaces = new Namespaces(host, health, () -> handsOver);
-    resources.add("namespaces", namespaces);
-    namespaces.start();
-    RestoredNamespaces restored = new RestoredNamespaces(folder.dir(), host);
-    resources.add("restored namespaces", restored);
-    restored.start();
+  /** Lets a namespace other than {@code default} serve its clients, when it has caught up. */
+  private static void serve(
+      Subjects subjects, NodePorts opened, OpenResources entrances, BooleanSupplier handsOver)
+      throws IOException, InterruptedException {
+    RunningNamespace namespace = subjects.namespace;
+    namespace.status.setHttpPort(opened.ports().http());
+    subjects.awaitReachable(namespace.readiness());
+    namespace.resources.add("entrances", entrances::close);
+    opened.add(subjects, entrances);
+    subjects.backup.offerToCluster();
+    subjects.monitoring.showInDefault();
+    subjects.startLeaderWork(handsOver);
+    namespace.cluster.announceStarted();
+    subjects.sources.start(
+        fault -> namespace.health.register("sources", () -> Health.Result.down(fault)));
   }
 
   /** Locks and checks the data folder, and waits until its disk has enough space. */
@@ -308,9 +285,9 @@ public final class Node implements RunningNode {
   }
 
   /** Starts to gossip. Returns the address for other members; empty if gossip is off. */
-  private String startGossip(NamespaceEngine engine, NodeStatus status)
+  private String startGossip(RunningNamespace home, MemberSubject members)
       throws IOException, InterruptedException {
-    Replicas replicas = engine.replicas;
+    Replicas replicas = home.replicas;
     if (!config.gossip().enabled()) {
       return "";
     }
@@ -332,13 +309,12 @@ public final class Node implements RunningNode {
                 PacketFilter.NONE,
                 new MembersFile(folder.dir()),
                 registry,
-                new MemberNewsPublisher(
-                    loops.vertx().eventBus(), nodeNews, engine.table::isAvailable),
+                members.gossipListener(),
                 keys -> {},
-                () -> engine.catalog.reference().get().version(),
+                () -> home.activeCatalog().version(),
                 () -> Optional.of(!replicas.group("catalog").status().leader().isEmpty())));
     resources.add("gossip", member::close);
-    status.setGossip(member);
+    home.status.setGossip(member);
     health.register("gossip", member::health);
     return member.address().toString();
   }

@@ -16,6 +16,7 @@ import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.node.ProductVersion;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.running.RunningNamespace;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
@@ -51,13 +52,13 @@ final class NodeBackup implements BackupRoutes.Source {
   /** Empty for {@code default}. */
   private final String namespace;
 
-  NodeBackup(NamespaceEngine engine, NamespaceBackups others) {
-    this.identity = engine.identity;
-    this.replicas = engine.replicas;
-    this.partitions = engine.partitions;
-    this.facts = engine.facts;
+  NodeBackup(RunningNamespace running, FactsLog facts, NamespaceBackups others) {
+    this.identity = running.identity;
+    this.replicas = running.replicas;
+    this.partitions = running.partitions;
+    this.facts = facts;
     this.others = others;
-    this.namespace = engine.config.scope().isDefault() ? "" : engine.config.scope().name();
+    this.namespace = running.config.scope().isDefault() ? "" : running.config.scope().name();
   }
 
   @Override

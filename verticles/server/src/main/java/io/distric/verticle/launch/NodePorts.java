@@ -1,6 +1,5 @@
 package io.distric.verticle.launch;
 
-import io.distric.config.NodeConfig;
 import io.distric.verticle.console.ConsoleFiles;
 import io.distric.verticle.entrance.Directory;
 import io.distric.verticle.entrance.Entrance;
@@ -12,9 +11,10 @@ import io.distric.verticle.http.ClientPorts;
 import io.distric.verticle.ingest.IngestEntrance;
 import io.distric.verticle.ingest.IngestSetup;
 import io.distric.verticle.ingest.IngestVerticle;
+import io.distric.verticle.login.NodeAccess;
 import io.distric.verticle.process.OpenResources;
 import io.distric.verticle.route.ApiRouter;
-import io.distric.verticle.route.Routes;
+import io.distric.verticle.running.RunningNamespace;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
@@ -38,37 +38,27 @@ final class NodePorts {
 
   private final NodeAccess access;
   private final Fronts fronts;
-  private final NamespaceBackups backups;
-  private final List<Routes> clusterRoutes;
+
   private final List<Entrances<IngestEntrance>> ingest = new ArrayList<>();
   private @Nullable Entrances<Entrance> operators;
   private Entrances<Entrance> grpc;
   private ClientPorts ports;
 
-  /**
-   * Opens nothing yet.
-   *
-   * @param clusterRoutes the routes that concern the whole cluster
-   */
+  /** Opens nothing yet. */
   @SuppressWarnings("NullAway.Init") // open() sets the last field
-  NodePorts(NodeConfig config, NodeAccess access, Directory directory, List<Routes> clusterRoutes) {
-    this.access = access;
-    this.fronts = new Fronts(config, access.gate(), directory, access.key());
-    this.backups = new NamespaceBackups(fronts);
-    this.clusterRoutes = List.copyOf(clusterRoutes);
-    this.ports = ClientPorts.of(config);
+  NodePorts(RunningNamespace home) {
+    access = home.clients;
+    Directory directory =
+        new Directory(
+            () -> access.service().state().namespaces(),
+            access.service()::isCurrent,
+            home.cluster.directory()::serving);
+    fronts = new Fronts(home.config, access.gate(), directory, access.key());
+    ports = ClientPorts.of(home.config);
   }
 
-  NodeAccess access() {
-    return access;
-  }
-
-  NamespaceBackups backups() {
-    return backups;
-  }
-
-  List<Routes> clusterRoutes() {
-    return clusterRoutes;
+  Fronts fronts() {
+    return fronts;
   }
 
   ClientPorts ports() {
@@ -76,26 +66,26 @@ final class NodePorts {
   }
 
   /** Opens the ports for the namespace {@code default}. */
-  void open(NamespaceEngine engine, ServedNamespace served)
-      throws IOException, InterruptedException {
-    IngestSetup setup = served.ingest(withConsole(served.api()));
-    if (engine.config.ports().hasAdmin()) {
+  void open(Subjects served) throws IOException, InterruptedException {
+    RunningNamespace namespace = served.namespace;
+    IngestSetup setup = served.ingest(withConsole(served.api));
+    if (namespace.config.ports().hasAdmin()) {
       // The first one to open is the last one to close, so that operators see a shutdown.
       OperatorVerticle server =
           new OperatorVerticle(fronts, ports, setup.otherRoutes(), IngestEntrance::takes);
-      engine.resources.add("port for operators", engine.loops.deployAlone(server));
+      namespace.resources.add("port for operators", namespace.loops.deployAlone(server));
       ports = server.actualPorts();
       operators = server.entrances();
     }
-    for (int i = 0; i < engine.config.ingest().instances(); i++) {
+    for (int i = 0; i < namespace.config.ingest().instances(); i++) {
       IngestVerticle server = new IngestVerticle(fronts, i, ports, setup);
-      engine.resources.add("ingest", engine.loops.deploy(server));
+      namespace.resources.add("ingest", namespace.loops.deploy(server));
       // If the first server has picked a free port, the others share it.
       ports = server.actualPorts();
       ingest.add(server.entrances());
     }
     grpc =
-        engine
+        namespace
             .cluster
             .serveClients(
                 access.gate(),
@@ -105,7 +95,7 @@ final class NodePorts {
                         new Entrances<>(
                             vertx.getOrCreateContext(), fronts.directory(), served.grpc(vertx))))
             .entrances();
-    engine.resources.add("gRPC services", () -> grpc.ofDefault().drain().await());
+    namespace.resources.add("gRPC services", () -> grpc.ofDefault().drain().await());
   }
 
   /** Returns a function that creates the handler of an event loop for the console and the API. */
@@ -126,31 +116,31 @@ final class NodePorts {
   }
 
   /** Lets another namespace serve its clients at all ports, until {@code entrances} close. */
-  void add(NamespaceEngine engine, ServedNamespace served, OpenResources entrances)
-      throws IOException, InterruptedException {
-    IngestSetup setup = served.ingest(served.api()::create);
+  void add(Subjects served, OpenResources entrances) throws IOException, InterruptedException {
+    RunningNamespace namespace = served.namespace;
+    IngestSetup setup = served.ingest(served.api::create);
     if (operators != null) {
-      add(engine, entrances, operators, (vertx, _) -> served.api().create(vertx)::handle);
+      add(namespace, entrances, operators, (vertx, _) -> served.api.create(vertx)::handle);
     }
     for (int i = 0; i < ingest.size(); i++) {
       int instance = i;
       add(
-          engine,
+          namespace,
           entrances,
           ingest.get(i),
           (vertx, context) -> new IngestEntrance(vertx, context, instance, setup));
     }
-    add(engine, entrances, grpc, (vertx, _) -> served.grpc(vertx));
+    add(namespace, entrances, grpc, (vertx, _) -> served.grpc(vertx));
   }
 
   private static <E extends Entrance> void add(
-      NamespaceEngine engine,
+      RunningNamespace namespace,
       OpenResources entrances,
       Entrances<E> server,
       BiFunction<Vertx, Context, E> create)
       throws IOException, InterruptedException {
-    Duration grace = engine.config.http().drainTimeout().dividedBy(4);
-    VerticleBase guest = server.guest(engine.config.scope().id(), grace, create);
-    entrances.add("entrance", engine.loops.deployBeside(server.context(), guest));
+    Duration grace = namespace.config.http().drainTimeout().dividedBy(4);
+    VerticleBase guest = server.guest(namespace.config.scope().id(), grace, create);
+    entrances.add("entrance", namespace.loops.deployBeside(server.context(), guest));
   }
 }

@@ -58,7 +58,7 @@ final class RestoredNamespaces implements AutoCloseable {
   }
 
   void start() {
-    host.shared().metrics().addFaults(() -> unused);
+    host.metrics().addFaults(() -> unused);
     var _ = checks.scheduleWithFixedDelay(this::check, 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
   }
 

@@ -1,49 +1,19 @@
 package io.distric.verticle.route;
 
 import io.distric.api.ProblemCode;
-import io.distric.catalog.change.CatalogChange;
 import io.distric.verticle.refusal.RefusedException;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Reads headers and parameters of catalog requests, and refuses invalid ones. */
+/** Reads the query parameters that many routes have, and refuses invalid ones. */
 public final class Parameters {
 
   private static final int LIMIT = 100;
   private static final int LIMIT_MAX = 1_000;
 
   private Parameters() {}
-
-  /** Returns the version in {@code If-Match}. */
-  public static OptionalLong ifMatch(HttpServerRequest request) {
-    String header = request.getHeader(HttpHeaders.IF_MATCH);
-    if (header == null) {
-      return OptionalLong.empty();
-    }
-    if (header.strip().equals("*")) {
-      return OptionalLong.of(CatalogChange.ANY_VERSION);
-    }
-    String version = header.strip().replaceFirst("^W/", "").replace("\"", "");
-    return OptionalLong.of(number(version, "If-Match must be a version such as \"3\""));
-  }
-
-  /** Returns the catalog version in {@code If-Match} or in {@code if_version}. */
-  public static OptionalLong catalogVersion(HttpServerRequest request) {
-    OptionalLong header = ifMatch(request);
-    String text = request.getParam("if_version");
-    if (text == null) {
-      return header;
-    }
-    long parameter = number(text, "if_version must be a version number");
-    if (header.isPresent() && header.getAsLong() != parameter) {
-      throw bad("If-Match and if_version are different; use only one of them");
-    }
-    return OptionalLong.of(parameter);
-  }
 
   public static long number(@Nullable String text, String rule) {
     try {
@@ -72,15 +42,23 @@ public final class Parameters {
     throw bad("%s must be true or false, not '%s'".formatted(parameter, text));
   }
 
-  /**
-   * Refuses invalid values of the parameter {@code wait}. Valid ones have no effect: the response
-   * comes when this node uses the change.
-   */
-  public static void checkWait(HttpServerRequest request) {
-    String wait = request.getParam("wait");
-    if (wait != null && !wait.equals("all") && !wait.equals("this")) {
-      throw bad("wait must be 'all' or 'this', not '%s'".formatted(wait));
+  /** Like {@link #limit}, but its refusal has the code for pages. */
+  public static int pageLimit(HttpServerRequest request) {
+    String text = request.getParam("limit");
+    if (text == null) {
+      return LIMIT;
     }
+    try {
+      int limit = Integer.parseInt(text);
+      if (limit >= 1 && limit <= LIMIT_MAX) {
+        return limit;
+      }
+    } catch (NumberFormatException e) {
+      // Refused below, like numbers outside the range.
+    }
+    throw new RefusedException(
+        ProblemCode.BAD_PAGE.at(
+            "limit must be a number from 1 to 1000, not '" + text + "'", "limit"));
   }
 
   public static int limit(HttpServerRequest request) {

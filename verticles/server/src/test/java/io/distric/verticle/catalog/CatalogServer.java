@@ -10,8 +10,8 @@ import io.distric.config.NodeConfig;
 import io.distric.facts.FactsLog;
 import io.distric.replica.ReplicaGroup;
 import io.distric.verticle.facts.FactsReads;
-import io.distric.verticle.members.NodeRoutes;
 import io.distric.verticle.route.AdminServer;
+import io.distric.verticle.route.ApiDocuments;
 import io.distric.verticle.route.ApiRouter;
 import io.distric.verticle.route.CatalogGate;
 import io.distric.verticle.route.RequestGate;
@@ -71,7 +71,7 @@ public final class CatalogServer implements AutoCloseable {
             _ -> ProblemCode.UNAUTHORIZED.problem("the key is invalid"),
             (author, what) -> Optional.empty(),
             AdminServer.gateway(vertx)::reach,
-            NodeRoutes.operations());
+            ApiDocuments.operations());
     List<Routes> routes =
         List.of(
             new CatalogRoutes(

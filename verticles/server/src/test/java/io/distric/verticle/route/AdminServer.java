@@ -291,7 +291,7 @@ public final class AdminServer implements AutoCloseable {
             _ -> ProblemCode.UNAUTHORIZED.problem("the key is invalid"),
             (author, what) -> Optional.empty(),
             gateway::reach,
-            NodeRoutes.operations());
+            ApiDocuments.operations());
     return new ApiRouter(gate, routes);
   }
 

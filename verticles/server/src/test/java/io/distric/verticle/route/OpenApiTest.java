@@ -32,9 +32,7 @@ import io.distric.verticle.facts.TableRoutes;
 import io.distric.verticle.facts.Tables;
 import io.distric.verticle.facts.WindowRoutes;
 import io.distric.verticle.gateway.PartitionGateway;
-import io.distric.verticle.members.AsyncApi;
 import io.distric.verticle.members.MemberRoutes;
-import io.distric.verticle.members.NodeRoutes;
 import io.distric.verticle.messages.MessageRoutes;
 import io.distric.verticle.messages.StoredMessageRoute;
 import io.distric.verticle.messages.StoredMessages;
@@ -92,7 +90,7 @@ final class OpenApiTest {
             _ -> ProblemCode.UNAUTHORIZED.problem("no key"),
             (author, what) -> Optional.empty(),
             position -> CompletableFuture.completedFuture(Optional.empty()),
-            NodeRoutes.operations());
+            ApiDocuments.operations());
     ApiRouter api = new ApiRouter(gate, List.of(routes));
     Vertx vertx = Vertx.vertx();
     try {
@@ -122,7 +120,7 @@ final class OpenApiTest {
   void shouldDescribeTheParametersOfQueries() throws Exception {
     try (CatalogServer catalog = new CatalogServer(Map.of());
         AdminServer server = AdminServer.start(otherRoutes(catalog))) {
-      Operations operations = NodeRoutes.operations();
+      Operations operations = ApiDocuments.operations();
       for (Operations.Operation operation : operations.all()) {
         // The stream refuses all parameters that it does not know.
         if (operation.reads() && !operation.path().equals("/api/v1/stream")) {
@@ -148,7 +146,7 @@ final class OpenApiTest {
     // when
     Set<String> described =
         types
-            .matcher(AsyncApi.document().toString())
+            .matcher(ApiDocuments.asyncApi().toString())
             .results()
             .flatMap(found -> Stream.of(found.group(1).replace("\"", "").split(",", -1)))
             .collect(Collectors.toSet());
@@ -162,7 +160,7 @@ final class OpenApiTest {
   @Test
   void shouldAllowAnyFieldsInObjectsWithoutProperties() {
     // given
-    String compact = new JsonObject(NodeRoutes.resource("openapi.json")).encode();
+    String compact = new JsonObject(ApiDocuments.resource("openapi.json")).encode();
 
     // then: generators for TypeScript would allow only the empty object
     assertFalse(compact.contains("{\"type\":\"object\"}"));
@@ -171,7 +169,7 @@ final class OpenApiTest {
   @Test
   void shouldDescribeNullsLikeJsonSchema() {
     // OpenAPI 3.1 replaced "nullable", which generators of clients ignore.
-    assertFalse(NodeRoutes.resource("openapi.json").toString().contains("\"nullable\""));
+    assertFalse(ApiDocuments.resource("openapi.json").toString().contains("\"nullable\""));
   }
 
   @Test

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.verticle.http.OperationScope;
-import io.distric.verticle.members.NodeRoutes;
 import io.distric.verticle.route.Operations.Operation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +25,7 @@ final class OperationScopesTest {
   void shouldSayHowScopesTreatEachOperationAndMethod() throws IOException {
     // given
     Set<String> entrances = new TreeSet<>();
-    NodeRoutes.operations().all().forEach(operation -> entrances.add(operation.id()));
+    ApiDocuments.operations().all().forEach(operation -> entrances.add(operation.id()));
     try (Stream<Path> files = Files.walk(PROTOS)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         addMethods(Files.readString(file), entrances);
@@ -44,7 +43,7 @@ final class OperationScopesTest {
 
   @Test
   void shouldFindTheCheckedNameInThePath() {
-    for (Operation operation : NodeRoutes.operations().all()) {
+    for (Operation operation : ApiDocuments.operations().all()) {
       OperationScope scope = OperationScope.of(operation.id());
       String path = operation.path();
 

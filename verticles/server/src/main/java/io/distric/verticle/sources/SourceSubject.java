@@ -1,21 +1,21 @@
 package io.distric.verticle.sources;
 
 import io.distric.access.Client;
-import io.distric.catalog.CatalogReference;
 import io.distric.command.RefusedRecord;
 import io.distric.config.KafkaConfig;
 import io.distric.config.MqttConfig;
 import io.distric.config.NodeConfig;
-import io.distric.replica.Replicas;
 import io.distric.source.Source;
 import io.distric.source.SourcePackage;
 import io.distric.telemetry.Health;
 import io.distric.telemetry.Metrics;
+import io.distric.verticle.data.AfterRelease;
 import io.distric.verticle.data.Partitions;
-import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.ingest.source.SourceIngest;
 import io.distric.verticle.process.OpenResources;
-import io.distric.verticle.vertx.EventLoops;
+import io.distric.verticle.route.Routes;
+import io.distric.verticle.running.RunningNamespace;
+import io.distric.verticle.running.Subject;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -25,21 +25,23 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 
-/** The brokers from which this node reads messages. Thread-safe. */
-public final class Sources {
+/** The brokers from which a namespace reads messages on this node. Thread-safe. */
+public final class SourceSubject implements Subject {
 
+  private final RunningNamespace namespace;
   private final Partitions partitions;
-  private final PartitionGateway gateway;
   private final Map<String, Source> open = new ConcurrentSkipListMap<>();
 
-  public Sources(Partitions partitions, PartitionGateway gateway) {
-    this.gateway = gateway;
-    this.partitions = partitions;
+  public SourceSubject(RunningNamespace namespace) {
+    this.namespace = namespace;
+    this.partitions = namespace.partitions;
   }
 
-  public SourceRoutes routes() {
-    return new SourceRoutes(open, this::refused);
+  @Override
+  public List<Routes> routes() {
+    return List.of(new SourceRoutes(open, this::refused));
   }
 
   /** Returns the refused records of all partitions, the last one first. */
@@ -53,37 +55,36 @@ public final class Sources {
   }
 
   /**
-   * Begins to read from the brokers in the configuration.
+   * Begins to read from the brokers in the configuration, unless the cluster is held.
    *
-   * @param resources closes the sources
+   * @param giveUp gets the fault if a source cannot start after the hold
    * @throws IOException if the configuration is wrong; the message is for the operator
    */
-  public void start(
-      NodeConfig config,
-      EventLoops loops,
-      Replicas replicas,
-      CatalogReference catalogs,
-      OpenResources resources,
-      Health health,
-      MeterRegistry registry)
-      throws IOException, InterruptedException {
+  public void start(Consumer<String> giveUp) throws IOException, InterruptedException {
+    AfterRelease.start(
+        namespace.config.scope().name(), partitions, namespace.resources, giveUp, this::openAll);
+  }
+
+  private void openAll(OpenResources resources) throws IOException, InterruptedException {
+    NodeConfig config = namespace.config;
+    MeterRegistry registry = namespace.registry;
     for (Section section : sections(config)) {
       String name = section.name();
       SourceIngest ingest =
           new SourceIngest(config, name, section.client(), section.ignoreMessageId(), registry);
-      resources.add("ingest of " + name, loops.deploy(ingest));
+      resources.add("ingest of " + name, namespace.loops.deploy(ingest));
       SourceHome home =
           new SourceHome(
               ingest,
               partitions,
-              replicas,
-              catalogs,
-              gateway,
+              namespace.replicas,
+              namespace.catalog.reference(),
+              namespace.gateway,
               registry.counter(Metrics.SOURCE_REFUSED, Metrics.SOURCE, name));
       Source source = SourcePackage.open(name, section.packageDir(), config, home);
       resources.add(name, source);
       open.put(name, source);
-      health.register(name, () -> Health.Result.ok(source.state()));
+      namespace.health.register(name, () -> Health.Result.ok(source.state()));
       Tags tags = Tags.of(Metrics.SOURCE, name);
       registry.gauge(Metrics.SOURCE_LAG, tags, source, Source::lag);
       registry.gauge(Metrics.SOURCE_FAILING, tags, source, it -> it.isFailing() ? 1 : 0);

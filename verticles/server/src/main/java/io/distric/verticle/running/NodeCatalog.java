@@ -1,7 +1,6 @@
-package io.distric.verticle.launch;
+package io.distric.verticle.running;
 
 import io.distric.catalog.CatalogService;
-import io.distric.catalog.folder.CatalogFolder;
 import io.distric.catalog.log.CatalogMachine;
 import io.distric.catalog.tasks.TaskTypeWatch;
 import io.distric.config.NodeConfig;
@@ -10,28 +9,22 @@ import io.distric.protocol.WorkerHello;
 import io.distric.replica.Replicas;
 import io.distric.task.run.TaskRegistry;
 import io.distric.telemetry.Health;
-import io.distric.verticle.catalog.FolderNews;
 import io.distric.verticle.cluster.ClusterUpgrade;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.process.OpenResources;
-import io.distric.verticle.running.KnownTypes;
-import io.distric.verticle.running.OfferedTypes;
 import io.distric.verticle.vertx.Delivery;
 import io.distric.verticle.vertx.EventLoops;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Starts the catalog of a node and its watched folder.
+ * Opens the catalog of a namespace, with the task types that it checks workflows against.
  *
- * @param resources closes both
+ * @param resources closes the catalog
  * @param table stores the events of the catalog
  */
 record NodeCatalog(
@@ -83,21 +76,5 @@ record NodeCatalog(
           vertx.setPeriodic(TimeUnit.SECONDS.toMillis(1), timer -> known.removeSilent());
         });
     return known;
-  }
-
-  /** Completes when the watched folder was read, or refused. */
-  CompletableFuture<Boolean> watch(CatalogService catalog, String nodeId) throws IOException {
-    if (config.catalog().dir().isEmpty()) {
-      return CompletableFuture.completedFuture(true);
-    }
-    CatalogFolder watched =
-        new CatalogFolder(
-            Path.of(config.catalog().dir()), catalog, config.catalog(), InstantSource.system());
-    resources.add("catalog folder", watched);
-    watched.register(health);
-    watched.register(registry);
-    resources.add(
-        "events of the folder", new FolderNews(watched, catalog.reference(), table, nodeId));
-    return watched.start();
   }
 }

@@ -1,0 +1,65 @@
+package io.distric.verticle.bulk;
+
+import io.distric.access.Sha256;
+import io.distric.access.Token;
+import io.distric.verticle.instances.InstanceSubject;
+import io.distric.verticle.login.NodeAccess;
+import io.distric.verticle.route.Routes;
+import io.distric.verticle.running.RunningNamespace;
+import io.distric.verticle.running.Subject;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
+
+/** Starts, lists and runs the bulk actions of a namespace. */
+public final class BulkSubject implements Subject {
+
+  private final RunningNamespace namespace;
+  private final InstanceSubject instances;
+  private final BulkCommands commands;
+
+  public BulkSubject(RunningNamespace namespace, InstanceSubject instances) {
+    this.namespace = namespace;
+    this.instances = instances;
+    commands =
+        new BulkCommands(
+            namespace.queries,
+            instances.instances(),
+            instances.signals(),
+            instances.deadLetters(),
+            id -> namespace.activeCatalog().definitions(id));
+    BulkRunner runner =
+        new BulkRunner(
+            namespace.gateway,
+            namespace.table,
+            commands,
+            namespace.access(),
+            instances::reasons,
+            BulkBody::parse);
+    namespace.resources.add("bulk actions", runner::close);
+  }
+
+  @Override
+  public List<Routes> routes() {
+    BulkActions actions =
+        new BulkActions(
+            namespace.gateway,
+            namespace.table,
+            commands,
+            new BulkFilterCheck(instances.filterNames(), namespace.queries, instances::reasons),
+            namespace.partitions::engineTime);
+    return List.of(
+        new BulkRoutes(
+            actions, this::keyId, id -> namespace.activeCatalog().signals(id), namespace.reads));
+  }
+
+  /** Returns the id of the access key of a request; empty if it has none. */
+  private String keyId(HttpServerRequest request) {
+    NodeAccess clients = namespace.clients;
+    return clients
+        .gate()
+        .keyOf(request)
+        .map(key -> clients.service().state().tokens().get(Sha256.hex(key)))
+        .map(Token::id)
+        .orElse("");
+  }
+}

@@ -1,0 +1,36 @@
+package io.distric.verticle.doctor;
+
+import io.distric.verticle.members.MemberSubject;
+import io.distric.verticle.monitoring.MonitoringSubject;
+import io.distric.verticle.pauses.PauseSubject;
+import io.distric.verticle.route.Routes;
+import io.distric.verticle.running.RunningNamespace;
+import io.distric.verticle.running.Subject;
+import io.distric.verticle.secrets.SecretSubject;
+import io.distric.verticle.workers.WorkerSubject;
+import java.time.InstantSource;
+import java.util.List;
+
+/** Examines the answers that other subjects give about a namespace. */
+public record DoctorSubject(
+    RunningNamespace namespace,
+    MonitoringSubject monitoring,
+    MemberSubject members,
+    SecretSubject secrets,
+    WorkerSubject workers,
+    PauseSubject pauses)
+    implements Subject {
+
+  @Override
+  public List<Routes> routes() {
+    return List.of(
+        new ChecklistRoute(
+            namespace.identity.nodeId(),
+            namespace.config,
+            namespace.access(),
+            namespace.catalog.reference(),
+            namespace.reads,
+            InstantSource.system()),
+        new DoctorRoute(namespace, monitoring.own(), members, secrets, workers, pauses));
+  }
+}

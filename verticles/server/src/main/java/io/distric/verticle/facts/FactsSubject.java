@@ -1,0 +1,75 @@
+package io.distric.verticle.facts;
+
+import io.distric.catalog.CatalogReference;
+import io.distric.command.EngineFeature;
+import io.distric.facts.FactsLimits;
+import io.distric.facts.FactsLog;
+import io.distric.task.HideableTask;
+import io.distric.verticle.gateway.ClusterTable;
+import io.distric.verticle.route.Routes;
+import io.distric.verticle.running.RunningNamespace;
+import io.distric.verticle.running.Subject;
+import java.util.List;
+import java.util.function.IntSupplier;
+
+/**
+ * Creates and maintains the log {@code facts} of a namespace, and serves its windows and tables.
+ */
+public final class FactsSubject implements Subject {
+
+  private final RunningNamespace namespace;
+  private final FactsLog log;
+  private final Tables tables;
+
+  public FactsSubject(RunningNamespace namespace) {
+    this.namespace = namespace;
+    CatalogReference catalogs = namespace.catalog.reference();
+    IntSupplier level = () -> namespace.partitions.machine(ClusterTable.PARTITION).gauges().level();
+    FactsCreation creation =
+        new FactsCreation(
+            namespace.partitions.facts(),
+            namespace.replicas,
+            namespace.table,
+            catalogs,
+            namespace.identity,
+            () -> EngineFeature.FACTS_LOG.isIn(level.getAsInt()));
+    log = creation.log();
+    tables = new Tables(log, catalogs, namespace.shared.disk());
+    FactsUpkeep upkeep =
+        new FactsUpkeep(
+            log,
+            catalogs,
+            () -> FactsLimits.of(namespace.config),
+            level,
+            namespace.cluster::clockIsWrong);
+    NodeFacts work = new NodeFacts(log, creation, upkeep, namespace.health, namespace.registry);
+    namespace.resources.add("upkeep of facts", work);
+    work.start(!namespace.config.scope().isDefault());
+  }
+
+  @Override
+  public List<Routes> routes() {
+    CatalogReference catalogs = namespace.catalog.reference();
+    WindowCorrections corrections =
+        WindowCorrections.of(
+            namespace.config, log, catalogs, namespace.table, namespace.shared.disk());
+    return List.of(
+        new TableRoutes(tables, namespace.reads),
+        new WindowChangeRoutes(corrections, namespace.reads),
+        new WindowRoutes(reads(), catalogs, namespace.reads));
+  }
+
+  /** Returns the access to the log, which need not exist yet. */
+  public FactsLog log() {
+    return log;
+  }
+
+  public FactsReads reads() {
+    return new FactsReads(log);
+  }
+
+  /** Returns the tasks that change live tables. */
+  public List<? extends HideableTask> tasks() {
+    return TableTask.all(tables);
+  }
+}

@@ -1,0 +1,88 @@
+package io.distric.verticle.instances;
+
+import io.distric.api.InstanceJson;
+import io.distric.command.Entry;
+import io.distric.verticle.route.BlockingReads;
+import io.distric.verticle.route.Routes;
+import io.distric.verticle.running.RunningNamespace;
+import io.distric.verticle.running.Subject;
+import io.distric.verticle.workers.ConnectedWorkers;
+import java.util.List;
+
+/** Reads and changes the instances of a namespace, for requests and for other subjects. */
+public final class InstanceSubject implements Subject {
+
+  private final RunningNamespace namespace;
+  private final ConnectedWorkers workers;
+  private final Instances instances;
+  private final InstanceRoutes reading;
+
+  public InstanceSubject(RunningNamespace namespace, ConnectedWorkers workers) {
+    this.namespace = namespace;
+    this.workers = workers;
+    instances = new Instances(namespace.gateway, namespace.queries, this::definitions);
+    reading =
+        new InstanceRoutes(
+            namespace.queries,
+            instances,
+            namespace.reads,
+            workers,
+            namespace::reportedStatus,
+            new InstanceJson(client -> namespace.clients.service().state().logins().who(client)),
+            new InstanceNotes(
+                namespace.queries, id -> WorkflowHeading.find(namespace.activeCatalog(), id)),
+            filterNames());
+  }
+
+  @Override
+  public List<Routes> routes() {
+    BlockingReads reads = namespace.reads;
+    return List.of(
+        reading,
+        new InstanceRoute(instances, reading, reads, namespace.config.ingest()),
+        new MoveAllRoute(
+            new WorkflowMoves(namespace.gateway, namespace.queries, this::definitions), reads),
+        new WorkflowOverviewRoutes(namespace.catalog.reference(), namespace.queries, reads),
+        new OperatorRoutes(
+            instances, reading, new RepairWarnings(() -> namespace.model().workflows()), reads),
+        new SignalRoutes(
+            signals(),
+            reading,
+            id -> namespace.activeCatalog().signals(id),
+            namespace.clients.gate().rates(),
+            reads),
+        new DeadLetterRoutes(deadLetters(), reads));
+  }
+
+  public Instances instances() {
+    return instances;
+  }
+
+  /** Returns the routes that write an instance as the answer to a request. */
+  public InstanceRoutes reading() {
+    return reading;
+  }
+
+  public Signals signals() {
+    return new Signals(namespace.gateway, namespace.queries, instances);
+  }
+
+  public DeadLetters deadLetters() {
+    return new DeadLetters(namespace.gateway, namespace.queries);
+  }
+
+  public FilterNames filterNames() {
+    return new FilterNames(() -> namespace.model().workflows());
+  }
+
+  /** Returns why instances wait at this moment. */
+  public Reasons reasons() {
+    return new Reasons(
+        namespace.queries,
+        new WorkerSupply(workers, namespace.reportedStatus(), namespace.queries));
+  }
+
+  private List<Entry.Definition> definitions(String workflow) {
+    return namespace.activeCatalog().definitions(workflow);
+  }
+}

@@ -1,0 +1,37 @@
+package io.distric.verticle.launch;
+
+import io.distric.facts.FactsLog;
+import io.distric.verticle.backup.BackupRoutes;
+import io.distric.verticle.backup.ClusterHold;
+import io.distric.verticle.backup.ReleaseRoute;
+import io.distric.verticle.route.Routes;
+import io.distric.verticle.running.RunningNamespace;
+import io.distric.verticle.running.Subject;
+import java.util.List;
+
+/** Writes the backups of a namespace, and ends its hold after a restore. */
+public final class BackupSubject implements Subject {
+
+  private final RunningNamespace namespace;
+  private final NamespaceBackups others;
+  private final NodeBackup backup;
+
+  public BackupSubject(RunningNamespace namespace, FactsLog facts, NamespaceBackups others) {
+    this.namespace = namespace;
+    this.others = others;
+    this.backup = new NodeBackup(namespace, facts, others);
+  }
+
+  @Override
+  public List<Routes> routes() {
+    return List.of(
+        new BackupRoutes(backup, namespace.clients.gate()::keyOf),
+        new ReleaseRoute(
+            new ClusterHold(namespace.gateway, namespace::reportedStatus), namespace.reads));
+  }
+
+  /** Lets a backup of the cluster take this namespace from this node. */
+  public void offerToCluster() {
+    namespace.resources.add("backups", others.add(namespace.config.scope().id(), backup));
+  }
+}

@@ -1,0 +1,166 @@
+package io.distric.verticle.launch;
+
+import io.distric.catalog.runs.UnmatchedMessages;
+import io.distric.config.NodeConfig;
+import io.distric.protocol.Evaluator;
+import io.distric.verticle.access.AccessSubject;
+import io.distric.verticle.bulk.BulkSubject;
+import io.distric.verticle.catalog.CatalogSubject;
+import io.distric.verticle.doctor.DoctorSubject;
+import io.distric.verticle.entrance.Entrance;
+import io.distric.verticle.facts.FactsSubject;
+import io.distric.verticle.http.KeyGate;
+import io.distric.verticle.ingest.IngestSetup;
+import io.distric.verticle.instances.InstanceSubject;
+import io.distric.verticle.members.MemberSubject;
+import io.distric.verticle.messages.MessageSubject;
+import io.distric.verticle.monitoring.MonitoringSubject;
+import io.distric.verticle.monitoring.NamespaceMetrics;
+import io.distric.verticle.pauses.PauseSubject;
+import io.distric.verticle.route.ApiDocuments;
+import io.distric.verticle.route.ApiRouter;
+import io.distric.verticle.route.CatalogGate;
+import io.distric.verticle.route.RequestGate;
+import io.distric.verticle.route.Routes;
+import io.distric.verticle.running.Readiness;
+import io.distric.verticle.running.RunningNamespace;
+import io.distric.verticle.running.Subject;
+import io.distric.verticle.secrets.SecretSubject;
+import io.distric.verticle.sources.SourceSubject;
+import io.distric.verticle.stream.StreamSubject;
+import io.distric.verticle.webhooks.WebhookSubject;
+import io.distric.verticle.workers.WorkerSubject;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/** Starts the subjects and verticles of a namespace, and connects them. Thread-safe. */
+final class Subjects {
+
+  final RunningNamespace namespace;
+  final MemberSubject members;
+  final MonitoringSubject monitoring;
+  final BackupSubject backup;
+  final SourceSubject sources;
+  final ApiRouter api;
+
+  private final CompletableFuture<Boolean> folderRead;
+  private final FactsSubject facts;
+  private final List<Evaluator> evaluators;
+  private final WebhookSubject webhooks;
+  private final StreamSubject streams;
+
+  /**
+   * Starts all that needs no port.
+   *
+   * @param ofCluster the subject that concerns the whole cluster
+   */
+  Subjects(
+      RunningNamespace namespace,
+      Subject ofCluster,
+      NamespaceBackups backups,
+      NamespaceMetrics metrics)
+      throws IOException, InterruptedException {
+    this.namespace = namespace;
+    NodeConfig config = namespace.config;
+    folderRead = CatalogSubject.watchFolder(namespace);
+    facts = new FactsSubject(namespace);
+    UnmatchedMessages unmatched =
+        new UnmatchedMessages(config.ingest().unmatchedBytesMax(), config.scope());
+    Verticles verticles = new Verticles(namespace);
+    evaluators = verticles.deployEvaluators(facts.log(), unmatched);
+    verticles.deployPartitions();
+    verticles.deployWorkers(facts);
+
+    WorkerSubject workers = new WorkerSubject(namespace);
+    InstanceSubject instances = new InstanceSubject(namespace, workers.connected());
+    PauseSubject pauses = new PauseSubject(namespace, instances);
+    CatalogSubject catalog = new CatalogSubject(namespace, facts.reads(), pauses::writeSchedule);
+    SecretSubject secrets = new SecretSubject(namespace, workers.connected());
+    members = new MemberSubject(namespace, workers.connected());
+    monitoring = new MonitoringSubject(namespace, metrics);
+    backup = new BackupSubject(namespace, facts.log(), backups);
+    sources = new SourceSubject(namespace);
+    webhooks = new WebhookSubject(namespace);
+    streams = new StreamSubject(namespace);
+    List<Subject> all =
+        List.of(
+            facts,
+            workers,
+            instances,
+            pauses,
+            catalog,
+            secrets,
+            members,
+            monitoring,
+            backup,
+            sources,
+            webhooks,
+            streams,
+            new AccessSubject(namespace),
+            new BulkSubject(namespace, instances),
+            new MessageSubject(namespace, facts.reads(), unmatched),
+            new DoctorSubject(namespace, monitoring, members, secrets, workers, pauses),
+            ofCluster);
+    api = router(all, catalog.gate());
+  }
+
+  private ApiRouter router(List<Subject> subjects, CatalogGate catalog) {
+    KeyGate gate = namespace.clients.gate();
+    RequestGate requests =
+        new RequestGate(
+            gate::identify,
+            gate::unauthorized,
+            namespace.catalog.access()::record,
+            namespace.gateway::reach,
+            ApiDocuments.operations());
+    List<Routes> routes = new ArrayList<>(List.of(new ApiDocuments(namespace.reads)));
+    subjects.forEach(subject -> routes.addAll(subject.routes()));
+    return new ApiRouter(requests, catalog, routes);
+  }
+
+  /**
+   * Returns the parts for messages.
+   *
+   * @param otherRoutes creates the handler for all other paths on an event loop
+   */
+  IngestSetup ingest(Function<Vertx, ? extends Handler<HttpServerRequest>> otherRoutes) {
+    return new IngestSetup(
+        namespace.config,
+        namespace.clients.gate(),
+        evaluators,
+        namespace.queries,
+        namespace.catalog.reference(),
+        namespace.tasks.secrets(),
+        facts.reads(),
+        otherRoutes,
+        namespace.registry,
+        namespace.shared.tracing());
+  }
+
+  /** Creates the services for gRPC, on the event loop of their port. */
+  Entrance grpc(Vertx vertx) {
+    return new ClientServices(vertx, namespace, evaluators, streams);
+  }
+
+  /** Waits until the logs are open and the watched folder was read. */
+  void awaitReachable(Readiness readiness) throws IOException, InterruptedException {
+    readiness.awaitReachable(Node.FAULT_TIMEOUT, folderRead);
+  }
+
+  /**
+   * Starts the work of the leader of the first partition, which ends before the hand-over.
+   *
+   * @param handsOver whether other coordinators should take over when the namespace closes
+   */
+  void startLeaderWork(BooleanSupplier handsOver) {
+    namespace.handOverAtClose(handsOver);
+    members.publishEvents(webhooks.sender());
+  }
+}

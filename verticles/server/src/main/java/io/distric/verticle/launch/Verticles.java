@@ -1,0 +1,127 @@
+package io.distric.verticle.launch;
+
+import io.distric.access.Client;
+import io.distric.catalog.runs.RuleCounts;
+import io.distric.catalog.runs.UnmatchedMessages;
+import io.distric.config.NodeConfig;
+import io.distric.facts.FactsLog;
+import io.distric.protocol.Evaluator;
+import io.distric.task.HideableTask;
+import io.distric.task.PlacementPlugins;
+import io.distric.tracing.Tracing;
+import io.distric.verticle.catalog.CatalogSubject;
+import io.distric.verticle.cluster.GroupHealth;
+import io.distric.verticle.coordinate.CoordinateVerticle;
+import io.distric.verticle.data.Partitions;
+import io.distric.verticle.evaluate.EvaluateVerticle;
+import io.distric.verticle.evaluate.FactsAccess;
+import io.distric.verticle.execute.CoordinatorTaskVerticle;
+import io.distric.verticle.execute.ExecuteVerticle;
+import io.distric.verticle.facts.FactsSubject;
+import io.distric.verticle.ingest.source.MessageSendTask;
+import io.distric.verticle.ingest.source.SourceIngest;
+import io.distric.verticle.running.RunningNamespace;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.vertx.core.VerticleBase;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Deploys the verticles through which the messages and tasks of a namespace pass. */
+final class Verticles {
+
+  private final RunningNamespace namespace;
+  private final NodeConfig config;
+  private final Partitions partitions;
+  private final PrometheusMeterRegistry registry;
+  private final Tracing tracing;
+
+  Verticles(RunningNamespace namespace) {
+    this.namespace = namespace;
+    this.config = namespace.config;
+    this.partitions = namespace.partitions;
+    this.registry = namespace.registry;
+    this.tracing = namespace.shared.tracing();
+  }
+
+  List<Evaluator> deployEvaluators(FactsLog facts, UnmatchedMessages unmatched)
+      throws IOException, InterruptedException {
+    FactsAccess access =
+        new FactsAccess(
+            facts,
+            namespace.shared.disk(),
+            namespace.cluster::clockIsWrong,
+            partitions::isHeld,
+            p -> partitions.isFull(p, config.coordinate()),
+            config.scope().name());
+    RuleCounts ruleCounts = new RuleCounts(registry, config.journal().messages());
+    List<Evaluator> evaluators = new ArrayList<>();
+    for (int i = 0; i < config.evaluate().instances(); i++) {
+      EvaluateVerticle evaluator =
+          new EvaluateVerticle(
+              config,
+              i,
+              namespace.catalog.reference(),
+              unmatched,
+              partitions::hasAccepted,
+              access,
+              ruleCounts,
+              registry,
+              tracing);
+      deploy("evaluate", evaluator);
+      evaluators.add(evaluator);
+    }
+    return evaluators;
+  }
+
+  void deployPartitions() throws IOException, InterruptedException {
+    for (int p = 0; p < partitions.size(); p++) {
+      CoordinateVerticle coordinator =
+          new CoordinateVerticle(
+              config,
+              p,
+              partitions.machine(p),
+              namespace.replicas.group(Partitions.group(p)),
+              namespace.catalog.reference(),
+              namespace.shared.disk(),
+              namespace.cluster::clockIsWrong,
+              namespace.upgrade.automaticLevel(p),
+              namespace.cursors,
+              PlacementPlugins.load(config),
+              registry,
+              tracing);
+      deploy("coordinate", coordinator);
+      namespace.cluster.addPartition(coordinator::pausedWorkers);
+      namespace.health.register("partition-" + p, () -> GroupHealth.of(coordinator));
+    }
+  }
+
+  /**
+   * Deploys the worker, and the task types that a coordinator runs because they use the cluster.
+   */
+  void deployWorkers(FactsSubject facts) throws IOException, InterruptedException {
+    String node = namespace.identity.nodeId();
+    InstantSource clock = InstantSource.system();
+    SourceIngest ingest =
+        new SourceIngest(
+            config, "workflows", Client.named(MessageSendTask.CLIENT, List.of()), true, registry);
+    deploy("ingest of workflows", ingest);
+    List<HideableTask> tasks = new ArrayList<>(facts.tasks());
+    tasks.add(new MessageSendTask(ingest));
+    tasks.add(CatalogSubject.task(namespace));
+    deploy(
+        "tasks of the coordinator",
+        new CoordinatorTaskVerticle(config, node, tasks, clock, tracing));
+    if (config.execute().capacity() > 0) {
+      String session = namespace.shared.session();
+      deploy(
+          "task execution",
+          new ExecuteVerticle(config, node, session, namespace.tasks, registry, clock, tracing));
+    }
+  }
+
+  private void deploy(String name, VerticleBase verticle) throws IOException, InterruptedException {
+    namespace.resources.add(name, namespace.loops.deploy(verticle));
+  }
+}

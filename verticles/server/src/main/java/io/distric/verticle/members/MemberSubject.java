@@ -1,0 +1,70 @@
+package io.distric.verticle.members;
+
+import io.distric.catalog.CatalogService;
+import io.distric.codec.JsonText;
+import io.distric.config.NodeConfig;
+import io.distric.protocol.Addresses;
+import io.distric.protocol.WorkerHello;
+import io.distric.verticle.cluster.MemberCommands;
+import io.distric.verticle.route.Routes;
+import io.distric.verticle.running.RunningNamespace;
+import io.distric.verticle.running.Subject;
+import io.distric.verticle.workers.ConnectedWorkers;
+import java.util.List;
+
+/** Shows and changes the members of a cluster, and publishes its changes as events. */
+public final class MemberSubject implements Subject {
+
+  private final RunningNamespace namespace;
+  private final NodeRoutes nodes;
+  private final NodeNews nodeNews;
+
+  public MemberSubject(RunningNamespace namespace, ConnectedWorkers workers) {
+    this.namespace = namespace;
+    NodeConfig config = namespace.config;
+    nodes = new NodeRoutes(namespace::reportedStatus, namespace.reads, workers);
+    nodeNews = new NodeNews(config.coordinate().leaseDuration(), config.execute().silenceMax());
+  }
+
+  @Override
+  public List<Routes> routes() {
+    MemberCommands commands = namespace.cluster.commands(namespace.replicas);
+    return List.of(nodes, new MemberRoutes(commands, namespace.upgrade, namespace::reportedStatus));
+  }
+
+  /** Returns the state of the cluster, as its route does. */
+  public JsonText status(boolean withNamespaces) {
+    return nodes.status(withNamespaces);
+  }
+
+  /** Returns the list of nodes, as its route does. */
+  public JsonText nodes() {
+    return nodes.members();
+  }
+
+  /** Creates the listener that turns the findings of gossip into events. */
+  public MemberNewsPublisher gossipListener() {
+    return new MemberNewsPublisher(
+        namespace.loops.vertx().eventBus(), nodeNews, namespace.table::isAvailable);
+  }
+
+  /** Begins to publish the events of the cluster, while this node leads the first partition. */
+  public void publishEvents(io.distric.webhook.Webhooks webhooks) {
+    namespace
+        .loops
+        .vertx()
+        .eventBus()
+        .<WorkerHello>localConsumer(
+            Addresses.WORKERS, hello -> nodeNews.onHeartbeat(hello.body(), System.nanoTime()));
+    CatalogService catalog = namespace.catalog;
+    ClusterNews news =
+        new ClusterNews(
+            namespace.table,
+            nodeNews,
+            namespace.status,
+            namespace.cluster::connected,
+            () -> catalog.queries().versions(),
+            () -> catalog.access().state().approvals().proposals());
+    namespace.resources.add("work of the leader", new LeaderWork(news, webhooks)::close);
+  }
+}

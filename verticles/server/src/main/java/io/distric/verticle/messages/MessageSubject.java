@@ -1,0 +1,42 @@
+package io.distric.verticle.messages;
+
+import io.distric.catalog.CatalogDrafts;
+import io.distric.catalog.CatalogService;
+import io.distric.catalog.runs.UnmatchedMessages;
+import io.distric.config.NodeConfig;
+import io.distric.dsl.ast.Dialects;
+import io.distric.verticle.facts.FactsReads;
+import io.distric.verticle.route.Routes;
+import io.distric.verticle.running.RunningNamespace;
+import io.distric.verticle.running.Subject;
+import java.util.List;
+
+/**
+ * Lists, explains and replays the stored messages of a namespace.
+ *
+ * @param unmatched the last messages that no rule has matched on this node
+ */
+public record MessageSubject(
+    RunningNamespace namespace, FactsReads facts, UnmatchedMessages unmatched) implements Subject {
+
+  @Override
+  public List<Routes> routes() {
+    NodeConfig config = namespace.config;
+    CatalogService catalog = namespace.catalog;
+    Dialects dialects = new Dialects(config.catalog().mvel());
+    StoredMessages stored =
+        new StoredMessages(namespace.gateway, namespace.partitions.journals(), facts, config);
+    CatalogDrafts drafts = new CatalogDrafts(config.ingest(), dialects);
+    return List.of(
+        new StoredMessageRoute(stored, namespace.reads),
+        new ReplayRoute(
+            new Replays(catalog.reference(), drafts, stored, facts), catalog, namespace.reads),
+        new MessageRoutes(
+            namespace.gateway,
+            namespace.partitions.history(),
+            unmatched,
+            facts,
+            catalog.explainer(dialects),
+            config));
+  }
+}

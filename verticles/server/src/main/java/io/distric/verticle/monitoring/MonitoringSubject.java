@@ -1,0 +1,62 @@
+package io.distric.verticle.monitoring;
+
+import io.distric.config.NodeConfig;
+import io.distric.verticle.route.Routes;
+import io.distric.verticle.running.RunningNamespace;
+import io.distric.verticle.running.Subject;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Serves the health checks, the metrics and the activity of a namespace. */
+public final class MonitoringSubject implements Subject {
+
+  private final RunningNamespace namespace;
+  private final NamespaceMetrics others;
+  private final MonitoringRoutes own;
+
+  /**
+   * Creates the subject.
+   *
+   * @param others the metrics of the node's other namespaces, which only {@code default} shows
+   */
+  public MonitoringSubject(RunningNamespace namespace, NamespaceMetrics others) {
+    this.namespace = namespace;
+    this.others = others;
+    NodeConfig config = namespace.config;
+    own =
+        new MonitoringRoutes(
+                namespace.health, namespace.registry, config.tracing(), namespace.reads)
+            .with(config.scope().isDefault() ? others : NamespaceMetrics.none());
+  }
+
+  @Override
+  public List<Routes> routes() {
+    return List.of(
+        own.forClients(namespace.clients.gate()::identify),
+        new ActivityRoute(
+            namespace.identity.nodeId(),
+            namespace.registry,
+            namespace.coordinators(),
+            namespace.reads));
+  }
+
+  /** Returns the health checks and metrics of this node. */
+  public MonitoringRoutes own() {
+    return own;
+  }
+
+  /** Adds the metrics of the namespace to those that {@code default} shows. */
+  public void showInDefault() {
+    String id = namespace.config.scope().id();
+    others.add(
+        id,
+        new NamespaceMetrics.Open(
+            namespace.registry, () -> namespace.health.report().up(), this::isFull));
+    namespace.resources.add("metrics", () -> others.remove(id));
+  }
+
+  private boolean isFull() {
+    return IntStream.range(0, namespace.partitions.size())
+        .anyMatch(p -> namespace.partitions.isFull(p, namespace.config.coordinate()));
+  }
+}

@@ -1,0 +1,48 @@
+package io.distric.verticle.running;
+
+import io.distric.config.NodeConfig;
+import io.distric.source.SourcePackage;
+import io.distric.task.run.TaskRegistry;
+import io.distric.telemetry.Health;
+import io.distric.verticle.data.DataFolder;
+import io.distric.verticle.process.OpenResources;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a namespace has for itself on a node, before its logs open.
+ *
+ * @param folder open, with its identity read; the caller closes it
+ * @param resources gets all that is started
+ * @param journals gets the journals, which open after the connections but close after them too
+ */
+public record Place(
+    NodeConfig config,
+    DataFolder folder,
+    Health health,
+    PrometheusMeterRegistry registry,
+    TaskRegistry tasks,
+    OpenResources resources,
+    OpenResources journals) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Place.class);
+
+  /** Loads the task types of a namespace. */
+  public static Place prepare(
+      NodeConfig config,
+      DataFolder folder,
+      Health health,
+      PrometheusMeterRegistry registry,
+      OpenResources resources)
+      throws IOException {
+    TaskRegistry tasks = TaskRegistry.load(config);
+    tasks.problems().forEach(LOG::warn);
+    tasks.addSenders(SourcePackage.senders(config));
+    resources.add("connections of tasks", tasks::closeSenders);
+    OpenResources journals = new OpenResources();
+    resources.add("journals", journals::close);
+    return new Place(config, folder, health, registry, tasks, resources, journals);
+  }
+}

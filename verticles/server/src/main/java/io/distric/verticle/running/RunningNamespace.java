@@ -1,0 +1,195 @@
+package io.distric.verticle.running;
+
+import io.distric.api.ClusterCursors;
+import io.distric.api.ClusterStatus;
+import io.distric.catalog.ActiveCatalog;
+import io.distric.catalog.CatalogService;
+import io.distric.catalog.keys.NamespaceAccess;
+import io.distric.catalog.log.CatalogMachine;
+import io.distric.config.NodeConfig;
+import io.distric.config.Scope;
+import io.distric.dsl.ast.Model;
+import io.distric.partition.PartitionQueries;
+import io.distric.replica.LocalMember;
+import io.distric.replica.ReplicaGroup;
+import io.distric.replica.Replicas;
+import io.distric.task.run.TaskRegistry;
+import io.distric.telemetry.Health;
+import io.distric.verticle.cluster.Cluster;
+import io.distric.verticle.cluster.ClusterUpgrade;
+import io.distric.verticle.cluster.Coordinators;
+import io.distric.verticle.cluster.GroupHealth;
+import io.distric.verticle.cluster.NodeStatus;
+import io.distric.verticle.data.DataFolder;
+import io.distric.verticle.data.Partitions;
+import io.distric.verticle.gateway.ClusterTable;
+import io.distric.verticle.gateway.PartitionGateway;
+import io.distric.verticle.gateway.PartitionLog;
+import io.distric.verticle.login.NodeAccess;
+import io.distric.verticle.process.NodeWatch;
+import io.distric.verticle.process.OpenResources;
+import io.distric.verticle.route.BlockingReads;
+import io.distric.verticle.vertx.EventLoops;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The open logs of a namespace on this node, and the other parts that all subjects need.
+ * Thread-safe.
+ */
+public final class RunningNamespace {
+
+  public final SharedParts shared;
+  public final NodeConfig config;
+  public final Health health;
+  public final PrometheusMeterRegistry registry;
+  public final TaskRegistry tasks;
+
+  /** Closes the parts of the namespace, the last one first. */
+  public final OpenResources resources;
+
+  /** They have the event bus of the namespace. */
+  public final EventLoops loops;
+
+  public final Cluster cluster;
+  public final DataFolder.Identity identity;
+  public final Partitions partitions;
+  public final Replicas replicas;
+  public final PartitionQueries queries;
+  public final ClusterCursors cursors;
+  public final PartitionGateway gateway;
+  public final ClusterTable table;
+  public final ClusterUpgrade upgrade;
+  public final CatalogService catalog;
+  public final NodeStatus status;
+
+  /** Identifies the clients of the namespace. */
+  public final NodeAccess clients;
+
+  /** Its limit applies to all routes together that have none of their own. */
+  public final BlockingReads reads;
+
+  private final DataFolder folder;
+
+  /**
+   * Opens the logs.
+   *
+   * @param cluster the connections to the other coordinators of the namespace
+   * @param clients null for {@code default}, whose catalog has the keys of the cluster
+   */
+  public RunningNamespace(
+      SharedParts shared,
+      Place place,
+      EventLoops loops,
+      Cluster cluster,
+      @Nullable NodeAccess clients)
+      throws IOException, InterruptedException {
+    this.shared = shared;
+    this.loops = loops;
+    this.cluster = cluster;
+    config = place.config();
+    folder = place.folder();
+    health = place.health();
+    registry = place.registry();
+    tasks = place.tasks();
+    resources = place.resources();
+    reads = new BlockingReads(config.http().readsInflightMax());
+
+    LocalMember.Start start = cluster.decideStart();
+    partitions = Partitions.open(folder, config, shared.engineLevelMax(), health, registry);
+    place.journals().add("journals", partitions);
+    CatalogMachine machine = new CatalogMachine();
+    replicas = cluster.openLogs(start, partitions, machine);
+    resources.add("replicated logs", replicas);
+    // The node may have joined another cluster when its logs were opened.
+    identity = folder.identity();
+    partitions.openDatabase(folder, config, health, registry);
+
+    queries = partitions.queries();
+    cursors = partitions.cursors(identity.clusterId());
+    gateway = new PartitionGateway(loops.vertx().eventBus(), partitionLogs(), cursors);
+    table = new ClusterTable(partitions, replicas, gateway);
+    upgrade = cluster.upgrade(replicas, partitions);
+    catalog =
+        new NodeCatalog(config, resources, loops, table, health, registry)
+            .open(machine, replicas, tasks, upgrade);
+    status = new NodeStatus(config, identity, catalog, replicas, upgrade);
+    watchLogs();
+    this.clients = clients == null ? openAccess() : clients;
+  }
+
+  private List<PartitionLog> partitionLogs() {
+    return IntStream.range(0, partitions.size())
+        .mapToObj(p -> PartitionLog.of(replicas.group(Partitions.group(p)), partitions.machine(p)))
+        .toList();
+  }
+
+  private void watchLogs() {
+    resources.add("cluster watch", cluster.watch(replicas, catalog, health, registry));
+    resources.add(
+        "deletion of old data", shared.disk().add(missing -> partitions.retain(folder, missing)));
+    for (ReplicaGroup group : replicas.groups()) {
+      GroupHealth.register(group, health);
+      NodeWatch.measure(group, registry);
+    }
+  }
+
+  private NodeAccess openAccess() throws IOException {
+    NodeAccess opened =
+        NodeAccess.open(
+            shared.key(), config, identity.clusterId(), catalog.access(), cluster.tls());
+    resources.add("single sign-on", opened.authentication());
+    return opened;
+  }
+
+  /** Returns the version of the catalog that this node uses at the moment. */
+  public ActiveCatalog activeCatalog() {
+    return catalog.reference().get();
+  }
+
+  /** Returns the declarations of the active catalog. */
+  public Model model() {
+    return activeCatalog().model();
+  }
+
+  /** Returns the keys and the audit log of the namespace. */
+  public NamespaceAccess access() {
+    Scope scope = config.scope();
+    return scope.isDefault()
+        ? NamespaceAccess.ofDefault(clients.service())
+        : new NamespaceAccess(clients.service(), scope.name(), scope.id(), catalog.access());
+  }
+
+  /** Returns the status with the reports of the other coordinators. */
+  public ClusterStatus reportedStatus() {
+    return cluster.addReports(status.get()).withHold(partitions.isHeld());
+  }
+
+  /** Returns an object that asks all coordinators of the namespace. */
+  public Coordinators coordinators() {
+    return cluster.coordinators(replicas);
+  }
+
+  /**
+   * Lets other coordinators lead when the resources close. Webhooks and sources must close first,
+   * because only a leader stores their progress.
+   */
+  public void handOverAtClose(BooleanSupplier wanted) {
+    resources.add(
+        "leaderships",
+        () -> {
+          if (wanted.getAsBoolean()) {
+            cluster.handOver(replicas);
+          }
+        });
+  }
+
+  /** Returns an object that waits until the namespace is ready on this node. */
+  public Readiness readiness() {
+    return new Readiness(health, shared.disk(), replicas.groups(), folder);
+  }
+}
