@@ -4,6 +4,8 @@ import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.Evaluator;
 import io.distric.verticle.access.AccessSubject;
+import io.distric.verticle.backup.BackupSubject;
+import io.distric.verticle.backup.NamespaceBackups;
 import io.distric.verticle.bulk.BulkSubject;
 import io.distric.verticle.catalog.CatalogSubject;
 import io.distric.verticle.doctor.DoctorSubject;

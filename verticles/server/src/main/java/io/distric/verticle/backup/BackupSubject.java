@@ -1,9 +1,6 @@
-package io.distric.verticle.launch;
+package io.distric.verticle.backup;
 
 import io.distric.facts.FactsLog;
-import io.distric.verticle.backup.BackupRoutes;
-import io.distric.verticle.backup.ClusterHold;
-import io.distric.verticle.backup.ReleaseRoute;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;

@@ -1,4 +1,4 @@
-package io.distric.verticle.launch;
+package io.distric.verticle.namespace;
 
 import io.distric.access.NamespaceList;
 import io.distric.catalog.keys.AccessService;
@@ -10,8 +10,6 @@ import io.distric.storage.HistoryPackage;
 import io.distric.storage.HistoryTables;
 import io.distric.verticle.http.ClientPorts;
 import io.distric.verticle.monitoring.NamespaceMetrics;
-import io.distric.verticle.namespace.Budgets;
-import io.distric.verticle.namespace.NamespaceFolders;
 import io.distric.verticle.running.RunningNamespace;
 import java.io.IOException;
 import java.util.List;

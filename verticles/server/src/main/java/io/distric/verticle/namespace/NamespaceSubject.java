@@ -1,10 +1,7 @@
-package io.distric.verticle.launch;
+package io.distric.verticle.namespace;
 
 import io.distric.verticle.http.ClientPorts;
 import io.distric.verticle.monitoring.NamespaceMetrics;
-import io.distric.verticle.namespace.Budgets;
-import io.distric.verticle.namespace.NamespaceFolders;
-import io.distric.verticle.namespace.NamespaceRoutes;
 import io.distric.verticle.process.OpenResources;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;

@@ -1,8 +1,7 @@
-package io.distric.verticle.launch;
+package io.distric.verticle.backup;
 
 import io.distric.access.NamespaceInfo;
 import io.distric.api.ProblemCode;
-import io.distric.verticle.backup.BackupRoutes;
 import io.distric.verticle.cluster.NamespaceDirectory.Holder;
 import io.distric.verticle.entrance.Fronts;
 import io.distric.verticle.refusal.RefusedException;

@@ -1,4 +1,4 @@
-package io.distric.verticle.launch;
+package io.distric.verticle.namespace;
 
 import io.distric.access.NamespaceInfo;
 import io.distric.access.TokenChange;

@@ -1,4 +1,4 @@
-package io.distric.verticle.launch;
+package io.distric.verticle.backup;
 
 import io.distric.access.NamespaceInfo;
 import io.distric.api.ProblemCode;
@@ -11,7 +11,6 @@ import io.distric.replica.Replicas;
 import io.distric.replica.StateCopy;
 import io.distric.replica.SupervisedGroup;
 import io.distric.storage.JournalCopy;
-import io.distric.verticle.backup.BackupRoutes;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.node.ProductVersion;
