@@ -2,8 +2,8 @@ package io.distric.verticle.stream;
 
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
-import io.distric.verticle.http.ServerShutdown;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.vertx.ServerShutdown;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

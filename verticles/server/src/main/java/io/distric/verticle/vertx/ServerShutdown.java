@@ -1,4 +1,4 @@
-package io.distric.verticle.http;
+package io.distric.verticle.vertx;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
