@@ -1,8 +1,8 @@
 package io.distric;
 
+import io.distric.verticle.vertx.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -34,17 +34,16 @@ final class BlockingService {
                     service.completeExceptionally(failed);
                   }
                 });
-    ((ContextInternal) context)
-        .closeFuture()
-        .add(
-            closed -> {
-              starting.interrupt();
-              var _ =
-                  service
-                      .thenAcceptAsync(
-                          stop, task -> Thread.ofPlatform().name("distric-stop").start(task))
-                      .whenComplete((stopped, failure) -> closed.succeed());
-            });
+    Contexts.onClose(
+        context,
+        closed -> {
+          starting.interrupt();
+          var _ =
+              service
+                  .thenAcceptAsync(
+                      stop, task -> Thread.ofPlatform().name("distric-stop").start(task))
+                  .whenComplete((stopped, failure) -> closed.succeed());
+        });
     return Future.fromCompletionStage(service, context);
   }
 }

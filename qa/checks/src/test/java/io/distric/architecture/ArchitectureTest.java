@@ -78,6 +78,10 @@ final class ArchitectureTest {
             "UsesVertx",
             "WatchesWithVertx"),
         dependency("Ratis only in replica", DependencyRules::ratisOnlyInReplica, "UsesRatis"),
+        dependency(
+            "internals of Vert.x in one package",
+            DependencyRules::vertxInternalsInOnePackage,
+            "UsesInternals"),
         dependency("ANTLR only in readers", DependencyRules::antlrOnlyInReaders, "UsesAntlr"),
         dependency("MVEL only in its adapter", DependencyRules::mvelOnlyInAdapter, "UsesMvel"),
         dependency(

@@ -137,6 +137,19 @@ record DependencyRules(String root) {
         .allowEmptyShould(true);
   }
 
+  /** The optional package for MQTT cannot use the server, so it has its own uses. */
+  ArchRule vertxInternalsInOnePackage() {
+    return noClasses()
+        .that()
+        .resideInAPackage(packageOf())
+        .and()
+        .resideOutsideOfPackages(packages("verticle.vertx", "source.mqtt"))
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("io.vertx..internal..", "io.vertx..impl..")
+        .because("each upgrade of Vert.x can change them; wrap them in io.distric.verticle.vertx");
+  }
+
   ArchRule antlrOnlyInReaders() {
     return noClasses()
         .that()
@@ -218,7 +231,8 @@ record DependencyRules(String root) {
                             "verticle.cli",
                             "verticle.authoring",
                             "verticle.diagnosis",
-                            "verticle.node"))))
+                            "verticle.node",
+                            "verticle.vertx"))))
         .because("commands reach a node through its API");
   }
 

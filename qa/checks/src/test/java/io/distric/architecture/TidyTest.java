@@ -24,6 +24,11 @@ final class TidyTest {
   }
 
   @Test
+  void shouldKeepThePackagesOfTheServerSmall() {
+    assertNone(PackageSizes.check(files.stream().map(JavaText::path).toList()));
+  }
+
+  @Test
   void shouldMakeNoBannedCalls() {
     assertNone(files.stream().flatMap(file -> BannedUse.check(file).stream()).toList());
   }

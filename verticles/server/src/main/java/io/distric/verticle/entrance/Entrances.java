@@ -4,6 +4,7 @@ import io.distric.access.NamespaceInfo;
 import io.distric.api.Problem;
 import io.distric.verticle.cluster.NamespaceDirectory.Holder;
 import io.distric.verticle.http.Refused;
+import io.distric.verticle.vertx.Connections;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -12,7 +13,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
-import io.vertx.core.net.impl.ConnectionBase;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -96,8 +96,7 @@ public final class Entrances<E extends Entrance> {
 
   private void watch(HttpConnection connection) {
     if (watched.add(connection)) {
-      ((ConnectionBase) connection)
-          .closeFuture()
+      Connections.closed(connection)
           .onComplete(
               _ -> {
                 watched.remove(connection);

@@ -7,6 +7,7 @@ import io.distric.verticle.http.ClientAddress;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.http.KeyGate;
 import io.distric.verticle.http.Refused;
+import io.distric.verticle.vertx.Requests;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
@@ -15,8 +16,6 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.internal.http.HttpServerRequestInternal;
-import io.vertx.core.internal.http.HttpServerRequestWrapper;
 import io.vertx.core.net.HostAndPort;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.TrustOptions;
@@ -76,13 +75,11 @@ final class Forwarding {
               "only coordinators of this cluster can send the header Distric-Forwarded; remove"
                   + " it"));
     }
-    return new HttpServerRequestWrapper((HttpServerRequestInternal) request) {
-      @Override
-      public SocketAddress remoteAddress() {
-        return SocketAddress.inetSocketAddress(
-            new InetSocketAddress(InetAddress.ofLiteral(address.replaceFirst("%.*", "")), 0));
-      }
-    };
+    return Requests.from(
+        request,
+        () ->
+            SocketAddress.inetSocketAddress(
+                new InetSocketAddress(InetAddress.ofLiteral(address.replaceFirst("%.*", "")), 0)));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.distric.verticle.http;
 
+import io.distric.verticle.vertx.Connections;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -13,7 +14,6 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.vertx.core.http.HttpConnection;
-import io.vertx.core.net.impl.ConnectionBase;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -49,7 +49,7 @@ public final class HalfClose extends ChannelDuplexHandler {
    * @param silenceMax how long a half-closed connection waits for the next part of a response
    */
   static void allow(HttpConnection connection, Duration silenceMax) {
-    ChannelPipeline pipeline = ((ConnectionBase) connection).channelHandlerContext().pipeline();
+    ChannelPipeline pipeline = Connections.handlerOf(connection).pipeline();
     if (pipeline.get(ENCODER) != null && pipeline.get(IDLE) != null) {
       pipeline.addBefore(IDLE, "halfClose", new HalfClose(silenceMax));
     }

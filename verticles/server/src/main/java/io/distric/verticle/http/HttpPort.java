@@ -2,6 +2,7 @@ package io.distric.verticle.http;
 
 import io.distric.api.ProblemCode;
 import io.distric.config.NodeConfig;
+import io.distric.verticle.vertx.Connections;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.vertx.core.Future;
@@ -11,7 +12,6 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.net.impl.ConnectionBase;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -162,8 +162,7 @@ public final class HttpPort {
       return;
     }
     connections++;
-    // Vert.x does not call the close handler of a connection that became a WebSocket.
-    ((ConnectionBase) connection).closeFuture().onComplete(closed -> connections--);
+    Connections.closed(connection).onComplete(closed -> connections--);
     HalfClose.allow(connection, config.http().idleTimeout());
     opened.handle(connection);
   }

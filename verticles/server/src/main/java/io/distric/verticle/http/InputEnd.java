@@ -1,11 +1,11 @@
 package io.distric.verticle.http;
 
+import io.distric.verticle.vertx.Connections;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 
 /**
@@ -29,7 +29,7 @@ public final class InputEnd extends ChannelInboundHandlerAdapter {
   }
 
   public void watch(NetSocket socket) {
-    ChannelHandlerContext vertx = ((NetSocketInternal) socket).channelHandlerContext();
+    ChannelHandlerContext vertx = Connections.handlerOf(socket);
     vertx.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     vertx.pipeline().addBefore(vertx.name(), "inputEnd", this);
   }

@@ -3,12 +3,12 @@ package io.distric.verticle.link;
 import io.distric.api.ProblemCode;
 import io.distric.config.ServerConfig;
 import io.distric.verticle.refusal.GrpcResponses;
+import io.distric.verticle.vertx.Connections;
 import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.net.impl.ConnectionBase;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -116,9 +116,8 @@ final class ClientConnections {
 
   /** Lets the event loop receive the heartbeats of workers between the data of busy clients. */
   private static void readLittleAtOnce(HttpConnection connection) {
-    if (connection instanceof ConnectionBase base
-        && base.channel().config().getRecvByteBufAllocator()
-            instanceof MaxMessagesRecvByteBufAllocator buffers) {
+    if (Connections.handlerOf(connection).channel().config().getRecvByteBufAllocator()
+        instanceof MaxMessagesRecvByteBufAllocator buffers) {
       buffers.maxMessagesPerRead(1);
     }
   }

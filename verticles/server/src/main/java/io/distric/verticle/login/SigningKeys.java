@@ -1,14 +1,11 @@
 package io.distric.verticle.login;
 
+import io.distric.verticle.vertx.TokenVerifier;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.auth.impl.jose.JWK;
-import io.vertx.ext.auth.impl.jose.JWT;
-import java.security.SignatureException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,7 +32,7 @@ final class SigningKeys {
 
   private final List<Key> keys = new ArrayList<>();
 
-  private record Key(@Nullable Object id, String algorithm, JWT verifier) {}
+  private record Key(@Nullable Object id, String algorithm, TokenVerifier verifier) {}
 
   /** Reads a JSON Web Key Set. Leaves out keys for other purposes and algorithms. */
   SigningKeys(JsonObject set) throws SsoException {
@@ -70,7 +67,7 @@ final class SigningKeys {
       if (id == null || id.equals(key.id)) {
         known = true;
         Optional<JsonObject> claims =
-            key.algorithm.equals(algorithm) ? claims(key, token) : Optional.empty();
+            key.algorithm.equals(algorithm) ? key.verifier.claims(token) : Optional.empty();
         if (claims.isPresent()) {
           return claims;
         }
@@ -84,19 +81,8 @@ final class SigningKeys {
 
   /** Returns the header of a token. Does not check the signature. */
   static JsonObject header(String token) throws SsoException {
-    try {
-      return Objects.requireNonNull(JWT.parse(token).getJsonObject("header"));
-    } catch (RuntimeException malformed) {
-      throw new SsoException("the token is not a signed JSON Web Token");
-    }
-  }
-
-  private static Optional<JsonObject> claims(Key key, String token) {
-    try {
-      return Optional.of(key.verifier.decode(token));
-    } catch (SignatureException | RuntimeException wrong) {
-      return Optional.empty();
-    }
+    return TokenVerifier.header(token)
+        .orElseThrow(() -> new SsoException("the token is not a signed JSON Web Token"));
   }
 
   private void add(JsonObject key) {
@@ -108,7 +94,7 @@ final class SigningKeys {
             .filter(key::containsKey)
             .forEach(field -> usable.put(field, key.getValue(field)));
         try {
-          keys.add(new Key(key.getValue("kid"), algorithm, new JWT().addJWK(new JWK(usable))));
+          keys.add(new Key(key.getValue("kid"), algorithm, new TokenVerifier(usable)));
         } catch (RuntimeException e) {
           LOG.debug("A key of the provider cannot be used for {}", algorithm, e);
         }

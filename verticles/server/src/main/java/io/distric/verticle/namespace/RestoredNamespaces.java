@@ -11,6 +11,7 @@ import io.distric.verticle.cluster.NamespaceCommands;
 import io.distric.verticle.diagnosis.Finding;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -123,7 +124,7 @@ final class RestoredNamespaces implements AutoCloseable {
         NamespaceInfo.State.READY,
         NamespaceCommands.MEMORY_PERCENT,
         0,
-        System.currentTimeMillis());
+        InstantSource.system().millis());
   }
 
   private Optional<String> change(String name, TokenChange change) throws InterruptedException {

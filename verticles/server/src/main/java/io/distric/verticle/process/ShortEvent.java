@@ -6,9 +6,8 @@ import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.spi.StackTraceElementProxy;
 import io.distric.secret.UsedSecrets;
 import io.distric.telemetry.LogNamespace;
+import io.distric.verticle.vertx.Contexts;
 import io.vertx.core.Context;
-import io.vertx.core.Vertx;
-import io.vertx.core.impl.VertxThread;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -56,7 +55,7 @@ final class ShortEvent extends LoggingEvent {
   }
 
   private static Map<String, String> withNamespace(Map<String, String> fields) {
-    Context context = Thread.currentThread() instanceof VertxThread ? Vertx.currentContext() : null;
+    Context context = Contexts.ofThread();
     String namespace = context == null ? null : context.get(LogNamespace.KEY);
     if (namespace == null) {
       return fields;

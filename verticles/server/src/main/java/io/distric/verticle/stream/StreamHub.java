@@ -15,6 +15,7 @@ import io.distric.storage.EventJournal;
 import io.distric.telemetry.Metrics;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.stream.StreamRequest.From;
+import io.distric.verticle.vertx.Connections;
 import io.micrometer.core.instrument.Counter;
 import io.netty.channel.Channel;
 import io.vertx.core.Future;
@@ -22,7 +23,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.http.HttpConnection;
-import io.vertx.core.net.impl.ConnectionBase;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -188,7 +188,7 @@ final class StreamHub {
    * wait until all data of the stream is sent.
    */
   void disconnect(HttpConnection connection) {
-    Channel channel = ((ConnectionBase) connection).channelHandlerContext().channel();
+    Channel channel = Connections.handlerOf(connection).channel();
     vertx.setTimer(
         CLOSING_MILLIS,
         late -> {

@@ -3,13 +3,13 @@ package io.distric.verticle.stream;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.vertx.Connections;
 import io.distric.verticle.vertx.ServerShutdown;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.ServerWebSocket;
-import io.vertx.core.net.impl.ConnectionBase;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +68,7 @@ final class StreamSocket implements EventFeed.Connection {
                 ProblemCode.BAD_FRAME.problem("frames of the stream must be text, not binary")));
     socket.exceptionHandler(this::onBroken);
     ServerShutdown.watch(
-        ((ConnectionBase) connection).channelHandlerContext().pipeline(),
+        Connections.handlerOf(connection).pipeline(),
         () -> socket.close(GOING_AWAY, "the node shuts down"));
     socket.endHandler(
         ignored -> {

@@ -2,10 +2,10 @@ package io.distric.verticle.cli.load;
 
 import io.distric.api.ProblemCode;
 import io.distric.verticle.cli.session.CliException;
+import io.distric.verticle.vertx.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.NetClientOptions;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -53,7 +53,7 @@ public final class LoadRun {
       int first = plan.connections() * i / plan.threads();
       int share = plan.connections() * (i + 1) / plan.threads() - first;
       // vertx.getOrCreateContext() would return the same event loop each time.
-      Context context = ((VertxInternal) vertx).createEventLoopContext();
+      Context context = Contexts.create(vertx);
       LoadLoop loop = new LoadLoop(plan, vertx, vertx.createNetClient(options), first);
       loops.put(loop, context);
       try {

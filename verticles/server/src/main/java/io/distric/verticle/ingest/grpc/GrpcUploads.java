@@ -4,12 +4,11 @@ import io.distric.telemetry.MessageLimit;
 import io.distric.verticle.http.MemoryBudget;
 import io.distric.verticle.ingest.batch.IngestMeters;
 import io.distric.verticle.refusal.GrpcResponses;
+import io.distric.verticle.vertx.Requests;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.internal.http.HttpServerRequestInternal;
-import io.vertx.core.internal.http.HttpServerRequestWrapper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,11 +33,12 @@ final class GrpcUploads {
 
   /** Returns a request that ends with an error if incomplete messages alone exceed the limit. */
   HttpServerRequest limit(HttpServerRequest request) {
-    return new Call((HttpServerRequestInternal) request);
+    return Requests.withBody(request, new Call(request));
   }
 
   /** Passes the data of a call on to its service. */
-  private final class Call extends HttpServerRequestWrapper {
+  private final class Call implements Requests.Body {
+    private final HttpServerRequest request;
     private @Nullable Handler<Throwable> onFailure;
     private int prefixRead;
 
@@ -48,33 +48,30 @@ final class GrpcUploads {
     private long held;
     private boolean ended;
 
-    Call(HttpServerRequestInternal request) {
-      super(request);
+    Call(HttpServerRequest request) {
+      this.request = request;
       request.exceptionHandler(this::failed);
     }
 
     @Override
-    public HttpServerRequest handler(@Nullable Handler<Buffer> service) {
-      super.handler(service == null ? null : chunk -> received(chunk, service));
-      return this;
+    public void handler(@Nullable Handler<Buffer> service) {
+      request.handler(service == null ? null : chunk -> received(chunk, service));
     }
 
     @Override
-    public HttpServerRequest exceptionHandler(@Nullable Handler<Throwable> service) {
+    public void exceptionHandler(@Nullable Handler<Throwable> service) {
       onFailure = service;
-      return this;
     }
 
     @Override
-    public HttpServerRequest endHandler(@Nullable Handler<Void> service) {
-      super.endHandler(
+    public void endHandler(@Nullable Handler<Void> service) {
+      request.endHandler(
           end -> {
             hold(0);
             if (service != null && !ended) {
               service.handle(null);
             }
           });
-      return this;
     }
 
     private void received(Buffer chunk, Handler<Buffer> service) {
@@ -87,10 +84,10 @@ final class GrpcUploads {
         return;
       }
       meters.shed(MessageLimit.INFLIGHT_BYTES, 1);
-      GrpcResponses.problem(this, memory.refusal());
+      GrpcResponses.problem(request, memory.refusal());
       failed(new HttpClosedException("the call was refused"));
       // The stream has to end, because the service keeps the received part until then.
-      var _ = response().reset(0);
+      var _ = request.response().reset(0);
     }
 
     /** Returns the received bytes of the message that is incomplete after a chunk. */
@@ -114,7 +111,7 @@ final class GrpcUploads {
         }
       }
       // The service drops the data of a call that it has refused.
-      return response().ended() ? Math.min(incomplete, held) : incomplete;
+      return request.response().ended() ? Math.min(incomplete, held) : incomplete;
     }
 
     private void failed(Throwable cause) {

@@ -5,6 +5,7 @@ import io.distric.codec.GrowingBytes;
 import io.distric.verticle.http.HalfClose;
 import io.distric.verticle.http.MemoryBudget;
 import io.distric.verticle.ingest.batch.PendingTable;
+import io.distric.verticle.vertx.Connections;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
@@ -20,7 +21,6 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.http.HttpConnection;
-import io.vertx.core.net.impl.ConnectionBase;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -76,11 +76,9 @@ public final class FastPath extends ChannelDuplexHandler implements PendingTable
   /** Adds the fast path to an HTTP/1.1 connection. */
   public static void open(
       HttpConnection connection, MessageResource messages, MemoryBudget memory) {
-    if (connection instanceof ConnectionBase base) {
-      ChannelPipeline pipeline = base.channelHandlerContext().pipeline();
-      if (pipeline.get(HalfClose.ENCODER) != null && pipeline.get(HalfClose.IDLE) != null) {
-        pipeline.addAfter(HalfClose.IDLE, NAME, new FastPath(messages, memory));
-      }
+    ChannelPipeline pipeline = Connections.handlerOf(connection).pipeline();
+    if (pipeline.get(HalfClose.ENCODER) != null && pipeline.get(HalfClose.IDLE) != null) {
+      pipeline.addAfter(HalfClose.IDLE, NAME, new FastPath(messages, memory));
     }
   }
 

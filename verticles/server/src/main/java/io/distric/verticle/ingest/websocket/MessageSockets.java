@@ -9,11 +9,11 @@ import io.distric.verticle.http.Refused;
 import io.distric.verticle.ingest.batch.IngestParts;
 import io.distric.verticle.ingest.body.MessageHeaders;
 import io.distric.verticle.ingest.http.WaitOption;
+import io.distric.verticle.vertx.Connections;
 import io.netty.channel.ChannelPipeline;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.net.impl.ConnectionBase;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -45,8 +45,7 @@ public final class MessageSockets {
   public void open(HttpServerRequest request) {
     try {
       MessageSocket.Sender client = client(request);
-      ChannelPipeline pipeline =
-          ((ConnectionBase) request.connection()).channelHandlerContext().pipeline();
+      ChannelPipeline pipeline = Connections.handlerOf(request.connection()).pipeline();
       var _ =
           request
               .toWebSocket()

@@ -1,0 +1,29 @@
+package io.distric.verticle.vertx;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.impl.ConnectionBase;
+
+/** Reaches the Netty channel behind a connection of Vert.x. */
+public final class Connections {
+
+  private Connections() {}
+
+  /** Returns the place of Vert.x's handler in the pipeline of a connection. */
+  public static ChannelHandlerContext handlerOf(HttpConnection connection) {
+    return ((ConnectionBase) connection).channelHandlerContext();
+  }
+
+  /** Returns the place of Vert.x's handler in the pipeline of a socket. */
+  public static ChannelHandlerContext handlerOf(NetSocket socket) {
+    return ((NetSocketInternal) socket).channelHandlerContext();
+  }
+
+  /** Unlike the close handler, this also completes for a connection that became a WebSocket. */
+  public static Future<Void> closed(HttpConnection connection) {
+    return ((ConnectionBase) connection).closeFuture();
+  }
+}

@@ -1,0 +1,30 @@
+package io.distric.verticle.vertx;
+
+import io.vertx.core.Closeable;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertx.core.impl.VertxThread;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
+import org.jspecify.annotations.Nullable;
+
+/** Operations on contexts that the public API of Vert.x lacks. */
+public final class Contexts {
+
+  private Contexts() {}
+
+  /** Returns the context of the current thread; null if Vert.x has not started this thread. */
+  public static @Nullable Context ofThread() {
+    return Thread.currentThread() instanceof VertxThread ? Vertx.currentContext() : null;
+  }
+
+  /** Creates a context on the next event loop, whichever thread calls this. */
+  public static Context create(Vertx vertx) {
+    return ((VertxInternal) vertx).createEventLoopContext();
+  }
+
+  /** Runs a hook when the verticle of a context is undeployed, also if it has not started. */
+  public static void onClose(Context context, Closeable hook) {
+    ((ContextInternal) context).closeFuture().add(hook);
+  }
+}
