@@ -4,51 +4,31 @@ import io.distric.access.Client;
 import io.distric.access.Role;
 import io.distric.api.ClusterCursors;
 import io.distric.api.ClusterStatus;
-import io.distric.api.InstanceJson;
 import io.distric.api.LiveEvent;
 import io.distric.api.ProblemCode;
 import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
 import io.distric.config.ServerConfig;
 import io.distric.config.StreamConfig;
-import io.distric.dsl.ast.Model;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.EventBatch;
 import io.distric.storage.EventJournal;
 import io.distric.telemetry.Health;
-import io.distric.verticle.backup.ClusterHold;
-import io.distric.verticle.backup.ReleaseRoute;
+import io.distric.verticle.backup.BackupFixture;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.gateway.PartitionLog;
 import io.distric.verticle.http.Clients;
-import io.distric.verticle.http.RateLimits;
-import io.distric.verticle.instances.DeadLetterRoutes;
-import io.distric.verticle.instances.DeadLetters;
-import io.distric.verticle.instances.FilterNames;
-import io.distric.verticle.instances.InstanceNotes;
-import io.distric.verticle.instances.InstanceRoute;
+import io.distric.verticle.instances.InstanceFixture;
 import io.distric.verticle.instances.InstanceRoutes;
-import io.distric.verticle.instances.Instances;
-import io.distric.verticle.instances.MoveAllRoute;
-import io.distric.verticle.instances.OperatorRoutes;
-import io.distric.verticle.instances.RepairWarnings;
-import io.distric.verticle.instances.SignalRoutes;
-import io.distric.verticle.instances.Signals;
-import io.distric.verticle.instances.WorkflowMoves;
-import io.distric.verticle.members.NodeRoutes;
+import io.distric.verticle.members.MemberFixture;
 import io.distric.verticle.monitoring.MonitoringRoutes;
-import io.distric.verticle.pauses.PauseRoutes;
-import io.distric.verticle.pauses.PausedWork;
+import io.distric.verticle.pauses.PauseFixture;
 import io.distric.verticle.stream.EventReader;
-import io.distric.verticle.stream.EventStreams;
 import io.distric.verticle.stream.RawStream;
-import io.distric.verticle.stream.StreamParts;
+import io.distric.verticle.stream.StreamFixture;
 import io.distric.verticle.stream.StreamReader;
 import io.distric.verticle.workers.ConnectedWorkers;
-import io.distric.verticle.workers.Limits;
-import io.distric.verticle.workers.TaskLimitRoutes;
-import io.distric.verticle.workers.TaskTypeRoute;
-import io.distric.verticle.workers.WorkerRoutes;
+import io.distric.verticle.workers.WorkerFixture;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
@@ -312,49 +292,24 @@ public final class AdminServer implements AutoCloseable {
     BlockingReads reads = new BlockingReads(config.http().readsInflightMax());
     ConnectedWorkers workers = new ConnectedWorkers(config.coordinate().leaseDuration());
     workers.register(registry);
-    Instances instances = new Instances(gateway, queries, id -> List.of());
-    InstanceRoutes reading =
-        new InstanceRoutes(
+    InstanceRoutes reading = InstanceFixture.reading(gateway, queries, reads, workers, status);
+    List<Routes> routes = new ArrayList<>(InstanceFixture.routes(gateway, queries, reads, reading));
+    routes.addAll(WorkerFixture.routes(gateway, queries, reads, workers));
+    routes.addAll(MemberFixture.routes(reads, workers, status));
+    routes.add(new ApiDocuments(reads));
+    routes.add(new MonitoringRoutes(health, registry, config.tracing(), reads).forClients(clients));
+    routes.add(PauseFixture.routes(gateway, queries, reads, reading));
+    routes.add(BackupFixture.release(gateway, reads, status));
+    routes.add(
+        StreamFixture.streams(
+            config,
+            clients,
             queries,
-            instances,
-            reads,
-            workers,
-            status,
-            InstanceJson.WITHOUT_NAMES,
-            new InstanceNotes(queries, _ -> Optional.empty()),
-            new FilterNames(List::of));
-    return List.of(
-        new MonitoringRoutes(health, registry, config.tracing(), reads).forClients(clients),
-        new NodeRoutes(status, reads, workers),
-        reading,
-        new InstanceRoute(instances, reading, reads, config.ingest()),
-        new MoveAllRoute(new WorkflowMoves(gateway, queries, id -> List.of()), reads),
-        new OperatorRoutes(instances, reading, new RepairWarnings(List::of), reads),
-        new SignalRoutes(
-            new Signals(gateway, queries, instances),
-            reading,
-            id -> Set.of(),
-            new RateLimits(0, 1),
-            reads),
-        new DeadLetterRoutes(new DeadLetters(gateway, queries), reads),
-        new TaskLimitRoutes(new Limits(gateway, queries), reads),
-        new PauseRoutes(
-            new PausedWork(gateway, queries, () -> Model.EMPTY, type -> null),
-            instances,
-            reading,
-            reads),
-        new ReleaseRoute(new ClusterHold(gateway, status), reads),
-        new WorkerRoutes(workers),
-        new TaskTypeRoute(type -> null, reads),
-        new EventStreams(
-            new StreamParts(
-                config,
-                clients,
-                queries,
-                List.<EventJournal>copyOf(journals),
-                new ClusterCursors("c1", () -> engineLevel),
-                gateway,
-                registry)));
+            List.<EventJournal>copyOf(journals),
+            new ClusterCursors("c1", () -> engineLevel),
+            gateway,
+            registry));
+    return routes;
   }
 
   /** The name of a role is the key of a client with this role. {@link #KEY} has all roles. */

@@ -5,54 +5,30 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.access.AccessState;
-import io.distric.access.Client;
 import io.distric.access.Role;
-import io.distric.access.Tickets;
-import io.distric.api.ClusterCursors;
-import io.distric.api.ClusterStatus;
 import io.distric.api.EventTypes;
 import io.distric.api.ProblemCode;
-import io.distric.catalog.runs.UnmatchedMessages;
-import io.distric.config.NodeConfig;
-import io.distric.dsl.ast.Dialects;
-import io.distric.facts.FactsLog;
-import io.distric.secret.Secrets;
-import io.distric.storage.FileHistory;
-import io.distric.task.run.TaskRegistry;
-import io.distric.verticle.access.AccessRoutes;
-import io.distric.verticle.backup.BackupRoutes;
-import io.distric.verticle.catalog.CatalogRoutes;
+import io.distric.verticle.access.AccessFixture;
+import io.distric.verticle.backup.BackupFixture;
+import io.distric.verticle.catalog.CatalogFixture;
 import io.distric.verticle.catalog.CatalogServer;
-import io.distric.verticle.catalog.RuleStatisticsRoute;
-import io.distric.verticle.catalog.RuleUses;
-import io.distric.verticle.cluster.Coordinators;
-import io.distric.verticle.facts.FactsReads;
-import io.distric.verticle.facts.TableRoutes;
-import io.distric.verticle.facts.Tables;
-import io.distric.verticle.facts.WindowRoutes;
+import io.distric.verticle.facts.FactsFixture;
 import io.distric.verticle.gateway.PartitionGateway;
-import io.distric.verticle.members.MemberRoutes;
-import io.distric.verticle.messages.MessageRoutes;
-import io.distric.verticle.messages.StoredMessageRoute;
-import io.distric.verticle.messages.StoredMessages;
-import io.distric.verticle.secrets.EndpointRoutes;
-import io.distric.verticle.sources.SourceRoutes;
-import io.distric.verticle.stream.TicketRoute;
-import io.distric.verticle.webhooks.WebhookRoutes;
-import io.distric.verticle.webhooks.Webhooks;
+import io.distric.verticle.messages.MessageFixture;
+import io.distric.verticle.secrets.SecretFixture;
+import io.distric.verticle.sources.SourceFixture;
+import io.distric.verticle.stream.StreamFixture;
+import io.distric.verticle.webhooks.WebhookFixture;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
-import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
@@ -248,22 +224,18 @@ final class OpenApiTest {
   }
 
   private static List<Routes> otherRoutes(CatalogServer catalog) {
-    NodeConfig config = NodeConfig.defaults();
     PartitionGateway gateway = AdminServer.gateway(catalog.vertx);
-    FactsReads facts = new FactsReads(FactsLog.absent());
-    Client tester = new Client("tester", Role.all());
-    Tickets tickets =
-        new Tickets("", tester, () -> AccessState.EMPTY, () -> true, InstantSource.system());
-    return List.of(
-        new CatalogRoutes(catalog.service, facts, config, catalog.meters, (_, _) -> {}),
-        new TableRoutes(
-            new Tables(FactsLog.absent(), catalog.service.reference(), () -> false),
-            new BlockingReads(1)),
-        new RuleStatisticsRoute(
-            new RuleUses(new Coordinators(List::of, (_, _) -> null)),
-            catalog.service.reference(),
-            new BlockingReads(1)),
-        // These need the other parts of a node, and OpenApiAnswersTest calls them.
+    List<Routes> routes = new ArrayList<>(CatalogFixture.routes(catalog));
+    routes.addAll(FactsFixture.routes(catalog.service.reference()));
+    routes.addAll(MessageFixture.routes(gateway, catalog.service));
+    routes.add(SecretFixture.routes(catalog.service.reference()));
+    routes.add(AccessFixture.routes(catalog.service));
+    routes.add(StreamFixture.tickets());
+    routes.add(WebhookFixture.routes(gateway));
+    routes.add(SourceFixture.routes());
+    routes.add(BackupFixture.emptyBackup());
+    // These need the other parts of a node, and OpenApiAnswersTest calls them.
+    routes.add(
         handlers ->
             Stream.of(
                     "replayMessages",
@@ -276,35 +248,7 @@ final class OpenApiTest {
                     "getActivity",
                     "listFindings",
                     "getChecklist")
-                .forEach(id -> handlers.on(id, call -> call.response().end())),
-        new WindowRoutes(facts, catalog.service.reference(), new BlockingReads(1)),
-        new StoredMessageRoute(
-            new StoredMessages(gateway, List.of(), facts, config), new BlockingReads(1)),
-        new MessageRoutes(
-            gateway,
-            new FileHistory(List.of(), 1),
-            new UnmatchedMessages(0),
-            facts,
-            catalog.service.explainer(new Dialects(false)),
-            config),
-        new EndpointRoutes(catalog.service.reference(), Secrets.NONE, "default"),
-        new AccessRoutes(catalog.service.access(), () -> {}),
-        new TicketRoute(tickets, request -> Optional.of("")),
-        new WebhookRoutes(
-            new Webhooks(
-                gateway,
-                config.webhook(),
-                TreeMap::new,
-                List.of(),
-                new ClusterCursors("c1", () -> 0),
-                Objects.requireNonNull(TaskRegistry.load(config.execute()).find("http.post")))),
-        new SourceRoutes(Map.of(), List::of),
-        new BackupRoutes((out, order) -> {}, _ -> Optional.empty()),
-        new MemberRoutes(
-            (action, node) -> null,
-            () -> null,
-            () ->
-                new ClusterStatus(
-                    "c1", 1, List.of(), List.of(), AdminServer.ENGINE_LEVEL, Map.of())));
+                .forEach(id -> handlers.on(id, call -> call.response().end())));
+    return routes;
   }
 }

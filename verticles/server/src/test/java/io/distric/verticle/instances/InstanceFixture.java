@@ -1,0 +1,62 @@
+package io.distric.verticle.instances;
+
+import io.distric.api.ClusterStatus;
+import io.distric.api.InstanceJson;
+import io.distric.config.NodeConfig;
+import io.distric.verticle.gateway.PartitionGateway;
+import io.distric.verticle.http.RateLimits;
+import io.distric.verticle.route.BlockingReads;
+import io.distric.verticle.route.Routes;
+import io.distric.verticle.workers.ConnectedWorkers;
+import io.distric.workflow.InstanceQueries;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Creates the routes of this package without a node. */
+public final class InstanceFixture {
+
+  private InstanceFixture() {}
+
+  public static List<Routes> routes(
+      PartitionGateway gateway,
+      InstanceQueries queries,
+      BlockingReads reads,
+      InstanceRoutes reading) {
+    Instances instances = instances(gateway, queries);
+    return List.of(
+        reading,
+        new InstanceRoute(instances, reading, reads, NodeConfig.defaults().ingest()),
+        new MoveAllRoute(new WorkflowMoves(gateway, queries, id -> List.of()), reads),
+        new OperatorRoutes(instances, reading, new RepairWarnings(List::of), reads),
+        new SignalRoutes(
+            new Signals(gateway, queries, instances),
+            reading,
+            id -> Set.of(),
+            new RateLimits(0, 1),
+            reads),
+        new DeadLetterRoutes(new DeadLetters(gateway, queries), reads));
+  }
+
+  public static Instances instances(PartitionGateway gateway, InstanceQueries queries) {
+    return new Instances(gateway, queries, id -> List.of());
+  }
+
+  public static InstanceRoutes reading(
+      PartitionGateway gateway,
+      InstanceQueries queries,
+      BlockingReads reads,
+      ConnectedWorkers workers,
+      Supplier<ClusterStatus> status) {
+    return new InstanceRoutes(
+        queries,
+        instances(gateway, queries),
+        reads,
+        workers,
+        status,
+        InstanceJson.WITHOUT_NAMES,
+        new InstanceNotes(queries, _ -> Optional.empty()),
+        new FilterNames(List::of));
+  }
+}

@@ -1,0 +1,21 @@
+package io.distric.verticle.members;
+
+import io.distric.api.ClusterStatus;
+import io.distric.verticle.route.BlockingReads;
+import io.distric.verticle.route.Routes;
+import io.distric.verticle.workers.ConnectedWorkers;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Creates the routes of this package without a node. */
+public final class MemberFixture {
+
+  private MemberFixture() {}
+
+  public static List<Routes> routes(
+      BlockingReads reads, ConnectedWorkers workers, Supplier<ClusterStatus> status) {
+    return List.of(
+        new NodeRoutes(status, reads, workers),
+        new MemberRoutes((action, node) -> null, () -> null, status));
+  }
+}

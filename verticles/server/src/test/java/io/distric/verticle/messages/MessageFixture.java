@@ -1,0 +1,34 @@
+package io.distric.verticle.messages;
+
+import io.distric.catalog.CatalogService;
+import io.distric.catalog.runs.UnmatchedMessages;
+import io.distric.config.NodeConfig;
+import io.distric.dsl.ast.Dialects;
+import io.distric.facts.FactsLog;
+import io.distric.storage.FileHistory;
+import io.distric.verticle.facts.FactsReads;
+import io.distric.verticle.gateway.PartitionGateway;
+import io.distric.verticle.route.BlockingReads;
+import io.distric.verticle.route.Routes;
+import java.util.List;
+
+/** Creates the routes of this package without a node. */
+public final class MessageFixture {
+
+  private MessageFixture() {}
+
+  public static List<Routes> routes(PartitionGateway gateway, CatalogService catalog) {
+    NodeConfig config = NodeConfig.defaults();
+    FactsReads facts = new FactsReads(FactsLog.absent());
+    return List.of(
+        new StoredMessageRoute(
+            new StoredMessages(gateway, List.of(), facts, config), new BlockingReads(1)),
+        new MessageRoutes(
+            gateway,
+            new FileHistory(List.of(), 1),
+            new UnmatchedMessages(0),
+            facts,
+            catalog.explainer(new Dialects(false)),
+            config));
+  }
+}
