@@ -52,8 +52,10 @@ final class NamespaceIsolationTest {
     cases().forEach(each -> covered.add(each.operation()));
 
     // then
-    // OperationScopesTest compares this list with openapi.json and the proto files.
-    assertEquals(new TreeSet<>(OperationScope.listed()), covered);
+    // OperationScopesTest compares these methods with the proto files.
+    Set<String> all = new TreeSet<>(OperationScope.grpcMethods());
+    ApiDocuments.operations().all().forEach(operation -> all.add(operation.id()));
+    assertEquals(all, covered);
     for (Operation operation : ApiDocuments.operations().all()) {
       String path = operation.path().replaceFirst("^(?!/api/v1)", "/").replace("/api/v1", "");
       String form =

@@ -311,7 +311,7 @@ public final class KeyGate {
 
   private static @Nullable Problem refusalToExplain(Client client) {
     Problem refusal = client.refusal(Role.READERS);
-    return refusal == null ? OperationScope.refusal(client, "explainMessage", "") : refusal;
+    return refusal == null ? OperationScope.CLOSED.refusal(client, "explainMessage", "") : refusal;
   }
 
   /** Returns why a client may not send messages, or null if it may. */

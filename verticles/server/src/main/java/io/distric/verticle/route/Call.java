@@ -4,7 +4,6 @@ import io.distric.access.Client;
 import io.distric.access.NamePatterns;
 import io.distric.catalog.log.Author;
 import io.distric.verticle.http.ClientAddress;
-import io.distric.verticle.http.OperationScope;
 import io.distric.verticle.http.Warnings;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
@@ -54,9 +53,8 @@ public final class Call {
   public List<String> allowedOperations() {
     return operations.all().stream()
         .filter(operation -> client.has(operation.roles()))
+        .filter(operation -> operation.scope().isOpenTo(client))
         .map(Operations.Operation::id)
-        .filter(id -> OperationScope.of(id).isOpenTo(client))
-        .filter(id -> ClusterOperations.refusal(client, id) == null)
         .sorted()
         .toList();
   }

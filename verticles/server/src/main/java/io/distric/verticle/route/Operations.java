@@ -1,6 +1,7 @@
 package io.distric.verticle.route;
 
 import io.distric.access.Role;
+import io.distric.verticle.http.OperationScope;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ public final class Operations {
    * @param path its path, with parameters such as <code>{id}</code>
    * @param parameters names of its query parameters
    * @param roles roles that may use it: {@code x-roles}
+   * @param scope how the scope of a key applies: {@code x-scope}
    * @param audit text for the audit log, with parameters of the path and the query: {@code
    *     x-audit}. Null if it changes nothing, or if its result has an audit record anyway
    */
@@ -47,6 +49,7 @@ public final class Operations {
       String path,
       Set<String> parameters,
       Set<Role> roles,
+      OperationScope scope,
       @Nullable String audit) {
 
     public boolean reads() {
@@ -116,13 +119,17 @@ public final class Operations {
     for (Object word : operation.getJsonArray("x-roles", new JsonArray())) {
       roles.add(Role.find(word.toString()).orElseThrow());
     }
-    String name = method.toUpperCase(Locale.ROOT);
+    String id = operation.getString("operationId");
+    String scope =
+        Objects.requireNonNull(
+            operation.getString("x-scope"), () -> "the operation " + id + " has no x-scope");
     return new Operation(
-        operation.getString("operationId"),
-        name,
+        id,
+        method.toUpperCase(Locale.ROOT),
         path,
         parameters,
         roles,
+        OperationScope.valueOf(scope.toUpperCase(Locale.ROOT)),
         operation.getString("x-audit"));
   }
 

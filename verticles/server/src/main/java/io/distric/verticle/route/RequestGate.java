@@ -4,7 +4,6 @@ import io.distric.access.Client;
 import io.distric.api.Problem;
 import io.distric.verticle.http.Clients;
 import io.distric.verticle.http.NamespaceHeader;
-import io.distric.verticle.http.OperationScope;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.Operations.Operation;
 import io.vertx.core.Future;
@@ -22,6 +21,9 @@ import java.util.function.Function;
  * parameters, waits for the position of a read, and writes the audit log.
  */
 public final class RequestGate {
+
+  /** Open to each valid client, who learns from it which namespaces to name. */
+  private static final String LIST_NAMESPACES = "listNamespaces";
 
   private static final String LIST_AUDIT = "listAudit";
   private static final String POSITION = "position";
@@ -63,14 +65,14 @@ public final class RequestGate {
       return;
     }
     Call call = new Call(context, identify(context.request()), operations);
-    if (operation.id().equals(ClusterOperations.LIST_NAMESPACES) && !call.client().isUnchecked()) {
+    if (operation.id().equals(LIST_NAMESPACES) && !call.client().isUnchecked()) {
       handle(call, handler);
       return;
     }
     RefusedException.ifPresent(call.client().refusal(operation.roles()));
-    RefusedException.ifPresent(ClusterOperations.refusal(call.client(), operation.id()));
+
     String named = context.pathParams().getOrDefault("id", "");
-    RefusedException.ifPresent(OperationScope.refusal(call.client(), operation.id(), named));
+    RefusedException.ifPresent(operation.scope().refusal(call.client(), operation.id(), named));
     Set<String> parameters = parameters(context);
     if (!operation.reads()) {
       RefusedException.ifPresent(QueryNames.refusal(parameters, operation.parameters()));

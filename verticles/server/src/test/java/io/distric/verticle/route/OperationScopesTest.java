@@ -1,10 +1,12 @@
 package io.distric.verticle.route;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.verticle.http.OperationScope;
 import io.distric.verticle.route.Operations.Operation;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,10 +24,10 @@ final class OperationScopesTest {
       Pattern.compile("^\\s*(package|service|rpc) +([\\w.]+)", Pattern.MULTILINE);
 
   @Test
-  void shouldSayHowScopesTreatEachOperationAndMethod() throws IOException {
+  void shouldSayHowScopesTreatEachMethod() throws IOException {
     // given
     Set<String> entrances = new TreeSet<>();
-    ApiDocuments.operations().all().forEach(operation -> entrances.add(operation.id()));
+
     try (Stream<Path> files = Files.walk(PROTOS)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         addMethods(Files.readString(file), entrances);
@@ -34,17 +36,34 @@ final class OperationScopesTest {
 
     // when
     Set<String> missing = new TreeSet<>(entrances);
-    missing.removeAll(OperationScope.listed());
+    missing.removeAll(OperationScope.grpcMethods());
 
     // then
     assertEquals(Set.of(), missing, "add these to OperationScope");
-    assertEquals(entrances, new TreeSet<>(OperationScope.listed()));
+    assertEquals(entrances, new TreeSet<>(OperationScope.grpcMethods()));
+  }
+
+  @Test
+  void shouldRefuseAnOperationWithoutAScope() {
+    // given
+    JsonObject document = new JsonObject(ApiDocuments.resource("openapi.json"));
+    document
+        .getJsonObject("paths")
+        .getJsonObject("/api/v1/rules")
+        .getJsonObject("get")
+        .remove("x-scope");
+
+    // when
+    RuntimeException refused = assertThrows(RuntimeException.class, () -> new Operations(document));
+
+    // then
+    assertEquals("the operation listRules has no x-scope", refused.getMessage());
   }
 
   @Test
   void shouldFindTheCheckedNameInThePath() {
     for (Operation operation : ApiDocuments.operations().all()) {
-      OperationScope scope = OperationScope.of(operation.id());
+      OperationScope scope = operation.scope();
       String path = operation.path();
 
       assertTrue(scope != OperationScope.WORKFLOW_IN_PATH || path.contains("workflows/{id}"), path);
