@@ -31,6 +31,7 @@
     <module>console</module>
     <module>examples</module>
     <module>qa</module>
+    <module>qa/random</module>
     <module>qa/fixtures</module>
   </modules>
 
@@ -100,6 +101,9 @@
     <test.excluded>all,long</test.excluded>
     <!-- Whether random tests run all their cases, or only a few. -->
     <distric.all>false</distric.all>
+    <!-- The seed of random tests. If it is empty, they use a fixed one. The time of the build serves as a new one. -->
+    <distric.seed/>
+    <maven.build.timestamp.format>yyyyMMddHHmmssSSS</maven.build.timestamp.format>
     <!-- Whether each test class gets a line. -->
     <test.progress>false</test.progress>
     <!-- Whether the output of the tests goes to target/*-reports instead of the terminal. -->
@@ -202,6 +206,11 @@
         <artifactId>distric-typescript</artifactId>
         <version>${project.version}</version>
         <type>pom</type>
+      </dependency>
+      <dependency>
+        <groupId>io.distric</groupId>
+        <artifactId>distric-qa-random</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.distric</groupId>
@@ -516,6 +525,7 @@
             <failIfNoTests>${tests.required}</failIfNoTests>
             <systemPropertyVariables>
               <distric.all>${distric.all}</distric.all>
+              <distric.seed>${distric.seed}</distric.seed>
             </systemPropertyVariables>
             <forkedProcessTimeoutInSeconds>${test.fork.timeout}</forkedProcessTimeoutInSeconds>
             <excludedGroups>${test.excluded}</excludedGroups>
@@ -541,6 +551,7 @@
             <systemPropertyVariables>
               <distric.jar>${distric.jar}</distric.jar>
               <distric.all>${distric.all}</distric.all>
+              <distric.seed>${distric.seed}</distric.seed>
             </systemPropertyVariables>
             <forkedProcessTimeoutInSeconds>${test.fork.timeout}</forkedProcessTimeoutInSeconds>
             <excludedGroups>${test.excluded}</excludedGroups>
@@ -721,6 +732,7 @@
         <!-- A fault test restarts a dozen JVMs beside other tests. On two cores, this can take more than 5 minutes. -->
         <test.timeout>15 m</test.timeout>
         <distric.all>true</distric.all>
+        <distric.seed>${maven.build.timestamp}</distric.seed>
       </properties>
       <build>
         <plugins>
@@ -967,6 +979,7 @@
       <properties>
         <test.excluded/>
         <distric.all>true</distric.all>
+        <distric.seed>${maven.build.timestamp}</distric.seed>
         <test.jit/>
         <test.timeout>120 m</test.timeout>
         <test.fork.timeout>18000</test.fork.timeout>

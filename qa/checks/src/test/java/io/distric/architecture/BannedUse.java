@@ -21,6 +21,21 @@ record BannedUse(Pattern use, Pattern where, List<String> except, String instead
               "/src/test/",
               "await the condition with a deadline, or move the test clock"),
           ban(
+              String.join(
+                  "|",
+                  "^seed\\(\\)",
+                  "^seed\\(.*(nanoTime|currentTimeMillis|now|randomUUID)\\(",
+                  "^(Math\\.random|ThreadLocalRandom\\.current|RandomGenerator\\.\\w+)\\([^()]*\\)$",
+                  "^Collections\\.shuffle\\([^,]*\\)$",
+                  "^[\\w.]+\\(\"distric\\.seed\""),
+              "/src/test/",
+              "take the seed from io.distric.qa.random.Seed",
+              "/planted/",
+              "/qa/random/",
+              // Tests that run side by side must try different ports.
+              "/FreePort",
+              "/TestReplicas.java"),
+          ban(
               "^System\\.currentTimeMillis\\(",
               "/src/main/",
               "take a java.time.InstantSource as a constructor parameter",
@@ -83,7 +98,7 @@ record BannedUse(Pattern use, Pattern where, List<String> except, String instead
 
   private boolean appliesTo(String path) {
     // The fixtures are test code, although other modules use them.
-    String role = path.replace("qa/fixtures/src/main/", "qa/fixtures/src/test/");
+    String role = path.replaceFirst("^(qa/\\w+)/src/main/", "$1/src/test/");
     return where.matcher(role).find() && except.stream().noneMatch(path::contains);
   }
 

@@ -21,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import javax.lang.model.element.Modifier;
@@ -36,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * @param constants number of enum constants and static final fields
  * @param undocumented public types without Javadoc
  * @param uses calls as {@code Thread.sleep(10)}, creations as {@code new Thread(}, fields of other
- *     types as {@code System.out}, and {@code synchronized}
+ *     types as {@code System.out}, seeds in variables and of generators as {@code seed(1)}, and
+ *     {@code synchronized}
  */
 record JavaText(
     String path,
@@ -145,6 +147,9 @@ record JavaText(
       if (variable.getModifiers().getFlags().containsAll(Set.of(Modifier.STATIC, Modifier.FINAL))) {
         constants++;
       }
+      if (variable.getName().toString().toLowerCase(Locale.ROOT).contains("seed")) {
+        uses.add(new Part("seed(" + variable.getInitializer() + ")", firstLine(variable)));
+      }
       return super.visitVariable(variable, null);
     }
 
@@ -157,6 +162,9 @@ record JavaText(
     @Override
     public @Nullable Void visitNewClass(NewClassTree creation, @Nullable Void unused) {
       uses.add(new Part("new " + creation.getIdentifier() + "(", firstLine(creation)));
+      if (creation.getIdentifier().toString().matches("(java\\.util\\.)?(Splittable)?Random")) {
+        uses.add(new Part("seed(" + creation.getArguments() + ")", firstLine(creation)));
+      }
       return super.visitNewClass(creation, null);
     }
 

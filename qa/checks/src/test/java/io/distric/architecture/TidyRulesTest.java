@@ -23,6 +23,13 @@ final class TidyRulesTest {
       value = {
         "core/src/test/java/A.java       | Thread.sleep(10)              | await the condition",
         "core/src/test/java/A.java       | TimeUnit.SECONDS.sleep(1)     | await the condition",
+        "core/src/test/java/A.java       | new Random().nextInt()        | random.Seed",
+        "core/src/test/java/A.java       | new SplittableRandom()        | random.Seed",
+        "core/src/test/java/A.java       | new Random(System.nanoTime()) | random.Seed",
+        "core/src/test/java/A.java       | long seed = System.nanoTime() | random.Seed",
+        "core/src/test/java/A.java       | ThreadLocalRandom.current()   | random.Seed",
+        "core/src/test/java/A.java       | Collections.shuffle(list)     | random.Seed",
+        "core/src/test/java/A.java       | Long.getLong(\"distric.seed\") | random.Seed",
         "core/src/main/java/A.java       | System.currentTimeMillis()    | InstantSource",
         "core/src/main/java/A.java       | System.out.println(1)         | SLF4J",
         "core/src/main/java/A.java       | String.format(\"%d\", 1)      | Locale.ROOT",
@@ -49,6 +56,7 @@ final class TidyRulesTest {
         "core/src/main/java/A.java                | String.format(Locale.ROOT, \"%d\", 1)",
         "core/src/main/java/A.java                | /* System.out */ log(\"Thread.sleep(1)\")",
         "verticles/io/distric/verticle/cli/A.java | System.out.println(1)",
+        "core/src/test/java/A.java                | new Random(Seed.get())",
         "core/src/main/java/config/A.java         | System.getenv(\"A\")",
       })
   void shouldLeaveTheRestAlone(String path, String code) {

@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.dsl.Cases;
 import io.distric.dsl.source.Span;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -24,12 +25,11 @@ import org.junit.jupiter.api.Test;
 /** Tests the list of rules that shares its content with changed copies. */
 final class RulesByIdTest {
 
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  private final long seed = Seed.get();
   private final Random random = new Random(seed);
 
   @Test
   void shouldEqualATreeMapAfterRandomChanges() {
-    System.out.println("distric.seed = " + seed);
     RulesById rules = RulesById.EMPTY;
     TreeMap<String, Rule> expected = new TreeMap<>();
     for (int i = 0; i < Cases.of(30, 300); i++) {

@@ -11,6 +11,7 @@ import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.SourceText;
+import io.distric.qa.random.Seed;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that a repeated check finds the same as a first check of the whole model. */
 final class RepeatedCheckerTest {
 
-  private static final long SEED = Long.getLong("distric.seed", System.nanoTime());
+  private static final long SEED = Seed.get();
   private static final Sources SOURCES = (_, id) -> Optional.of(id + ".yaml");
 
   /** Valid rules, rules with warnings, rules with errors, and rules that conflict with others. */
@@ -44,7 +45,6 @@ final class RepeatedCheckerTest {
 
   @Test
   void shouldReportTheSameAsACheckOfAllRules() {
-    System.out.println("distric.seed = " + SEED);
     RepeatedChecker repeated = new RepeatedChecker(Dialects.NONE);
     List<Rule> rules = new ArrayList<>();
     boolean constant = true;

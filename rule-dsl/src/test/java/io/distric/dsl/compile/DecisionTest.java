@@ -26,6 +26,7 @@ import io.distric.dsl.source.SourceText;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
 import io.distric.dsl.window.LiveRows;
+import io.distric.qa.random.Seed;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -206,9 +207,7 @@ final class DecisionTest {
 
   @Test
   void shouldAgreeWithATestOfEachRowForAllValues() {
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     for (int round = 0; round < Integer.getInteger("distric.rounds", 40); round++) {
       String text = table(random, round % 40 == 0 ? 120 : 1 + random.nextInt(6));
       Decision decision = readRandom(text).decisions().getFirst();

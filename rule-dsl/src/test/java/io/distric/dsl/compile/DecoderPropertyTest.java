@@ -8,13 +8,14 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import io.distric.dsl.Cases;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Value;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -44,7 +45,7 @@ final class DecoderPropertyTest {
           .streamReadConstraints(StreamReadConstraints.builder().maxNumberLength(100_000).build())
           .build();
 
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  private final long seed = Seed.get();
   private final RandomGenerator random = new java.util.Random(seed);
 
   private enum Verdict {
@@ -56,7 +57,6 @@ final class DecoderPropertyTest {
 
   @Test
   void shouldAcceptTheSameMessagesAsAnotherParser() {
-    System.out.println("distric.seed = " + seed);
     RandomMessages messages = new RandomMessages(random);
     Matcher matcher = Matching.compile(Rules.model(List.of()));
     MessageView view = matcher.newView();

@@ -2,7 +2,6 @@ package io.distric.dsl.compile;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.distric.dsl.Cases;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
@@ -16,6 +15,8 @@ import io.distric.dsl.match.Matcher;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,12 +34,11 @@ final class ExplainerPropertyTest {
   private static final int CATALOGS = Integer.getInteger("distric.catalogs", Cases.of(4, 40));
   private static final int MESSAGES = 20;
 
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  private final long seed = Seed.get();
   private final Random random = new Random(seed);
 
   @Test
   void shouldNameTheFirstConditionThatWasNotTrue() throws MalformedMessage, MalformedJson {
-    System.out.println("distric.seed = " + seed);
     for (int catalog = 0; catalog < CATALOGS; catalog++) {
       // given
       Model model = new RandomCatalogs(random).next();

@@ -15,6 +15,7 @@ import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.match.rule.CompiledMatcher;
 import io.distric.dsl.source.Span;
+import io.distric.qa.random.Seed;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,7 +36,7 @@ final class LayersPropertyTest {
   private static final int EDITS = Integer.getInteger("distric.layers", 40);
   private static final int MESSAGES = 40;
 
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  private final long seed = Seed.get();
   private final Random random = new Random(seed);
   private final MatcherCompiler compiler =
       new MatcherCompiler(DecoderLimits.STANDARD, Dialects.NONE);
@@ -54,7 +55,6 @@ final class LayersPropertyTest {
 
   @Test
   void shouldMatchTheSameRulesAsAFullCompilation() {
-    System.out.println("distric.seed = " + seed);
     int layers = 0;
     int compiledAnew = 0;
     int edges = 0;

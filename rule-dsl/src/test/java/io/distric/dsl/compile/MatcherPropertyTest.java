@@ -2,7 +2,6 @@ package io.distric.dsl.compile;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.dsl.Cases;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
@@ -14,6 +13,8 @@ import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,12 +31,11 @@ final class MatcherPropertyTest {
   private static final int CATALOGS = Integer.getInteger("distric.catalogs", Cases.of(6, 60));
   private static final int MESSAGES = 100;
 
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  private final long seed = Seed.get();
   private final RandomGenerator random = new java.util.Random(seed);
 
   @Test
   void shouldAgreeWithTheOracle() throws MalformedMessage, MalformedJson {
-    System.out.println("distric.seed = " + seed);
     MatcherCompiler compiler = new MatcherCompiler(DecoderLimits.STANDARD);
     Model before = Model.EMPTY;
     Matcher previous = null;
@@ -56,7 +56,6 @@ final class MatcherPropertyTest {
 
   @Test
   void shouldAgreeWithTheOracleOnMacrosTablesAndChains() throws MalformedMessage, MalformedJson {
-    System.out.println("distric.seed = " + seed);
     MatcherCompiler compiler = new MatcherCompiler(DecoderLimits.STANDARD);
     Model before = Model.EMPTY;
     RandomCatalogs source = new RandomCatalogs(random);
@@ -72,7 +71,6 @@ final class MatcherPropertyTest {
 
   @Test
   void shouldAgreeWithTheOracleOnSharedExpressions() throws MalformedMessage, MalformedJson {
-    System.out.println("distric.seed = " + seed);
     MatcherCompiler compiler = new MatcherCompiler(DecoderLimits.STANDARD);
     for (int catalog = 0; catalog < CATALOGS / 10; catalog++) {
       RandomRules source = new RandomRules(random, catalog % 2 == 0).sharing();

@@ -3,7 +3,6 @@ package io.distric.dsl.compile;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.dsl.Cases;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
@@ -14,6 +13,8 @@ import io.distric.dsl.match.message.MessagePackType;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Value;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,13 +32,12 @@ final class MessagePackPropertyTest {
   private static final long NANOS =
       TimeUnit.SECONDS.toNanos(Long.getLong("distric.fuzz.seconds", 0));
 
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  private final long seed = Seed.get();
   private final RandomGenerator random = new java.util.Random(seed);
   private final MessagePackDecoder decoder = new MessagePackDecoder();
 
   @Test
   void shouldMatchTheSameRulesAsJson() throws MalformedMessage, MalformedJson {
-    System.out.println("distric.seed = " + seed);
     RandomMessages messages = new RandomMessages(random);
     PackedValues packed = new PackedValues(random);
     for (int catalog = 0; catalog < CATALOGS; catalog++) {
@@ -62,7 +62,6 @@ final class MessagePackPropertyTest {
 
   @Test
   void shouldRejectDamagedMessagesWithAPosition() throws MalformedJson {
-    System.out.println("distric.seed = " + seed);
     RandomMessages messages = new RandomMessages(random);
     PackedValues packed = new PackedValues(random);
     MessageView view = Matching.compile(Rules.model(List.of())).newView();

@@ -19,6 +19,7 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
+import io.distric.qa.random.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
@@ -78,13 +79,12 @@ final class SharedExpressionsTest {
           "\"2001:db8:0:1::\"",
           "[]");
 
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  private final long seed = Seed.get();
   private final Random random = new Random(seed);
   private final MatcherCompiler compiler = new MatcherCompiler(DecoderLimits.STANDARD);
 
   @Test
   void shouldGiveTheSameResultsAsCodeWithoutAnIndex() throws MalformedMessage, MalformedJson {
-    System.out.println("distric.seed = " + seed);
     for (int catalog = 0; catalog < CATALOGS; catalog++) {
       // given
       Model model =

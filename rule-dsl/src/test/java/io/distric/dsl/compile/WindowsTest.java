@@ -28,6 +28,7 @@ import io.distric.dsl.window.Facts;
 import io.distric.dsl.window.LiveRows;
 import io.distric.dsl.window.RecordedRows;
 import io.distric.dsl.window.WindowHasher;
+import io.distric.qa.random.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -39,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests rules that read windows and live tables. */
 class WindowsTest {
 
-  private static final long SEED = Long.getLong("distric.seed", System.nanoTime());
+  private static final long SEED = Seed.get();
   private static final long MINUTE = 60_000;
   private static final String SCHEMAS =
       """
@@ -70,7 +71,6 @@ class WindowsTest {
   @Test
   void shouldAgreeWithTheKeptMessagesWhileRulesChange() throws MalformedMessage {
     // given
-    System.out.println("distric.seed = " + SEED);
     Random random = new Random(SEED);
     record Sent(long time, boolean pays, int key, int amount) {}
     List<Sent> all = new ArrayList<>();

@@ -3,7 +3,6 @@ package io.distric.dsl.corpus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.dsl.Cases;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.compile.MatcherCompiler;
@@ -16,6 +15,8 @@ import io.distric.dsl.match.MessageView;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Compares the matcher with the simple evaluation of {@link Condition}, also after edits. */
 final class CorpusTest {
 
-  private static final long SEED = Long.getLong("distric.seed", System.nanoTime());
+  private static final long SEED = Seed.get();
   private static final int RULES = Integer.getInteger("distric.rules", 700);
   private static final int MESSAGES = Integer.getInteger("distric.messages", 60);
 
@@ -37,7 +38,6 @@ final class CorpusTest {
   @EnumSource
   void shouldMatchTheSameRulesAsASimpleEvaluation(Corpus.Shape shape) throws MalformedMessage {
     // given
-    System.out.println("distric.seed = " + SEED);
     Corpus corpus = Corpus.of(shape, RULES, MESSAGES, SEED);
 
     // when
@@ -51,7 +51,6 @@ final class CorpusTest {
   @EnumSource
   void shouldMatchTheSameRulesAfterEditsInAnyOrder(Corpus.Shape shape) throws MalformedMessage {
     // given
-    System.out.println("distric.seed = " + SEED);
     Random random = new Random(SEED);
     Corpus corpus = Corpus.of(shape, RULES, MESSAGES / 6, SEED);
     Map<String, Rule> all = new HashMap<>();

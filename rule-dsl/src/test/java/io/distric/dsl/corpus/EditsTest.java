@@ -3,7 +3,6 @@ package io.distric.dsl.corpus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.dsl.Cases;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.RulesById;
@@ -14,6 +13,7 @@ import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.rule.CompiledMatcher;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
+import io.distric.qa.random.Cases;
 import java.lang.management.ClassLoadingMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;

@@ -2,7 +2,8 @@ package io.distric.dsl.corpus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.distric.dsl.Cases;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests that messages match the rules of one version of the catalog while rules are edited. */
 final class ReloadTest {
 
-  private static final long SEED = Long.getLong("distric.seed", System.nanoTime());
+  private static final long SEED = Seed.get();
   private static final int RULES = 300;
   private static final int MESSAGES = 40;
   private static final int EDITS = Cases.of(20, 400);
@@ -23,7 +24,6 @@ final class ReloadTest {
   @EnumSource
   void shouldMatchEachMessageWithTheRulesOfOneVersion(Corpus.Shape shape) throws Exception {
     // given
-    System.out.println("distric.seed = " + SEED);
     Corpus corpus = Corpus.of(shape, RULES, MESSAGES, SEED);
     EditedCatalog catalog = new EditedCatalog(corpus);
     CorpusMatcher matcher = new CorpusMatcher(catalog, corpus);

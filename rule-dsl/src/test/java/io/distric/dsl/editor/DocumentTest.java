@@ -3,6 +3,7 @@ package io.distric.dsl.editor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.qa.random.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -191,9 +192,7 @@ final class DocumentTest {
   @Test
   void shouldNeverFailForInvalidDocuments() throws IOException {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("DocumentTest distric.seed=" + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     String text = Files.readString(EXAMPLE);
 
     for (int i = 0; i < 300; i++) {

@@ -13,6 +13,7 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
+import io.distric.qa.random.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
  */
 final class KnownFieldsTest {
 
-  private static final long SEED = Long.getLong("distric.seed", System.nanoTime());
+  private static final long SEED = Seed.get();
   private static final int MESSAGES = Integer.getInteger("distric.messages", 40_000);
 
   /**
@@ -58,7 +59,6 @@ final class KnownFieldsTest {
 
   @Test
   void shouldReadTheSameValuesAsAnotherReader() throws Exception {
-    System.out.println("distric.seed = " + SEED);
     NAMES.forEach(name -> slotOf.add(table.slot(List.of(name))));
     PathTrie trie = table.snapshot();
     MessageSlots slots = new MessageSlots(trie.size());

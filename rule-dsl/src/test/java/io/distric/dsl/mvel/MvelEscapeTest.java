@@ -6,9 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.dsl.Cases;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
@@ -66,9 +67,7 @@ final class MvelEscapeTest {
 
   @Test
   void shouldRejectOrDefuseRandomCombinations() {
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     int accepted = 0;
     int rounds = Integer.getInteger("distric.rounds", Cases.of(4_000, 20_000));
     for (int round = 0; round < rounds; round++) {

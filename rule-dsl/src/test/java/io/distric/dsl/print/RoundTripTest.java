@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.dsl.Cases;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.read.ExpressionReader;
@@ -13,6 +12,8 @@ import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostics;
 import io.distric.dsl.source.SourceText;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -23,13 +24,12 @@ class RoundTripTest {
 
   private static final int ROUNDS = Integer.getInteger("distric.rounds", Cases.of(25, 400));
 
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  private final long seed = Seed.get();
   private final SourceReader reader = new SourceReader();
 
   @Test
   void shouldReadPrintedExpressionsUnchanged() {
     // given
-    System.out.println("distric.seed = " + seed);
     RandomExprs exprs = new RandomExprs(RandomGeneratorFactory.of("L64X128MixRandom").create(seed));
     ExpressionReader expressions = new ExpressionReader(ReadLimits.STANDARD);
 
@@ -49,7 +49,6 @@ class RoundTripTest {
   @Test
   void shouldReadPrintedModelsUnchanged() {
     // given
-    System.out.println("distric.seed = " + seed);
     RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
     RandomModels models = new RandomModels(random);
     RandomComments comments = new RandomComments(random);

@@ -3,12 +3,13 @@ package io.distric.dsl.read;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.dsl.Cases;
 import io.distric.dsl.check.Checker;
 import io.distric.dsl.check.Sources;
 import io.distric.dsl.print.DiagnosticPrinter;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.SourceText;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,13 +27,12 @@ class BrokenSourcesTest {
   private static final int ROUNDS = Integer.getInteger("distric.rounds", Cases.of(400, 4_000));
   private static final String SIGNS = "{}[]()\"'`:,-#&*!|>%@\\$.=<?\n\t 09aé\u0000\u2028";
 
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  private final long seed = Seed.get();
   private final SourceReader reader = new SourceReader();
 
   @Test
   void shouldReportDamagedFilesWithDiagnostics() throws IOException {
     // given
-    System.out.println("distric.seed = " + seed);
     RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
     List<SourceText> sources = corpus();
 

@@ -2,7 +2,7 @@ package io.distric.dsl.value;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.distric.dsl.Cases;
+import io.distric.qa.random.Cases;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,6 +3,7 @@ package io.distric.dsl.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.distric.qa.random.Seed;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class JsonScannerTest {
 
-  private static final long SEED = Long.getLong("distric.seed", new Random().nextLong());
+  private static final long SEED = Seed.get();
 
   private final JsonScanner scanner = new JsonScanner();
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.match.text.PatternFinder;
 import io.distric.dsl.value.TextFactors.Where;
+import io.distric.qa.random.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that patterns match UTF-8 texts in the same way as RE2/J matches strings. */
 final class TextPatternTest {
 
-  private static final long SEED = Long.getLong("distric.seed", System.nanoTime());
+  private static final long SEED = Seed.get();
   private static final int PATTERNS = Integer.getInteger("distric.patterns", 4_000);
   private static final List<String> ATOMS =
       List.of(
@@ -40,7 +41,6 @@ final class TextPatternTest {
 
   @Test
   void shouldMatchBytesLikeStrings() {
-    System.out.println("distric.seed = " + SEED);
     int automata = 0;
     for (int i = 0; i < PATTERNS; i++) {
       // given
@@ -69,7 +69,6 @@ final class TextPatternTest {
 
   @Test
   void shouldFindTheSameLinearPatternsAsRe2() {
-    System.out.println("distric.seed = " + SEED);
     // given
     Map<LinearPattern, List<Integer>> facts = new LinkedHashMap<>();
     List<TextPattern> patterns = new ArrayList<>();
@@ -107,7 +106,6 @@ final class TextPatternTest {
 
   @Test
   void shouldFindFactorsInEveryMatch() {
-    System.out.println("distric.seed = " + SEED);
     int asked = 0;
     Map<Where, Integer> places = new EnumMap<>(Where.class);
     for (int i = 0; i < PATTERNS; i++) {
@@ -147,7 +145,6 @@ final class TextPatternTest {
 
   @Test
   void shouldFindThePrefixOfEveryMatch() {
-    System.out.println("distric.seed = " + SEED);
     int asked = 0;
     for (int i = 0; i < PATTERNS; i++) {
       // given

@@ -3,6 +3,7 @@ package io.distric.dsl.window;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.qa.random.Seed;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
@@ -16,9 +17,7 @@ final class TotalTest {
 
   @Test
   void shouldStoreTheSameDigitsAndScaleAsBigDecimal() {
-    long seed = System.nanoTime();
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     for (int round = 0; round < 30_000; round++) {
       Aggregate aggregate = KINDS.get(round % KINDS.size());
       Total total = new Total(aggregate);

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
+import io.distric.qa.random.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 class WindowStateTest {
 
-  private static final long SEED = Long.getLong("distric.seed", System.nanoTime());
+  private static final long SEED = Seed.get();
   private static final long HOUR = 3_600_000;
   private static final long START = Instant.parse("2026-03-01T00:00:00Z").toEpochMilli();
 
@@ -38,7 +39,6 @@ class WindowStateTest {
 
   @Test
   void shouldAgreeWithAnEvaluatorThatKeepsAllMessages() throws IOException {
-    System.out.println("distric.seed = " + SEED);
     Random random = new Random(SEED);
     for (int round = 0; round < 30; round++) {
       // given
@@ -70,7 +70,6 @@ class WindowStateTest {
 
   @Test
   void shouldAgreeWithThatEvaluatorIfMessagesHaveTheirOwnTimes() throws IOException {
-    System.out.println("distric.seed = " + SEED);
     Random random = new Random(SEED);
     for (int round = 0; round < 12; round++) {
       // given

@@ -4,7 +4,6 @@ import static io.distric.catalog.CatalogHarness.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.Cases;
 import io.distric.catalog.change.CatalogChange;
 import io.distric.catalog.change.CatalogOutcome.Done;
 import io.distric.catalog.item.DslLanguage;
@@ -12,6 +11,7 @@ import io.distric.catalog.log.CatalogMachine;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.source.SourceText;
+import io.distric.qa.random.Cases;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

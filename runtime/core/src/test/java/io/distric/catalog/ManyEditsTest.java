@@ -11,6 +11,7 @@ import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
+import io.distric.qa.random.Seed;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +37,7 @@ class ManyEditsTest {
 
   private static final long MEGABYTE = 1 << 20;
 
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  private final long seed = Seed.get();
   private final Random random = new Random(seed);
   private final DslLanguage language =
       new DslLanguage(NodeConfig.defaults().ingest(), Dialects.NONE);
@@ -47,7 +48,6 @@ class ManyEditsTest {
   @Test
   void shouldNotAccumulateLayersClassesOrMemory() throws MalformedMessage {
     // given
-    System.out.println("distric.seed = " + seed);
     try (CatalogHarness harness = new CatalogHarness(language)) {
       harness.done(CatalogHarness.bundle(bundle()));
       Used before = used();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.codec.WireWriter;
 import io.distric.facts.CountedIds.Counted;
+import io.distric.qa.random.Seed;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -25,9 +26,7 @@ final class ClientIdsTest {
 
   @Test
   void shouldAgreeWithAMapAndLeaveEarlierCopiesUnchanged() throws IOException {
-    long seed = System.nanoTime();
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     for (int now = 0; now < 30_000; ) {
       ClientIds.Copy copy = ids.copy();
       byte[] before = stored(expected.values());

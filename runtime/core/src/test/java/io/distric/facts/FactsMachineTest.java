@@ -18,6 +18,7 @@ import io.distric.dsl.window.WindowHasher;
 import io.distric.dsl.window.WindowPeriod;
 import io.distric.dsl.window.WindowShape;
 import io.distric.facts.WindowedMessage.Origin;
+import io.distric.qa.random.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -267,9 +268,7 @@ final class FactsMachineTest {
   @Test
   void shouldContinueFromASnapshotAsFromTheWholeLog() throws IOException {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     FactsMachine restored = new FactsMachine();
 
     // when

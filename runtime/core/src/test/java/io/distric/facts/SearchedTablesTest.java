@@ -20,6 +20,7 @@ import io.distric.facts.TableCommand.Delete;
 import io.distric.facts.TableCommand.FinishLoad;
 import io.distric.facts.TableCommand.LoadPart;
 import io.distric.facts.TableCommand.Put;
+import io.distric.qa.random.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -43,7 +44,7 @@ final class SearchedTablesTest {
 
   private static final BigInteger MAPPED = BigInteger.valueOf(0xFFFFL << 32);
 
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  private final long seed = Seed.get();
   private final Random random = new Random(seed);
   private TableStore store = new TableStore();
 
@@ -56,7 +57,6 @@ final class SearchedTablesTest {
   @ParameterizedTest
   @EnumSource(names = {"PREFIX", "NETWORK", "RANGE"})
   void shouldFindWhatANaiveSearchFinds(KeyMatch match) throws Exception {
-    System.out.println("distric.seed = " + seed);
     List<Entry> all = new ArrayList<>();
     for (int time = 1; time <= 3000; time++) {
       change(match, all, time);

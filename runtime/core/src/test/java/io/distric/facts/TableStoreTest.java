@@ -10,6 +10,7 @@ import io.distric.facts.TableCommand.Delete;
 import io.distric.facts.TableCommand.FinishLoad;
 import io.distric.facts.TableCommand.LoadPart;
 import io.distric.facts.TableCommand.Put;
+import io.distric.qa.random.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -30,9 +31,7 @@ final class TableStoreTest {
 
   @Test
   void shouldAgreeWithASortedMap() {
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("distric.seed = " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     SortedRows rows = SortedRows.EMPTY;
     TreeMap<String, LiveRow> expected = new TreeMap<>();
     for (int time = 1; time <= 300; time++) {

@@ -11,6 +11,7 @@ import io.distric.dsl.window.WindowCodec;
 import io.distric.dsl.window.WindowHasher;
 import io.distric.dsl.window.WindowPeriod;
 import io.distric.dsl.window.WindowShape;
+import io.distric.qa.random.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -77,8 +78,7 @@ final class UncountTest {
 
   @Test
   void shouldAgreeWithAnEvaluatorThatKeepsAllMessages() throws IOException {
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("distric.seed = " + seed);
+    long seed = Seed.get();
     Random random = new Random(seed);
     List<Kept> all = new ArrayList<>();
     List<Kept> denied = new ArrayList<>();

@@ -17,6 +17,7 @@ import io.distric.facts.FactsOutcome.FillRefused;
 import io.distric.facts.WindowCommand.FillPart;
 import io.distric.facts.WindowCommand.FinishFill;
 import io.distric.facts.WindowCommand.PastMessage;
+import io.distric.qa.random.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -31,6 +32,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 
 final class WindowHistoryTest {
@@ -56,9 +58,8 @@ final class WindowHistoryTest {
   private record Payment(String card, long time, int amount) {}
 
   @RepeatedTest(20)
-  void shouldAgreeWithListsOfAllMessages() throws IOException {
-    long seed = new Random().nextLong();
-    System.out.println("seed " + seed);
+  void shouldAgreeWithListsOfAllMessages(RepetitionInfo run) throws IOException {
+    long seed = Seed.get() + run.getCurrentRepetition();
     Random random = new Random(seed);
     maintain(7, BEGAN);
     List<Payment> live = new ArrayList<>();

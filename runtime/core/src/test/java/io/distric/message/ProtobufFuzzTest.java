@@ -8,6 +8,7 @@ import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.MalformedJson;
 import io.distric.dsl.value.Value;
+import io.distric.qa.random.Seed;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -18,15 +19,14 @@ import org.junit.jupiter.api.Test;
 final class ProtobufFuzzTest {
 
   private static final int BYTES_MAX = 1 << 20;
-  private static final int ROUNDS_MIN = 100;
+  private static final int ROUNDS_MIN = 1000;
 
-  private final long nanos = TimeUnit.SECONDS.toNanos(Long.getLong("distric.fuzz.seconds", 1));
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  private final long nanos = TimeUnit.SECONDS.toNanos(Long.getLong("distric.fuzz.seconds", 0));
+  private final long seed = Seed.get();
   private final Random random = new Random(seed);
 
   @Test
   void shouldReadTheSameValuesAsTheLibraryOfGoogle() throws Exception {
-    System.out.println("distric.seed = " + seed);
     RandomProtobuf messages = new RandomProtobuf(random);
     ProtobufTypes types = ProtobufTypes.of(List.of(messages.descriptorSet()));
     ProtobufDecoder checked = new ProtobufDecoder(types, BYTES_MAX, 64, true);

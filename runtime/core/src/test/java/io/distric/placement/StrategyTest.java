@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.command.Entry;
+import io.distric.qa.random.Seed;
 import io.distric.task.api.PlacementStrategy;
 import io.distric.task.api.PlacementStrategy.Worker;
 import java.util.ArrayList;
@@ -100,9 +101,7 @@ final class StrategyTest {
   @Test
   void shouldUseAllFreeSlotsButNoMore() {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("StrategyTest seed " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
 
     // when, then
     for (int round = 0; round < 5000; round++) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.api.ClusterCursors;
 import io.distric.api.Cursor;
 import io.distric.api.Cursor.Position;
+import io.distric.qa.random.Seed;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.Random;
@@ -64,9 +65,7 @@ final class CursorTest {
   @Test
   void shouldNotThrowForRandomBytes() {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("CursorTest seed " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     for (int round = 0; round < 20_000; round++) {
       byte[] noise = new byte[random.nextInt(20)];
       random.nextBytes(noise);

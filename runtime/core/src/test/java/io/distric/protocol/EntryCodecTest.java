@@ -20,6 +20,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
+import io.distric.qa.random.Seed;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -143,9 +144,7 @@ final class EntryCodecTest {
   @Test
   void shouldThrowOnlyTheDocumentedExceptionForDamagedBytes() {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("EntryCodecTest seed " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     byte[] good = EntryCodec.encode(everyCommand(), EntryCodec.FORMAT_2);
 
     // when, then

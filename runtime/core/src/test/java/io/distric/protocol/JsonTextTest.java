@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import io.distric.codec.JsonText;
+import io.distric.qa.random.Seed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -47,9 +48,7 @@ final class JsonTextTest {
   @Test
   void shouldWriteValidJson() throws IOException {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("JsonTextTest seed " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     for (int round = 0; round < 2000; round++) {
       String text = text(random);
       long number = random.nextLong() >> random.nextInt(64);

@@ -12,6 +12,7 @@ import io.distric.command.FieldChanges;
 import io.distric.command.Labels;
 import io.distric.command.TaggedFields;
 import io.distric.protocol.EventBatch;
+import io.distric.qa.random.Seed;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -25,13 +26,12 @@ class RecordCodecTest {
 
   private static final int HEADER = RecordEncoder.HEADER_BYTES;
 
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  private final long seed = Seed.get();
   private final SplittableRandom random = new SplittableRandom(seed);
   private final RecordEncoder encoder = new RecordEncoder(true);
 
   @Test
   void shouldDecodeWhatWasEncoded() {
-    System.out.println("RecordCodecTest: distric.seed=" + seed);
     for (int round = 0; round < 300; round++) {
       // given
       EventBatch batch = new EventBatch(0, round + 1, list(this::event));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.qa.random.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ class SegmentIndexFileTest {
 
   @TempDir Path dir;
 
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  private final long seed = Seed.get();
   private final SplittableRandom random = new SplittableRandom(seed);
 
   private Path file() {
@@ -39,7 +40,6 @@ class SegmentIndexFileTest {
 
   @Test
   void shouldFindEachHashWithAnyDistribution() throws IOException {
-    System.out.println("SegmentIndexFileTest: distric.seed=" + seed);
     for (int bits : new int[] {64, 20, 4}) {
       // given
       IdTable table = new IdTable();

@@ -2,11 +2,12 @@ package io.distric.workflow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.distric.Cases;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.protocol.Assignment;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import io.distric.workflow.FlowModel.End;
 import io.distric.workflow.decide.Applied;
 import java.util.ArrayList;
@@ -34,8 +35,7 @@ final class ModelTest {
   @Test
   void shouldRunRandomWorkflowsLikeTheModel() {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("ModelTest seed " + seed);
+    long seed = Seed.get();
 
     // when: a few runs may lack one of the four endings
     for (int run = 0; run < RUNS || (ends.size() < 4 && run < 500); run++) {

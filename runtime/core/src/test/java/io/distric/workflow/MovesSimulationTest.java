@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.Cases;
 import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.command.ChildWorkflows;
@@ -16,6 +15,8 @@ import io.distric.command.Requester;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Workflow;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import io.distric.workflow.state.Outcome;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +42,10 @@ final class MovesSimulationTest {
   private static final int FAULTY_MILLIS = 15_000;
   private static final int REPAIRED_MILLIS_MAX = 10_000_000;
 
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  /** Each run has the next seed. */
+  private static final AtomicLong SEEDS = new AtomicLong(Seed.get());
+
+  private final long seed = SEEDS.getAndIncrement();
   private final Random random = new Random(seed);
   private final SimulatedNetwork network = new SimulatedNetwork(random);
   private final SimulatedCluster cluster = new SimulatedCluster(random, network);

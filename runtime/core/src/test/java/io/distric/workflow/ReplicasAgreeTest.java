@@ -5,19 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.Cases;
 import io.distric.command.Command;
 import io.distric.command.KeyLimit;
 import io.distric.command.KeyLimit.OnRunning;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Options;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import io.distric.workflow.state.Outcome;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -43,7 +45,10 @@ final class ReplicasAgreeTest {
   private static final int FAULTY_MILLIS = 15_000;
   private static final int REPAIRED_MILLIS_MAX = 10_000_000;
 
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  /** Each run has the next seed. */
+  private static final AtomicLong SEEDS = new AtomicLong(Seed.get());
+
+  private final long seed = SEEDS.getAndIncrement();
   private final Random random = new Random(seed);
   private final SimulatedNetwork network = new SimulatedNetwork(random);
   private final SimulatedCluster cluster = new SimulatedCluster(random, network, flows());

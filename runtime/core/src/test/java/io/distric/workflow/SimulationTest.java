@@ -4,17 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.Cases;
 import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import io.distric.workflow.decide.Applied;
 import io.distric.workflow.state.EngineGauges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,7 +28,10 @@ final class SimulationTest {
   private static final int ENTRIES = 400;
   private static final int ENTRIES_TO_END_MAX = 20_000;
 
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  /** Each run has the next seed. */
+  private static final AtomicLong SEEDS = new AtomicLong(Seed.get());
+
+  private final long seed = SEEDS.getAndIncrement();
   private final Random random = new Random(seed);
   private final EventChecker checker = new EventChecker();
   private final SimulatedPauses pauses = new SimulatedPauses(random);

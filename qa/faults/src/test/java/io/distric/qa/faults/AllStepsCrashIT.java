@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.NodeProcess;
+import io.distric.qa.random.Seed;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -49,9 +50,7 @@ final class AllStepsCrashIT {
   @Test
   void shouldEndInTheSameWayWhenKilledAtRandomMoments() throws Exception {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("AllStepsCrashIT distric.seed=" + seed);
-    SplittableRandom random = new SplittableRandom(seed);
+    SplittableRandom random = Seed.random();
     Path data = Files.createDirectory(dir.resolve("data"));
     Path catalog = Files.createDirectory(dir.resolve("catalog"));
     Files.copy(WORKFLOWS, catalog.resolve("workflows.yaml"));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.ClusterLoad;
 import io.distric.qa.fixtures.ProcessedOnce;
+import io.distric.qa.random.Seed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -75,7 +76,7 @@ final class ClusterFaultsIT {
 
   private static final long ACCEPTED_NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
 
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  private final long seed = Seed.get();
   private final SplittableRandom random = new SplittableRandom(seed);
   private final List<Round> rounds = new ArrayList<>();
   @TempDir private Path dir;

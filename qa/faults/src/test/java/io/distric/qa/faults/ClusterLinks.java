@@ -1,5 +1,6 @@
 package io.distric.qa.faults;
 
+import io.distric.qa.random.Seed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -16,6 +17,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
@@ -44,6 +46,7 @@ final class ClusterLinks implements AutoCloseable {
 
   private final Map<Integer, List<Port>> listening = new ConcurrentHashMap<>();
   private final Set<Direction> blocked = new HashSet<>();
+  private final AtomicLong seeds = new AtomicLong(Seed.get());
   private volatile int lossPercent;
 
   ClusterLinks(Path dir, List<List<Integer>> ports) {
@@ -175,7 +178,7 @@ final class ClusterLinks implements AutoCloseable {
   }
 
   private void pass(Socket from, Socket to, Direction direction) {
-    SplittableRandom random = new SplittableRandom();
+    SplittableRandom random = new SplittableRandom(seeds.getAndIncrement());
     byte[] buffer = new byte[BUFFER_BYTES];
     try (DelayedOutput out = new DelayedOutput(to.getOutputStream(), DELAY_NANOS)) {
       InputStream in = from.getInputStream();

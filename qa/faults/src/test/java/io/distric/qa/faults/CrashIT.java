@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.qa.fixtures.EventLog;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.NodeProcess;
+import io.distric.qa.random.Seed;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -64,9 +65,7 @@ final class CrashIT {
   @Test
   void shouldLoseNoAcknowledgedMessageWhenKilled() throws Exception {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("seed " + seed);
-    SplittableRandom random = new SplittableRandom(seed);
+    SplittableRandom random = Seed.random();
 
     // when
     for (int round = 1; round <= ROUNDS; round++) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.NodeProcess;
+import io.distric.qa.random.Seed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +35,7 @@ final class GossipIT {
   private static final Duration PAUSE = Duration.ofMillis(800);
 
   private final List<GossipProcess> members = new ArrayList<>();
-  private final Random random = new Random(seed());
+  private final Random random = new Random(Seed.get());
 
   @TempDir private Path dir;
 
@@ -181,11 +182,5 @@ final class GossipIT {
       assertTrue(System.nanoTime() < deadline, () -> "waited in vain: " + what + state.get());
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
     }
-  }
-
-  private static long seed() {
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("distric.seed=" + seed);
-    return seed;
   }
 }

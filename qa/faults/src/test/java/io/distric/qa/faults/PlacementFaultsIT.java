@@ -6,6 +6,7 @@ import io.distric.qa.fixtures.ClusterLoad;
 import io.distric.qa.fixtures.EventLog;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.ProcessedOnce;
+import io.distric.qa.random.Seed;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -41,9 +42,7 @@ final class PlacementFaultsIT {
   @Test
   void shouldLoseAndRepeatNothing() throws Exception {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     ClusterShape shape = new ClusterShape(COORDINATORS, 1, 0, false);
     try (ClusterProcesses cluster = ClusterProcesses.start(dir, "rules: []", shape, List.of());
         ClusterLoad load = new ClusterLoad(cluster.urls(), "fraud")) {

@@ -8,6 +8,7 @@ import io.distric.client.model.Instance;
 import io.distric.client.model.Receipt;
 import io.distric.client.model.Status;
 import io.distric.qa.fixtures.LocalCluster;
+import io.distric.qa.random.Seed;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,9 +57,7 @@ final class SignalFailoverIT {
   @Test
   void shouldGiveEachOrderExactlyOneSignal() throws Exception {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("seed " + seed);
-    List<Map<String, String>> messages = shuffled(new Random(seed));
+    List<Map<String, String>> messages = shuffled(new Random(Seed.get()));
     int half = messages.size() / 2;
     try (ClusterProcesses cluster =
         ClusterProcesses.start(dir, RULES, new ClusterShape(3, 1, 0, false), List.of())) {

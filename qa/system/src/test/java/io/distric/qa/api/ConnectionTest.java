@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.qa.fixtures.LocalNode;
+import io.distric.qa.random.Seed;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -59,9 +60,7 @@ final class ConnectionTest {
   @Test
   void shouldAnswerPipelinedRequestsInOrder() throws Exception {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("distric.seed=" + seed);
-    SplittableRandom random = new SplittableRandom(seed);
+    SplittableRandom random = Seed.random();
     StringBuilder requests = new StringBuilder();
     List<String> ids = new ArrayList<>();
     for (int i = 0; i < 300; i++) {

@@ -14,6 +14,8 @@ import io.distric.grpc.v1.SubscribeRequest;
 import io.distric.qa.fixtures.GrpcClient;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
@@ -52,8 +54,7 @@ final class ReadYourWritesTest {
         - {id: echo, tasks: [{id: echo, task: core.echo}]}
       """;
 
-  private static final int PAIRS =
-      Integer.getInteger("distric.pairs", Boolean.getBoolean("distric.all") ? 300 : 30);
+  private static final int PAIRS = Integer.getInteger("distric.pairs", Cases.of(30, 300));
   private static final int CLIENTS = 8;
   private static final String INSTANCES = "/api/v1/instances/";
   private static final String UNKNOWN = INSTANCES + "00000000-0000-8000-8000-000000000000";
@@ -91,8 +92,7 @@ final class ReadYourWritesTest {
   @Test
   void shouldFindTheInstanceOfAReceiptAtAnyCoordinator() throws Exception {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("distric.seed = " + seed);
+    long seed = Seed.get();
     AtomicBoolean done = new AtomicBoolean();
     try (ExecutorService load = Executors.newSingleThreadExecutor();
         ExecutorService clients = Executors.newFixedThreadPool(CLIENTS)) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
+import io.distric.qa.random.Seed;
 import io.distric.verticle.cli.Console;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
@@ -44,12 +45,11 @@ final class UncountClusterTest {
       rule event { priority 4  when amount % 3 == 1  emit "paid" }
       """;
 
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  private final long seed = Seed.get();
   @TempDir private Path dir;
 
   @Test
   void shouldHoldExactlyTheAllowedPayments() throws Exception {
-    System.out.println("distric.seed = " + seed);
     try (LocalCluster cluster = new LocalCluster(dir, FIRST_RULES);
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       cluster.start(0, 1, 2);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
+import io.distric.qa.random.Seed;
 import io.distric.verticle.cli.Console;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
@@ -102,8 +103,7 @@ final class WindowsClusterTest {
   /** Returns the number of the former leader, which is stopped. */
   private static int agreeWithNaiveCountsWhileTheLeaderFails(
       LocalCluster cluster, ExecutorService threads) throws Exception {
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("seed " + seed);
+    long seed = Seed.get();
     int leader = Integer.parseInt(cluster.leaders(0).getLast().substring(1));
     AtomicInteger answers = new AtomicInteger();
     AtomicBoolean done = new AtomicBoolean();

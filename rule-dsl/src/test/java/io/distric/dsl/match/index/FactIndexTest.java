@@ -3,7 +3,6 @@ package io.distric.dsl.match.index;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.dsl.Cases;
 import io.distric.dsl.ast.Expr.Presence;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.match.MalformedMessage;
@@ -17,6 +16,8 @@ import io.distric.dsl.plan.Literal;
 import io.distric.dsl.plan.Literal.Test;
 import io.distric.dsl.value.TextPattern;
 import io.distric.dsl.value.Value;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
 /** Tests that the index finds the same rules as evaluating all conditions one by one. */
 final class FactIndexTest {
 
-  private static final long SEED = Long.getLong("distric.seed", System.nanoTime());
+  private static final long SEED = Seed.get();
   private static final int CATALOGS = Integer.getInteger("distric.catalogs", Cases.of(10, 60));
 
   /** The first slot for fields, after the fixed ones. */
@@ -55,7 +56,6 @@ final class FactIndexTest {
 
   @org.junit.jupiter.api.Test
   void shouldFindTheSameRulesAsASimpleEvaluation() throws MalformedMessage {
-    System.out.println("distric.seed = " + SEED);
     for (int catalog = 0; catalog < CATALOGS; catalog++) {
       // given: many slots, so that the index uses facts, or few, so that it uses columns
       slotCount = catalog % 2 == 0 ? 80 : 10;

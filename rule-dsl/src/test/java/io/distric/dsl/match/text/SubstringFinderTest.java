@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.qa.random.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,14 +19,13 @@ import org.junit.jupiter.api.Test;
 /** Tests that both substring finders find the same as {@link String#contains}. */
 final class SubstringFinderTest {
 
-  private static final long SEED = Long.getLong("distric.seed", System.nanoTime());
+  private static final long SEED = Seed.get();
   private static final int PARTS_MANY = 150;
 
   private final Random random = new Random(SEED);
 
   @Test
   void shouldFindFewShortSubstrings() {
-    System.out.println("distric.seed = " + SEED);
     for (int round = 0; round < 200; round++) {
       // given: at most 16 parts of at most 4 bytes
       List<List<String>> parts = alone(parts(1 + random.nextInt(16), 4));
@@ -41,7 +41,6 @@ final class SubstringFinderTest {
 
   @Test
   void shouldFindManySubstrings() {
-    System.out.println("distric.seed = " + SEED);
     for (int round = 0; round < 50; round++) {
       // given
       List<List<String>> parts = alone(parts(PARTS_MANY, 12));
@@ -57,7 +56,6 @@ final class SubstringFinderTest {
 
   @Test
   void shouldFindOneOfSeveralAlternatives() {
-    System.out.println("distric.seed = " + SEED);
     for (int round = 0; round < 200; round++) {
       // given: some parts in several lists, and alone as well
       List<String> all = parts(2 + random.nextInt(20), 3);

@@ -3,9 +3,10 @@ package io.distric.dsl.read.yaml;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.dsl.Cases;
 import io.distric.dsl.source.Diagnostics;
 import io.distric.dsl.source.SourceText;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that {@link FastYamlReader} returns the same events and positions as the full reader. */
 final class FastYamlReaderTest {
 
-  private static final long SEED = Long.getLong("distric.seed", System.nanoTime());
+  private static final long SEED = Seed.get();
   private static final int SOURCES = Integer.getInteger("distric.sources", Cases.of(3_000, 30_000));
 
   /**
@@ -90,7 +91,6 @@ final class FastYamlReaderTest {
 
   @Test
   void shouldReturnSameEventsAsFullReader() {
-    System.out.println("distric.seed = " + SEED);
     int usual = 0;
     int begun = 0;
     for (int i = 0; i < SOURCES; i++) {

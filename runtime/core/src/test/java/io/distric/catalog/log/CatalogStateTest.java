@@ -16,6 +16,7 @@ import io.distric.catalog.log.CatalogApplied.Superseded;
 import io.distric.catalog.log.CatalogEntry.Activate;
 import io.distric.catalog.log.CatalogEntry.PutBlobs;
 import io.distric.catalog.log.ChunkEditor.Edited;
+import io.distric.qa.random.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -41,9 +42,7 @@ class CatalogStateTest {
   @Test
   void shouldContainTheRightItemsAfterRandomChanges() {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("seed " + seed);
-    SplittableRandom random = new SplittableRandom(seed);
+    SplittableRandom random = Seed.random();
 
     for (int i = 0; i < 60; i++) {
       // when
@@ -107,8 +106,7 @@ class CatalogStateTest {
   @Test
   void shouldContainOnlyTheBlobsOfItsVersionsAfterRandomChanges() {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("seed " + seed);
+    long seed = Seed.get();
     SplittableRandom random = new SplittableRandom(seed);
     for (int i = 0; i < 80; i++) {
       // when: random changes, some without effect, and blobs of versions that never arrive

@@ -7,7 +7,6 @@ import static io.distric.catalog.CatalogHarness.put;
 import static io.distric.catalog.CatalogHarness.rule;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.distric.Cases;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogHarness;
 import io.distric.catalog.change.CatalogChange;
@@ -21,6 +20,8 @@ import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -70,9 +71,7 @@ final class VersionReaderTest {
   @Test
   void shouldMatchLikeAFreshNodeAfterRandomChanges() throws MalformedMessage {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("distric.seed = " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     writer.done(bundle(rules(RULES, 0)));
 
     for (int round = 0; round < Cases.of(6, 40); round++) {

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.Cases;
 import io.distric.membership.Address;
 import io.distric.membership.GossipMessage;
 import io.distric.membership.MemberProfile;
 import io.distric.membership.MemberProfile.ProtocolRange;
-import io.distric.membership.Seed;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ final class MessageEncoderTest {
   @Test
   void shouldDecodeWhatItEncodes() throws MalformedMessageException {
     // given
-    RandomMessages messages = new RandomMessages(Seed.random(1));
+    RandomMessages messages = new RandomMessages(Seed.random());
     for (int i = 0; i < 5000; i++) {
       GossipMessage message = messages.of(i % RandomMessages.KINDS);
 
@@ -40,7 +40,7 @@ final class MessageEncoderTest {
   @Test
   void shouldReadSeveralMessagesOfOnePacket() throws MalformedMessageException {
     // given
-    RandomMessages messages = new RandomMessages(Seed.random(2));
+    RandomMessages messages = new RandomMessages(Seed.random());
 
     // then
     for (int i = 0; i < 1000; i++) {
@@ -52,7 +52,7 @@ final class MessageEncoderTest {
   @Test
   void shouldRefuseIncompleteMessages() {
     // given
-    RandomMessages messages = new RandomMessages(Seed.random(3));
+    RandomMessages messages = new RandomMessages(Seed.random());
 
     // then
     for (int kind = 0; kind < RandomMessages.KINDS; kind++) {
@@ -68,7 +68,7 @@ final class MessageEncoderTest {
   @Test
   void shouldSurviveMutatedBytes() {
     // given
-    SplittableRandom random = Seed.random(4);
+    SplittableRandom random = Seed.random();
     RandomMessages messages = new RandomMessages(random);
     long rounds = Long.getLong("distric.fuzz", Cases.of(20_000, 200_000));
     long understood = 0;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.Cases;
 import io.distric.membership.GossipMessage;
 import io.distric.membership.MemberStatus;
-import io.distric.membership.Seed;
 import io.distric.membership.packet.PacketOpener.Opened;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -176,7 +176,7 @@ final class PacketEnvelopeTest {
   @Test
   void shouldCompressLargePackets() {
     // given
-    RandomMessages random = new RandomMessages(Seed.random(5));
+    RandomMessages random = new RandomMessages(Seed.random());
     List<GossipMessage.MemberState> members = new ArrayList<>();
     for (int i = 0; i < 300; i++) {
       members.add(new GossipMessage.MemberState(random.profile(), 1, MemberStatus.ALIVE));
@@ -212,7 +212,7 @@ final class PacketEnvelopeTest {
   @Test
   void shouldSurviveMutatedEnvelopes() {
     // given
-    SplittableRandom random = Seed.random(6);
+    SplittableRandom random = Seed.random();
     RandomMessages messages = new RandomMessages(random);
     PacketOpener clear = opener("prod", "");
     long rounds = Long.getLong("distric.fuzz", Cases.of(5_000, 50_000));

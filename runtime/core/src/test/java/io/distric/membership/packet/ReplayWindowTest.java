@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.membership.Seed;
+import io.distric.qa.random.Seed;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -20,7 +20,7 @@ final class ReplayWindowTest {
   @Test
   void shouldRefuseRepeatedAndVeryOldCounters() {
     // given
-    SplittableRandom random = Seed.random(7);
+    SplittableRandom random = Seed.random();
     Set<Long> seen = new HashSet<>();
     long highest = -1;
     for (int i = 0; i < 50_000; i++) {

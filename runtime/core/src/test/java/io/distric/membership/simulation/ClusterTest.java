@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.config.NodeConfig;
 import io.distric.membership.MemberEvent;
 import io.distric.membership.MemberStatus;
-import io.distric.membership.Seed;
 import io.distric.membership.swim.Input;
 import io.distric.membership.swim.MemberView;
 import io.distric.membership.swim.Variant;
+import io.distric.qa.random.Seed;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 final class ClusterTest {
 
   private final EventLog log = new EventLog();
-  private final long seed = Seed.of(20);
+  private final long seed = Seed.get();
   private final Simulation cluster =
       new Simulation(NodeConfig.defaults().gossip(), Variant.LIFEGUARD, 3, seed, log);
 

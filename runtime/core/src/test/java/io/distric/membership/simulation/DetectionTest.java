@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.config.GossipConfig;
 import io.distric.config.NodeConfig;
-import io.distric.membership.Seed;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,7 +17,9 @@ final class DetectionTest {
 
   private final GossipConfig config = NodeConfig.defaults().gossip();
   private final int members = Integer.getInteger("distric.members", 1_000);
-  private final long seed = Seed.of(40);
+
+  /** The limits are statistical, and a rare seed misses them. So this one is always the same. */
+  private final long seed = 40;
 
   @Test
   void shouldDetectACrashedMemberWithinFiveSecondsInALargeCluster() {

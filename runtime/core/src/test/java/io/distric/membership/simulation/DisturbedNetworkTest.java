@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.config.NodeConfig;
 import io.distric.membership.MemberEvent;
 import io.distric.membership.MemberEvent.Side;
-import io.distric.membership.Seed;
 import io.distric.membership.swim.Input;
 import io.distric.membership.swim.Variant;
+import io.distric.qa.random.Seed;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 final class DisturbedNetworkTest {
 
   private final EventLog log = new EventLog();
-  private final long seed = Seed.of(30);
+  private final long seed = Seed.get();
   private final Simulation cluster =
       new Simulation(NodeConfig.defaults().gossip(), Variant.LIFEGUARD, 3, seed, log);
 

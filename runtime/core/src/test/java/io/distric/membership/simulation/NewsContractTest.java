@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.config.ConfigLoader;
 import io.distric.config.GossipConfig;
-import io.distric.membership.Seed;
 import io.distric.membership.swim.Variant;
+import io.distric.qa.random.Seed;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -20,7 +20,7 @@ final class NewsContractTest {
   @Test
   void shouldRaiseEventsInTheOrderThatLeasesRelyOn() {
     // given
-    long seed = Seed.of(41);
+    long seed = Seed.get();
     NewsContract contract = new NewsContract();
     GossipConfig config = ConfigLoader.with(Map.of("gossip.leftRetention", "5s")).gossip();
     Simulation cluster = new Simulation(config, Variant.LIFEGUARD, 3, seed, contract);

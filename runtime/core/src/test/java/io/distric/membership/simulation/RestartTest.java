@@ -2,13 +2,13 @@ package io.distric.membership.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.distric.Cases;
 import io.distric.config.NodeConfig;
 import io.distric.membership.MemberProfile;
 import io.distric.membership.MemberStatus;
-import io.distric.membership.Seed;
 import io.distric.membership.swim.MemberView;
 import io.distric.membership.swim.Variant;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -27,7 +27,7 @@ final class RestartTest {
   /** About twice the time in which all members detect a failure. */
   private static final int BACK_MAX = 7_000;
 
-  private final long seed = Seed.of(90);
+  private final long seed = Seed.get();
 
   @Test
   void shouldKnowTheNewRunOfAMemberWheneverItStarts() {

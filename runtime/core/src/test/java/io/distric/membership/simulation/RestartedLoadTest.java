@@ -3,9 +3,9 @@ package io.distric.membership.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.config.NodeConfig;
-import io.distric.membership.Seed;
 import io.distric.membership.swim.Input;
 import io.distric.membership.swim.Variant;
+import io.distric.qa.random.Seed;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the load of a member is forgotten when it restarts. */
@@ -13,7 +13,7 @@ final class RestartedLoadTest {
 
   private final EventLog log = new EventLog();
   private final Simulation cluster =
-      new Simulation(NodeConfig.defaults().gossip(), Variant.LIFEGUARD, 3, Seed.of(21), log);
+      new Simulation(NodeConfig.defaults().gossip(), Variant.LIFEGUARD, 3, Seed.get(), log);
 
   @Test
   void shouldForgetTheLoadClassOfAnEarlierRun() {

@@ -3,14 +3,12 @@ package io.distric.membership.swim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.Cases;
 import io.distric.config.ConfigLoader;
 import io.distric.config.GossipConfig;
 import io.distric.membership.Address;
 import io.distric.membership.GossipMessage;
 import io.distric.membership.MemberProfile;
 import io.distric.membership.MemberRole;
-import io.distric.membership.Seed;
 import io.distric.membership.packet.BootId;
 import io.distric.membership.packet.Envelope;
 import io.distric.membership.packet.KeyRing;
@@ -18,6 +16,8 @@ import io.distric.membership.packet.PacketOpener;
 import io.distric.membership.packet.PacketOpener.Opened;
 import io.distric.membership.packet.PacketSealer;
 import io.distric.membership.packet.RandomMessages;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,7 +44,7 @@ final class HostileInputTest {
 
   private final GossipConfig config =
       ConfigLoader.with(Map.of("gossip.membersMax", "" + MEMBERS_MAX)).gossip();
-  private final long seed = Seed.of(80);
+  private final long seed = Seed.get();
 
   private final SplittableRandom random = new SplittableRandom(seed);
   private final RandomMessages messages = new RandomMessages(random);

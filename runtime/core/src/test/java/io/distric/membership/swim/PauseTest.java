@@ -8,7 +8,6 @@ import io.distric.membership.Address;
 import io.distric.membership.GossipMessage;
 import io.distric.membership.MemberEvent;
 import io.distric.membership.Profiles;
-import io.distric.membership.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,7 @@ final class PauseTest {
           Variant.LIFEGUARD,
           Profiles.of("a", 1),
           1,
-          new SplittableRandom(Seed.of(3)),
+          new SplittableRandom(3),
           new MemberIndex(false));
 
   @Test

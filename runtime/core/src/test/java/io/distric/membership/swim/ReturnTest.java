@@ -10,7 +10,6 @@ import io.distric.membership.GossipMessage;
 import io.distric.membership.MemberEvent;
 import io.distric.membership.MemberProfile;
 import io.distric.membership.Profiles;
-import io.distric.membership.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -25,7 +24,7 @@ final class ReturnTest {
           Variant.LIFEGUARD,
           Profiles.of("a", 1),
           1,
-          new SplittableRandom(Seed.of(3)),
+          new SplittableRandom(3),
           new MemberIndex(false));
   private final List<MemberEvent> events = new ArrayList<>();
   private final List<Effect.SendPacket> sent = new ArrayList<>();

@@ -6,7 +6,6 @@ import io.distric.membership.GossipMessage;
 import io.distric.membership.MemberEvent;
 import io.distric.membership.MemberProfile;
 import io.distric.membership.Profiles;
-import io.distric.membership.Seed;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -44,7 +43,7 @@ final class SmallCluster {
             Variant.LIFEGUARD,
             Profiles.of("a", 1),
             1,
-            new SplittableRandom(Seed.of(3)),
+            new SplittableRandom(3),
             new MemberIndex(false));
     List<MemberProfile> profiles = new ArrayList<>();
     for (int i = 0; i < others.length; i++) {

@@ -15,6 +15,7 @@ import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.value.Value;
+import io.distric.qa.random.Seed;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.SignalRig;
 import io.distric.workflow.TestWorld;
@@ -267,9 +268,7 @@ final class BroadcastTest {
   @Test
   void shouldReachEachOpenInstanceOnceWhileOthersStartAndEnd() {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     List<UUID> before = start(2 * MANY, "{'customer':'a'}");
     Set<UUID> ended = new HashSet<>();
 

@@ -11,6 +11,7 @@ import io.distric.dsl.check.Checker;
 import io.distric.dsl.check.Sources;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
+import io.distric.qa.random.Seed;
 import io.distric.workflow.FlowSketch;
 import io.distric.workflow.TaskSketch;
 import java.util.List;
@@ -28,8 +29,7 @@ final class PlanCheckTest {
   @Test
   void shouldReportWorkflowsThatCannotRun() {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("PlanCheckTest seed " + seed);
+    long seed = Seed.get();
     int refused = 0;
 
     // when, then

@@ -13,6 +13,7 @@ import io.distric.command.Command;
 import io.distric.command.EngineLimits;
 import io.distric.dsl.ast.Options;
 import io.distric.message.DedupLog;
+import io.distric.qa.random.Seed;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.decide.Applied;
 import java.io.IOException;
@@ -127,9 +128,7 @@ final class DedupTest {
   @Test
   void shouldBehaveLikeAMap() throws IOException {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("DedupTest seed " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     DedupWindow window = new DedupWindow();
     window.salt(random.nextLong());
     TreeMap<Integer, Long> model = new TreeMap<>();

@@ -13,6 +13,7 @@ import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
+import io.distric.qa.random.Seed;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.FlowSketch;
 import io.distric.workflow.InstanceQueries;
@@ -58,7 +59,7 @@ final class InstanceListsTest {
   @Test
   void shouldListAndCountAsIfAllInstancesWereSorted() throws IOException {
     // given
-    long first = Long.getLong("distric.seed", System.nanoTime());
+    long first = Seed.get();
 
     // when
     for (long seed = first; seed <= first + RUNS; seed++) {

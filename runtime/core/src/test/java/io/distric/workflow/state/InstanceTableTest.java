@@ -8,6 +8,7 @@ import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
+import io.distric.qa.random.Seed;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.FlowSketch;
 import io.distric.workflow.plan.PlanBuilder;
@@ -32,9 +33,7 @@ final class InstanceTableTest {
   @Test
   void shouldBehaveLikeAMapAndNotChangeItsCopies() {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("InstanceTableTest seed " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     InstanceTable table = new InstanceTable();
     TreeMap<UUID, InstanceState> model = new TreeMap<>();
 
@@ -88,9 +87,7 @@ final class InstanceTableTest {
   @Test
   void shouldReturnTimersInTheOrderOfTheirTimes() {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("InstanceTableTest timers seed " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     InstanceTable table = new InstanceTable();
     TimerHeap heap = new TimerHeap(table);
     TreeMap<UUID, InstanceState> model = new TreeMap<>();

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.distric.Cases;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
@@ -16,6 +15,8 @@ import io.distric.command.EntryCodec;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
 import io.distric.workflow.BlockEffects;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.PartitionEngine;
@@ -78,7 +79,7 @@ final class NestingTest {
   @Test
   void shouldEndRandomWorkflowsAndAgreeAfterRestoresAndReplays() {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
+    long seed = Seed.get();
 
     // when: a few runs may lack one of the four endings
     for (int run = 0; run < RUNS || (ends.size() < 4 && run < 500); run++) {
@@ -100,7 +101,7 @@ final class NestingTest {
   @Test
   void shouldStopAndUndoTheStepsOfRandomBlocks() {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
+    long seed = Seed.get();
     int undone = 0;
 
     // when
@@ -122,7 +123,7 @@ final class NestingTest {
   @Test
   void shouldKeepAllPromisesDespitePausesAtRandomMoments() {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
+    long seed = Seed.get();
     int waiting = 0;
 
     // when

@@ -15,6 +15,7 @@ import io.distric.command.Command;
 import io.distric.command.EngineLimits;
 import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
+import io.distric.qa.random.Seed;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.decide.Applied;
@@ -114,9 +115,7 @@ final class SnapshotTest {
   void shouldRefuseADamagedSnapshotAndKeepTheState() {
     // given
     fill();
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("SnapshotTest seed " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     byte[] good = EngineRig.snapshot(rig.engine);
     EngineGauges before = rig.engine.gauges();
 

@@ -2,6 +2,7 @@ package io.distric.workflow.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.qa.random.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -14,7 +15,7 @@ final class SortedIdsTest {
 
   private static final int CHANGES = 5000;
 
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  private final long seed = Seed.get();
   private final Random random = new Random(seed);
   private final SortedIds ids = new SortedIds();
   private final TreeSet<UUID> expected = new TreeSet<>();

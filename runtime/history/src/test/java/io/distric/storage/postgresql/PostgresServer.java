@@ -2,12 +2,11 @@ package io.distric.storage.postgresql;
 
 import io.distric.config.ConfigLoader;
 import io.distric.config.HistoryConfig;
+import io.distric.qa.fixtures.FreePorts;
 import io.distric.qa.fixtures.TestCertificate;
 import io.distric.storage.contract.TestHistory;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +18,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 
@@ -62,24 +60,9 @@ public final class PostgresServer implements AutoCloseable {
         isRoot ? List.of("setpriv", "--reuid=nobody", "--clear-groups") : List.of();
     PostgresServer server = new PostgresServer(bin, dir, asUser, List.of(options));
     server.create();
-    server.port = freePort();
+    server.port = FreePorts.find(1).getFirst();
     server.resume();
     return server;
-  }
-
-  /**
-   * Returns a port below those of outgoing connections. Otherwise, a connection could take it while
-   * the server is stopped.
-   */
-  private static int freePort() {
-    while (true) {
-      int port = ThreadLocalRandom.current().nextInt(12_000, 32_000);
-      try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-        return free.getLocalPort();
-      } catch (IOException taken) {
-        // Tries another one.
-      }
-    }
   }
 
   private void create() throws IOException, InterruptedException {

@@ -17,6 +17,7 @@ import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.SourceText;
 import io.distric.dsl.testing.TestRunner;
+import io.distric.qa.random.Cases;
 import io.distric.verticle.authoring.EngineTrials;
 import io.distric.verticle.cli.Mutants.Mutant;
 import java.io.IOException;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.membership.MemberEvent;
 import io.distric.membership.MemberEvent.Side;
 import io.distric.membership.MemberStatus;
+import io.distric.qa.random.Seed;
 import io.distric.verticle.gossip.LocalCluster.Member;
 import java.util.List;
 import java.util.Random;
@@ -28,7 +29,7 @@ final class RealSocketsTest {
   private static final String INTERVAL = System.getProperty("distric.gossip.interval", "250ms");
   private static final int SECONDS = Integer.getInteger("distric.gossip.seconds", 2);
 
-  private final long seed = seed();
+  private final long seed = Seed.get();
 
   @Test
   void shouldDetectAnIsolatedMemberAndAcceptItAgain() throws Exception {
@@ -220,11 +221,5 @@ final class RealSocketsTest {
     System.out.printf(
         "%d members, rounds of %s: %s after %d ms%n",
         MEMBERS, INTERVAL, what, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - since));
-  }
-
-  private static long seed() {
-    long seed = Long.getLong("distric.seed", 11);
-    System.out.println("distric.seed=" + seed);
-    return seed;
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.qa.random.Seed;
 import io.vertx.core.buffer.Buffer;
 import java.util.Arrays;
 import java.util.Random;
@@ -14,9 +15,7 @@ final class BodyPiecesTest {
   @Test
   void shouldJoinAllPieces() {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("BodyPiecesTest: distric.seed=" + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     for (int round = 0; round < 50; round++) {
       byte[] all = new byte[random.nextInt(400_000)];
       random.nextBytes(all);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.distric.qa.random.Seed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -19,9 +20,7 @@ final class PackedTextsTest {
   @Test
   void shouldKeepAndSortTextsLikeAListOfStrings() {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("seed " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     List<String> texts = new ArrayList<>();
     for (int i = 0; i < 5000; i++) {
       StringBuilder text = new StringBuilder();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.config.IngestConfig;
 import io.distric.config.NodeConfig;
+import io.distric.qa.random.Seed;
 import io.distric.verticle.http.Refused;
 import io.distric.verticle.ingest.body.CloudEvent;
 import io.distric.verticle.ingest.body.EnvelopedMessage;
@@ -57,10 +58,10 @@ final class MessageBodyFuzzTest {
           new Body("application/msgpack", hex("81a16101 dd00000000 df00000001a16101")),
           new Body("application/x-protobuf; encoding=delimited", hex("02 0801 00 03 120161")));
 
-  private static final int BODIES_MIN = 1000;
+  private static final int BODIES_MIN = 30_000;
 
-  private final long nanos = TimeUnit.SECONDS.toNanos(Long.getLong("distric.fuzz.seconds", 1));
-  private final long seed = Long.getLong("distric.seed", System.nanoTime());
+  private final long nanos = TimeUnit.SECONDS.toNanos(Long.getLong("distric.fuzz.seconds", 0));
+  private final long seed = Seed.get();
   private final Random random = new Random(seed);
   private final IngestConfig config = NodeConfig.defaults().ingest();
 
@@ -68,7 +69,6 @@ final class MessageBodyFuzzTest {
 
   @Test
   void shouldReadOrRefuseAnyBody() {
-    System.out.println("distric.seed = " + seed);
     int read = 0;
     int refused = 0;
     long start = System.nanoTime();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.distric.qa.random.Seed;
 import io.distric.verticle.http.Refused;
 import io.distric.verticle.ingest.body.MessageSplitter.Malformed;
 import java.util.ArrayList;
@@ -63,9 +64,7 @@ final class MessageSplitterTest {
   @Test
   void shouldNotReadAfterTheBody() {
     // given
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("seed " + seed);
-    SplittableRandom random = new SplittableRandom(seed);
+    SplittableRandom random = Seed.random();
     byte[] alphabet = "[]{},\"\\ a1\n".getBytes(UTF_8);
 
     // then

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.Problem;
+import io.distric.qa.random.Seed;
 import io.distric.verticle.http.MemoryBudget;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
@@ -82,9 +83,7 @@ final class FrameReaderTest {
   /** Changes valid frames at random. */
   @Test
   void shouldSurviveAnyBytes() {
-    long seed = Long.getLong("distric.seed", System.nanoTime());
-    System.out.println("distric.seed = " + seed);
-    Random random = new Random(seed);
+    Random random = new Random(Seed.get());
     int broken = 0;
     int received = 0;
     long start = System.nanoTime();
