@@ -2,13 +2,15 @@
 
 from pathlib import Path
 
+import pytest
 import signatures
 
 RELEASED = Path(__file__).parents[4] / "qa/released"
 
 
-def test_keeps_the_signatures_of_a_release():
-    released = (RELEASED / "d3f4183e/python.txt").read_text().splitlines()
+@pytest.mark.parametrize("release", ["d3f4183e", "a4f23fec"])
+def test_keeps_the_signatures_of_a_release(release):
+    released = (RELEASED / release / "python.txt").read_text().splitlines()
 
     assert signatures.breaks(released, signatures.current()) == []
 

@@ -6,10 +6,13 @@ import { test } from "node:test";
 import { PACKAGE, REPOSITORY, temporaryFolder, write } from "./programs.js";
 import { breaks, ofModules, ofPackage } from "./signatures.js";
 
-test("the package keeps the signatures of a release", () => {
-  const released = readFileSync(join(REPOSITORY, "qa/released/d3f4183e/typescript.txt"), "utf8").trim().split("\n");
+test("the package keeps the signatures of the releases", () => {
+  const current = ofPackage(join(PACKAGE, "dist"));
 
-  assert.deepEqual(breaks(released, ofPackage(join(PACKAGE, "dist"))), []);
+  for (const release of ["d3f4183e", "a4f23fec"]) {
+    const released = readFileSync(join(REPOSITORY, "qa/released", release, "typescript.txt"), "utf8");
+    assert.deepEqual(breaks(released.trim().split("\n"), current), [], release);
+  }
 });
 
 test("the comparison finds changes that break a program, and accepts additions", (t) => {

@@ -20,7 +20,13 @@ final class PublicSignaturesTest {
   private static final Path RELEASED = Path.of("../released");
 
   @ParameterizedTest
-  @ValueSource(strings = {"signatures.txt", "f94d094a/signatures.txt", "d3f4183e/signatures.txt"})
+  @ValueSource(
+      strings = {
+        "signatures.txt",
+        "f94d094a/signatures.txt",
+        "d3f4183e/signatures.txt",
+        "a4f23fec/signatures.txt"
+      })
   void shouldKeepTheSignaturesOfARelease(String file) throws Exception {
     // given
     List<Path> modules = new ArrayList<>();

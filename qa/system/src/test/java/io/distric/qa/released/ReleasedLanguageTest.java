@@ -10,6 +10,7 @@ import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.source.SourceText;
+import io.distric.verticle.launch.Main;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rule files and embedding applications written for the first release keep working. */
+/** Rule files and embedding applications written for a release keep working. */
 final class ReleasedLanguageTest {
 
   private static final Path RELEASED = Path.of("../released");
@@ -49,6 +50,16 @@ final class ReleasedLanguageTest {
     found.removeIf(diagnostic -> diagnostic.severity() != Severity.ERROR);
     assertEquals(List.of(), found);
     return result.model();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"d3f4183e/rules", "a4f23fec/rules", "a4f23fec/rules-of-namespaces"})
+  void shouldAcceptTheCatalogOfARelease(String folder) {
+    // when
+    int exit = Main.run(new String[] {"check", "-f", RELEASED.resolve(folder).toString()});
+
+    // then
+    assertEquals(0, exit);
   }
 
   @Test

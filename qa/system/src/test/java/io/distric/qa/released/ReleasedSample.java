@@ -46,6 +46,13 @@ record ReleasedSample(Path folder, JsonObject expected) {
     }
   }
 
+  /** Copies the whole folder {@code rules} to the watched folder of a node. */
+  void copyRuleFolder(Path node) throws IOException {
+    try (Stream<Path> files = Files.list(folder.resolve("rules"))) {
+      copyRules(node, files.map(file -> "rules/" + file.getFileName()).toArray(String[]::new));
+    }
+  }
+
   void assertStored(LocalNode node) throws Exception {
     JsonObject catalog = LocalNode.object(get(node, "/api/v1/rules"));
     assertEquals(expected.getInteger("catalog_version"), catalog.getInteger("catalog_version"));

@@ -2,7 +2,6 @@ package io.distric.qa.released;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -16,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -24,14 +24,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Continues with the windows, tables, keys, signals and workflows of the third release. */
+/** Continues with the windows, tables, keys, signals, workflows and namespaces of a release. */
+@ParameterizedClass
+@ValueSource(strings = {"d3f4183e", "a4f23fec"})
 final class ReleasedStateTest {
-
-  private static final String RELEASE = "d3f4183e";
 
   private final Set<String> requests = ConcurrentHashMap.newKeySet();
 
+  @Parameter private String release;
   @TempDir private Path dir;
   private ReleasedSample sample;
 
@@ -40,7 +44,7 @@ final class ReleasedStateTest {
 
   @BeforeEach
   void prepare() throws IOException {
-    sample = ReleasedSample.read(RELEASE, "expected.json");
+    sample = ReleasedSample.read(release, "expected.json");
     bank = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     bank.createContext("/", this::answer);
     bank.start();
@@ -54,7 +58,7 @@ final class ReleasedStateTest {
   @Test
   void shouldContinueWithTheDataFolder() throws Exception {
     // given
-    ReleasedDataIT.unpack(RELEASE + "/data.zip", dir);
+    ReleasedDataIT.unpack(release + "/data.zip", dir);
 
     // when
     try (LocalNode node = start()) {
@@ -78,27 +82,6 @@ final class ReleasedStateTest {
     }
   }
 
-  @Test
-  void shouldFindAnAnswerThatLacksAnExpectedPart() {
-    // given
-    JsonObject answer = JsonObject.of("n", 1.0, "list", List.of(JsonObject.of("a", 1), "b"));
-    JsonObject some = JsonObject.of("$some", JsonObject.of("a", 1));
-
-    // when
-    List<JsonObject> others =
-        List.of(
-            JsonObject.of("n", 2),
-            JsonObject.of("n", "1"),
-            JsonObject.of("other", 1),
-            JsonObject.of("list", List.of(JsonObject.of("a", 1))),
-            JsonObject.of("list", List.of(JsonObject.of("a", 1), "c")),
-            JsonObject.of("list", JsonObject.of("$some", JsonObject.of("a", 2))));
-
-    // then
-    assertTrue(SampleCheck.contains(answer, JsonObject.of("n", 1, "list", some)));
-    others.forEach(part -> assertFalse(SampleCheck.contains(answer, part), part::encode));
-  }
-
   private LocalNode start() throws Exception {
     JsonObject settings = sample.expected().getJsonObject("settings");
     Path secrets = Files.createDirectories(dir.resolve("secrets"));
@@ -108,7 +91,7 @@ final class ReleasedStateTest {
         secrets.resolve("sample_token"), settings.getString("DISTRIC_SECRET_SAMPLE_TOKEN"));
     Files.writeString(
         secrets.resolve("sample_url"), "http://127.0.0.1:" + bank.getAddress().getPort());
-    sample.copyRules(dir, "rules/rules.distric", "rules/shipping.csv");
+    sample.copyRuleFolder(dir);
     String[] keys = {
       "http.insecure", "false",
       "http.key", sample.expected().getString("node_key"),
@@ -123,16 +106,16 @@ final class ReleasedStateTest {
 
   private void assertContinues(LocalNode node, String file) throws Exception {
     sample.assertStored(node);
-    Instant now = Instant.now();
-    List<SampleCheck> checks =
-        sample.expected().getJsonArray("checks").stream()
-            .map(check -> new SampleCheck(sample, (JsonObject) check))
-            .filter(check -> check.appliesTo(file, now))
-            .toList();
-    assertFalse(checks.isEmpty());
-    for (SampleCheck check : checks) {
-      check.assertHolds(node);
+    int checked = 0;
+    for (Object listed : sample.expected().getJsonArray("checks")) {
+      Optional<SampleCheck> check =
+          new SampleCheck(sample, (JsonObject) listed).at(file, Instant.now());
+      if (check.isPresent()) {
+        check.get().assertHolds(node);
+        checked++;
+      }
     }
+    assertTrue(checked > sample.expected().getJsonArray("checks").size() / 3);
     sample.assertContinues(node);
     assertEquals(
         sample.expected().getJsonArray("requests").stream()
@@ -145,7 +128,9 @@ final class ReleasedStateTest {
     try (exchange) {
       JsonObject headers = new JsonObject();
       for (String name : List.of("Authorization", "X-Version")) {
-        headers.put(name, exchange.getRequestHeaders().getFirst(name));
+        if (exchange.getRequestHeaders().containsKey(name)) {
+          headers.put(name, exchange.getRequestHeaders().getFirst(name));
+        }
       }
       JsonObject body = new JsonObject(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
       String path = exchange.getRequestURI().getPath();

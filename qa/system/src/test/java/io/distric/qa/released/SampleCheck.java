@@ -12,10 +12,12 @@ import java.math.BigDecimal;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import javax.crypto.Mac;
@@ -24,26 +26,65 @@ import javax.crypto.spec.SecretKeySpec;
 /** A request and its expected answer. {@code qa/released/README.md} describes its fields. */
 record SampleCheck(ReleasedSample sample, JsonObject check) {
 
-  /** Returns whether the check is about this file, and about data that exists at this time. */
-  boolean appliesTo(String file, Instant time) {
-    return check.getString("only", file).equals(file)
-        && time.isAfter(check.getInstant("since", Instant.MIN))
-        && time.isBefore(check.getInstant("until", Instant.MAX));
+  /** The checks of a login end about one day before it expires. */
+  private static final Duration LOGIN_MARGIN = Duration.ofDays(2);
+
+  /** After a stop of one day, engine time does not jump to the wall clock when a node starts. */
+  private static final Duration FRESH = Duration.ofHours(23);
+
+  private static final double NEAR = 0.000001;
+
+  /** Returns what must hold for a file at a time, or nothing if the sample does not say it. */
+  Optional<SampleCheck> at(String file, Instant time) {
+    if (!check.getString("only", file).equals(file)
+        || time.isBefore(check.getInstant("since", Instant.MIN))) {
+      return Optional.empty();
+    }
+    Instant until = check.getInstant("until", Instant.MAX);
+    if (time.isBefore(until)) {
+      return Optional.of(awaitsDelayedStart() && isOld(time) ? withoutStart() : this);
+    }
+    return check.getString("part").equals("logins") && time.isAfter(until.plus(LOGIN_MARGIN))
+        ? Optional.of(new SampleCheck(sample, check.copy().put("status", 401)))
+        : Optional.empty();
+  }
+
+  private boolean awaitsDelayedStart() {
+    return check.getString("part").equals("postponed starts") && check.containsKey("wait");
+  }
+
+  private boolean isOld(Instant time) {
+    return time.isAfter(sample.expected().getInstant("made_at").plus(FRESH));
+  }
+
+  /**
+   * A delay counts from the wall clock, so it does not end while engine time is behind. The
+   * instance must have the input that its workflow would return.
+   */
+  private SampleCheck withoutStart() {
+    JsonObject output = check.getJsonObject("has").getJsonObject("output");
+    return new SampleCheck(sample, check.copy().put("has", JsonObject.of("input", output)));
   }
 
   void assertHolds(LocalNode node) throws Exception {
     String path = check.getString("path");
-    if (check.containsKey("count")) {
-      assertCount(node, path, check.getJsonObject("count"));
-    } else if (check.getBoolean("wait", false)) {
-      LocalCluster.await(check.encode(), () -> fits(send(node, path)));
+    JsonObject count = check.getJsonObject("count");
+    if (check.getBoolean("wait", false)) {
+      LocalCluster.await(
+          check.encode(),
+          () ->
+              count == null
+                  ? fits(send(node, path))
+                  : count(node, path, count) == count.getInteger("is"));
+    } else if (count != null) {
+      assertEquals(count.getInteger("is"), count(node, path, count), check::encode);
     } else {
       HttpResponse<String> answer = send(node, path);
       assertTrue(fits(answer), () -> check + " got " + answer.statusCode() + " " + answer.body());
     }
   }
 
-  private void assertCount(LocalNode node, String path, JsonObject count) throws Exception {
+  private int count(LocalNode node, String path, JsonObject count) throws Exception {
     Set<Object> found = new HashSet<>();
     String next = null;
     do {
@@ -56,7 +97,7 @@ record SampleCheck(ReleasedSample sample, JsonObject check) {
           .forEach(item -> found.add(((JsonObject) item).getValue(count.getString("distinct"))));
       next = page.getString("next");
     } while (next != null);
-    assertEquals(count.getInteger("is"), found.size(), check::encode);
+    return found.size();
   }
 
   private boolean fits(HttpResponse<String> answer) {
@@ -71,6 +112,11 @@ record SampleCheck(ReleasedSample sample, JsonObject check) {
       case JsonObject any when any.containsKey("$some") ->
           actual instanceof JsonArray list
               && list.stream().anyMatch(item -> contains(item, any.getValue("$some")));
+      case JsonObject bound when bound.containsKey("$above") ->
+          actual instanceof Number number && number.doubleValue() > bound.getDouble("$above");
+      case JsonObject about when about.containsKey("$near") ->
+          actual instanceof Number number
+              && Math.abs(number.doubleValue() - about.getDouble("$near")) <= NEAR;
       case JsonObject fields ->
           actual instanceof JsonObject object
               && fields.fieldNames().stream()
@@ -89,15 +135,15 @@ record SampleCheck(ReleasedSample sample, JsonObject check) {
 
   private HttpResponse<String> send(LocalNode node, String path) throws Exception {
     JsonObject more = check.getJsonObject("headers", new JsonObject()).copy();
-    if (check.getString("method").equals("GET")) {
-      return node.get(path, ReleasedSample.headers(key(), more));
-    }
-    String body = check.getJsonObject("body").encode();
+    String body = check.containsKey("body") ? check.getJsonObject("body").encode() : "";
     if (check.containsKey("sign")) {
       more.put("Stripe-Signature", signature(body));
     }
+    if (!body.isEmpty()) {
+      more.put("Content-Type", "application/json");
+    }
     String[] headers = ReleasedSample.headers(key(), more);
-    return node.post(path, "application/json", body.getBytes(UTF_8), headers);
+    return node.request(check.getString("method"), path, body.getBytes(UTF_8), headers);
   }
 
   private String key() {

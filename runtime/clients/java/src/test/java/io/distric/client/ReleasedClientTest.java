@@ -5,23 +5,27 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs that were compiled against a release of this library keep working. */
 final class ReleasedClientTest {
 
   private static final String COMPARISON =
       "../../../qa/checks/src/test/java/io/distric/architecture/PublicSignatures.java";
-  private static final Path RELEASED = Path.of("../../../qa/released/d3f4183e/java-client.txt");
+  private static final Path RELEASED = Path.of("../../../qa/released");
 
   /** Shows that the comparison finds a missing signature. */
   private static final String INVENTED = "client/Client has invented()V";
 
-  @Test
-  void shouldKeepAllSignaturesExceptAnInventedOne(@TempDir Path dir) throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"d3f4183e", "a4f23fec"})
+  void shouldKeepAllSignaturesExceptAnInventedOne(String release, @TempDir Path dir)
+      throws Exception {
     // given
-    Path list = Files.writeString(dir.resolve("list"), Files.readString(RELEASED) + INVENTED);
+    String released = Files.readString(RELEASED.resolve(release).resolve("java-client.txt"));
+    Path list = Files.writeString(dir.resolve("list"), released + INVENTED);
     Path classes =
         Path.of(Client.class.getProtectionDomain().getCodeSource().getLocation().toURI());
 
