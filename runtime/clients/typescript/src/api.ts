@@ -1884,7 +1884,7 @@ export interface paths {
         put?: never;
         /**
          * Creates a namespace
-         * @description Only for administrators of the cluster. The answer comes when the namespace works at every coordinator.
+         * @description Only for administrators of the cluster. A majority of its coordinators must run. The answer comes when the namespace works at those that do.
          */
         post: operations["createNamespace"];
         delete?: never;

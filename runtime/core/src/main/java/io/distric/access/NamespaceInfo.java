@@ -2,6 +2,7 @@ package io.distric.access;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -35,6 +36,12 @@ public record NamespaceInfo(
 
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,39}");
 
+  /** The position of the version in a UUID. */
+  private static final int VERSION_AT = 14;
+
+  /** The version of UUIDs with a meaning of their own. Random ones have version 4. */
+  private static final String TOGETHER = "8";
+
   /** The progress of a creation or a placement. Stored data has the names of the constants. */
   public enum State {
     CREATING,
@@ -55,6 +62,21 @@ public record NamespaceInfo(
   /** Returns whether a text has the form of a name. */
   public static boolean isName(String text) {
     return NAME.matcher(text).matches();
+  }
+
+  /** Returns the id for a new namespace, see {@link #startsTogether}. */
+  public static String newId(boolean together) {
+    StringBuilder id = new StringBuilder(UUID.randomUUID().toString());
+    return (together ? id.replace(VERSION_AT, VERSION_AT + 1, TOGETHER) : id).toString();
+  }
+
+  /**
+   * Returns whether all its coordinators are first members of its logs. If not, the first one
+   * creates the logs, and adds the others. The id has this mark, so that all coordinators choose
+   * the same way, and releases that only know the second way can read the list.
+   */
+  public boolean startsTogether() {
+    return id.startsWith(TOGETHER, VERSION_AT);
   }
 
   /** Returns the ids of all nodes that can have its data. */

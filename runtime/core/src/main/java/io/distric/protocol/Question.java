@@ -15,6 +15,9 @@ public record Question(String topic, byte[] body) {
   /** The health checks, metrics and endpoints, as JSON. */
   public static final String CONDITION = "condition";
 
+  /** Whether the coordinator can be a first member of a new namespace. The answer is empty. */
+  public static final String ROLL_CALL = "roll-call";
+
   /** Creates a question without a body. */
   public Question(String topic) {
     this(topic, new byte[0]);

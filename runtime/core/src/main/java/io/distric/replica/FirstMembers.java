@@ -8,23 +8,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The file with the first members of a log that was added to a running cluster. Ratis stores the
+ * The file with the first members of a log that several nodes create at once. Ratis stores the
  * members only after the first election. A node that restarts before it must open the log with the
  * same members, or it could elect itself.
  */
-final class FirstMembers {
+public final class FirstMembers {
 
   private FirstMembers() {}
 
-  /** Returns the first members of a log; empty if the log was created with the data folder. */
-  static Optional<List<Member>> read(Path dir, String log) throws IOException {
+  /** Returns the first members of a log; empty if one node has created it. */
+  public static Optional<List<Member>> read(Path dir, String log) throws IOException {
     Path file = file(dir, log);
     return Files.exists(file)
         ? Optional.of(Member.listOf(Files.readString(file)))
         : Optional.empty();
   }
 
-  static void write(Path dir, String log, List<Member> members) throws IOException {
+  /** Stores the members with which a log is created. */
+  public static void write(Path dir, String log, List<Member> members) throws IOException {
+    Files.createDirectories(dir);
     DurableFile.replace(file(dir, log), Member.text(members));
   }
 

@@ -53,7 +53,7 @@ public final class Namespaces {
   }
 
   /**
-   * Creates a namespace, and returns when it works at every coordinator.
+   * Creates a namespace, and returns when it works at the running coordinators.
    *
    * @param coordinators node ids; empty: the cluster chooses up to three
    */

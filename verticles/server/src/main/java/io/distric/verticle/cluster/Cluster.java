@@ -24,6 +24,7 @@ import io.distric.verticle.vertx.EventLoops;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.io.IOException;
@@ -55,10 +56,12 @@ public final class Cluster {
   private final OtherReplicas others;
   private final AutoCloseable deployed;
   private final MissingEvents missingEvents;
+  private final EventBus bus;
   private final @Nullable Cluster host;
   private volatile @Nullable Replicas logs;
   private volatile @Nullable NamespaceDirectory directory;
   private volatile @Nullable NamespaceCommands namespaces;
+  private volatile @Nullable RollCall rollCall;
   private volatile @Nullable ClusterUpgrade upgrade;
 
   /**
@@ -79,6 +82,7 @@ public final class Cluster {
     this.config = config;
     this.folder = folder;
     this.host = null;
+    this.bus = loops.vertx().eventBus();
     this.tls = NodeTls.open(config).orElse(null);
     this.member =
         new ClusterMember(
@@ -123,6 +127,7 @@ public final class Cluster {
     this.config = config;
     this.folder = folder;
     this.host = host;
+    this.bus = loops.vertx().eventBus();
     this.tls = host.tls;
     this.member =
         new ClusterMember(config, folder, disk, host.member.status().engineLevel(), () -> {});
@@ -153,7 +158,9 @@ public final class Cluster {
 
   /** Waits until it is clear how this node opens its logs, see {@link ClusterStart}. */
   public LocalMember.Start decideStart() throws IOException, InterruptedException {
-    return new ClusterStart(config, folder, link, member, others).decide();
+    return new ClusterStart(
+            config, folder, link, member, others, host == null ? null : host.rollCall)
+        .decide();
   }
 
   /** Opens the replicated logs. */
@@ -185,7 +192,9 @@ public final class Cluster {
       Replicas replicas, CatalogService catalog, Health health, MeterRegistry registry) {
     if (host == null) {
       directory = new NamespaceDirectory(link, catalog.access());
-      namespaces = new NamespaceCommands(view(replicas), member, catalog.access());
+      RollCall answering = new RollCall(view(replicas), member, catalog.access(), bus);
+      rollCall = answering;
+      namespaces = new NamespaceCommands(view(replicas), member, catalog.access(), answering);
     }
     if (host == null && tls != null) {
       tls.register(registry, InstantSource.system());
@@ -260,6 +269,11 @@ public final class Cluster {
 
   /** Tells the other coordinators that this node has caught up, so that it can get leaderships. */
   public void announceStarted() {
+    RollCall answering = rollCall;
+    if (answering != null) {
+      // Without this, a new node that misses the next roll call could not be a first member.
+      answering.prepare();
+    }
     member.announceStarted();
   }
 

@@ -185,6 +185,11 @@ public final class ClusterMember implements LocalCoordinator {
     stopping = true;
   }
 
+  /** Whether this node has started with the data that it had before. */
+  boolean hadLogs() {
+    return hadLogs;
+  }
+
   /** The logs with which the node has started are not used. */
   void forgetLogs() {
     hadLogs = false;

@@ -1,8 +1,11 @@
 package io.distric.verticle.cluster;
 
+import io.distric.access.NamespaceInfo;
 import io.distric.config.NodeConfig;
 import io.distric.facts.FactsMachine;
+import io.distric.replica.FirstMembers;
 import io.distric.replica.LocalMember;
+import io.distric.replica.Member;
 import io.distric.replica.SoleMember;
 import io.distric.replica.StoredLogs;
 import io.distric.verticle.data.DataFolder;
@@ -17,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +31,8 @@ import org.slf4j.LoggerFactory;
  * the same reason, a member with an old copy of its data joins again.
  *
  * <p>The logs of a namespace other than {@code default} are only created while the list of
- * namespaces says that it is new.
+ * namespaces says that it is new. Its coordinators create them together, so that a majority is
+ * enough.
  */
 public final class ClusterStart {
 
@@ -45,18 +50,26 @@ public final class ClusterStart {
   private final LinkVerticle link;
   private final ClusterMember member;
   private final OtherReplicas replicas;
+  private final @Nullable RollCall host;
 
-  public ClusterStart(
+  /**
+   * Decides nothing yet.
+   *
+   * @param host the roll call of the node; null for {@code default}
+   */
+  ClusterStart(
       NodeConfig config,
       DataFolder folder,
       LinkVerticle link,
       ClusterMember member,
-      OtherReplicas replicas) {
+      OtherReplicas replicas,
+      @Nullable RollCall host) {
     this.config = config;
     this.folder = folder;
     this.link = link;
     this.member = member;
     this.replicas = replicas;
+    this.host = host;
   }
 
   /**
@@ -81,6 +94,8 @@ public final class ClusterStart {
       if (!setOldCopyAside(identity)) {
         return identity.membership().start();
       }
+    } else if (becomeFirstMember(identity)) {
+      return LocalMember.Start.JOIN;
     }
     Placement placement = member.placement();
     return placement == null ? joinOrCreate(folder.identity()) : joinOrCreate(placement);
@@ -96,7 +111,42 @@ public final class ClusterStart {
     }
   }
 
-  /** Joins the holders of a namespace. The first of the wanted coordinators creates a new one. */
+  /**
+   * Makes this node a voter in the logs of a new namespace, unless it may have voted in them with
+   * data that it has lost. All coordinators store the same members, so that only one majority can
+   * form. Returns false if a leader has to add this node.
+   */
+  private boolean becomeFirstMember(DataFolder.Identity own)
+      throws IOException, InterruptedException {
+    Placement placement = member.placement();
+    if (placement == null || host == null || !placement.info().startsTogether()) {
+      return false;
+    }
+    if (own.membership() != DataFolder.Membership.FOUNDER) {
+      // The folder is not new. The last start may have ended before it opened the logs.
+      return own.membership() == DataFolder.Membership.JOINED
+          && FirstMembers.read(folder.raft(), "catalog").isPresent();
+    }
+    while (placement.info().state() == NamespaceInfo.State.CREATING) {
+      boolean allowed = placement.allowsCreation();
+      if (allowed && host.mayHaveVotedIn(placement.info())) {
+        folder.setCluster(own.clusterId(), DataFolder.Membership.JOINING);
+        return false;
+      }
+      List<Member> first = host.members(placement.info());
+      if (allowed && first.size() == placement.wanted().size()) {
+        for (String log : Partitions.groups(config)) {
+          FirstMembers.write(folder.raft(), log, first);
+        }
+        folder.setCluster(own.clusterId(), DataFolder.Membership.JOINED);
+        return true;
+      }
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+    return false;
+  }
+
+  /** Joins the holders of a namespace, or creates one whose coordinators do not start together. */
   private LocalMember.Start joinOrCreate(Placement placement)
       throws IOException, InterruptedException {
     DataFolder.Identity identity = folder.identity();
@@ -112,6 +162,7 @@ public final class ClusterStart {
       peers.forEach(peer -> answered.add(peer.node()));
       List<String> wanted = placement.wanted();
       if (placement.allowsCreation()
+          && !placement.info().startsTogether()
           && wanted.getFirst().equals(identity.nodeId())
           && answered.containsAll(wanted)) {
         folder.setCluster(identity.clusterId(), DataFolder.Membership.CREATING);

@@ -12,7 +12,6 @@ import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.node.FailureText;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -70,7 +69,8 @@ public final class ClusterUpgrade implements Upgrade {
     String group = Partitions.group(partition);
     Map<String, Integer> levels = memberLevels(group);
     if (node != null) {
-      return Math.min(node.ownLevel(), Collections.min(levels.values()));
+      // Members that do not answer support the level of default, whose members they are.
+      return levels.values().stream().filter(level -> level > 0).reduce(node.ownLevel(), Math::min);
     }
     // The first leader of a partition raises its level. So data with a higher level is not new.
     if (levels.size() > 1 && level(partition) > EngineFeature.LEVEL_MIN) {

@@ -4,6 +4,7 @@ import io.distric.replica.Member;
 import io.distric.replica.Replicas;
 import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -28,7 +29,12 @@ public record ClusterView(String node, Replicas replicas, LinkVerticle link) {
 
   /** Returns whether more than half of some coordinators answer. */
   boolean reachesMajority(List<String> members) {
-    return 2 * members.stream().filter(connected()::contains).count() > members.size();
+    return isMajority(connected(), members);
+  }
+
+  /** Returns whether some nodes include more than half of some members. */
+  static boolean isMajority(Collection<String> nodes, List<String> members) {
+    return 2 * members.stream().filter(nodes::contains).count() > members.size();
   }
 
   /** Returns the members of a replicated log. */

@@ -88,17 +88,21 @@ final class Moves {
         .allMatch(log -> cluster.members(log.name()).contains(node));
   }
 
-  /** Whether all wanted coordinators run, and have all that the others have. */
+  /**
+   * Whether all wanted coordinators run, and have all that the others have. For a new namespace, a
+   * majority is enough.
+   */
   private boolean haveArrived(NamespaceInfo info) {
     boolean isNew = info.state() == NamespaceInfo.State.CREATING;
-    return Stream.concat(Stream.of(self.status()), cluster.link().peers().stream())
-        .filter(peer -> !peer.cluster().isEmpty() && peer.joining().isEmpty())
-        .filter(peer -> peer.startup() != Startup.LOADING)
-        .filter(peer -> isNew || !peer.hosting().lacksHistory())
-        .map(PeerStatus::node)
-        .filter(this::isInAllLogs)
-        .toList()
-        .containsAll(wanted);
+    List<String> arrived =
+        Stream.concat(Stream.of(self.status()), cluster.link().peers().stream())
+            .filter(peer -> !peer.cluster().isEmpty() && peer.joining().isEmpty())
+            .filter(peer -> peer.startup() != Startup.LOADING)
+            .filter(peer -> isNew || !peer.hosting().lacksHistory())
+            .map(PeerStatus::node)
+            .filter(this::isInAllLogs)
+            .toList();
+    return isNew ? ClusterView.isMajority(arrived, wanted) : arrived.containsAll(wanted);
   }
 
   /**

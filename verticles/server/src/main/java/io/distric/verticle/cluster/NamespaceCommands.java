@@ -11,11 +11,13 @@ import io.distric.catalog.log.Author;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.Startup;
 import io.distric.verticle.refusal.RefusedException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -33,11 +35,13 @@ public final class NamespaceCommands {
   private static final int ALL_PERCENT = 100;
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(25);
   private static final long POLL_MILLIS = 50;
+  private static final long RETRY_MILLIS = 500;
   private static final int RETRY_SECONDS = 5;
 
   private final ClusterView cluster;
   private final ClusterMember self;
   private final AccessService access;
+  private final RollCall rollCall;
 
   /** Lets each choice of coordinators see the previous one. */
   private final ReentrantLock choosing = new ReentrantLock();
@@ -51,10 +55,12 @@ public final class NamespaceCommands {
    * @param cluster the members of {@code default}, which are all coordinators
    * @param access has the list of namespaces
    */
-  public NamespaceCommands(ClusterView cluster, ClusterMember self, AccessService access) {
+  NamespaceCommands(
+      ClusterView cluster, ClusterMember self, AccessService access, RollCall rollCall) {
     this.cluster = cluster;
     this.self = self;
     this.access = access;
+    this.rollCall = rollCall;
   }
 
   /** The limits that a request names. See {@link NamespaceInfo}. */
@@ -91,37 +97,29 @@ public final class NamespaceCommands {
 
   /**
    * Creates a namespace, or continues a creation that was not confirmed. Returns when the namespace
-   * works at every connected coordinator.
+   * works at a majority of its coordinators. Until the time-out, it also waits for all others that
+   * are connected.
    *
    * @param nodes its coordinators; empty: the cluster chooses them
    */
   public ClusterStatus.Namespace create(
       Author author, String name, List<String> nodes, Limits limits) throws InterruptedException {
-    String id;
+    long deadline = System.nanoTime() + TIMEOUT_NANOS;
+    RollCall.Answers answers = rollCall.call();
+    NamespaceInfo info;
     choosing.lockInterruptibly();
     try {
-      NamespaceInfo begun = access.state().namespaces().get(name);
-      id =
-          begun != null && repeats(begun, nodes, limits)
-              ? begun.id()
-              : enter(author, name, nodes, limits);
+      info = access.state().namespaces().get(name);
+      if (info == null || !repeats(info, nodes, limits)) {
+        info = plan(name, nodes, limits, answers);
+        enter(author, info, deadline);
+      }
     } finally {
       choosing.unlock();
     }
-    long deadline = System.nanoTime() + TIMEOUT_NANOS;
-    for (List<String> late = late(withId(id)); !late.isEmpty(); late = late(withId(id))) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new RefusedException(
-            ProblemCode.NOT_READY.retry(
-                ("the namespace '%s' does not work at the coordinators %s yet; repeat the request."
-                        + " If this goes on, see 'distric doctor', or delete the namespace")
-                    .formatted(name, late),
-                RETRY_SECONDS));
-      }
-      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-    }
-    unconfirmed.remove(id);
-    return describe(withId(id));
+    awaitCreation(info.id(), deadline);
+    unconfirmed.remove(info.id());
+    return describe(withId(info.id()));
   }
 
   private boolean repeats(NamespaceInfo begun, List<String> nodes, Limits limits) {
@@ -131,36 +129,101 @@ public final class NamespaceCommands {
         && limits.ratePerSecond().orElse(0) == begun.ratePerSecond();
   }
 
-  /** Adds a namespace to the list, and returns its id. */
-  private String enter(Author author, String name, List<String> nodes, Limits limits)
-      throws InterruptedException {
+  /** Returns the entry of a new namespace. */
+  private NamespaceInfo plan(
+      String name, List<String> nodes, Limits limits, RollCall.Answers answers) {
+    List<String> members = cluster.members("catalog");
+    if (!ClusterView.isMajority(answers.running(), members)) {
+      throw new RefusedException(
+          ProblemCode.CATALOG_UNAVAILABLE.retry(
+              "the namespace '%s' was not created, because the cluster %s"
+                  .formatted(name, lacksMajority(members, answers.running())),
+              RETRY_SECONDS));
+    }
     int percent = limits.memoryPercent().orElse(MEMORY_PERCENT);
     NamespaceSpread spread = spreadWithout(name);
     nodes.forEach(node -> requireUsable(name, node, false));
-    List<String> chosen = nodes.isEmpty() ? spread.choose(usable(), percent) : nodes;
+    List<String> candidates = usable().stream().filter(answers.running()::contains).toList();
+    List<String> chosen =
+        new ArrayList<>(spread.order(nodes.isEmpty() ? spread.choose(candidates, percent) : nodes));
     if (chosen.isEmpty()) {
       throw refused(
           name,
           "cannot be created, because all coordinators that answer are drained or cannot write; see"
               + " 'distric doctor'");
     }
-    NamespaceInfo info =
-        new NamespaceInfo(
-            name,
-            UUID.randomUUID().toString(),
-            spread.order(chosen),
-            List.of(),
-            State.CREATING,
-            percent,
-            limits.ratePerSecond().orElse(0),
-            System.currentTimeMillis());
-    String what = "create namespace '%s' on %s".formatted(name, sorted(chosen));
-    Optional<Problem> failure = access.change(author, what, new TokenChange.CreateNamespace(info));
-    if (failure.map(Problem::outcomeUnknown).orElse(true)) {
-      unconfirmed.add(info.id());
+    if (!ClusterView.isMajority(answers.running(), chosen)) {
+      throw refused(
+          name, "cannot be created, because it " + lacksMajority(chosen, answers.running()));
     }
-    RefusedException.ifPresent(failure);
-    return info.id();
+    boolean together = chosen.size() > 1 && ClusterView.isMajority(answers.able(), chosen);
+    // If the first one ran an older release, it could create logs of its own.
+    while (together && !answers.able().contains(chosen.getFirst())) {
+      Collections.rotate(chosen, -1);
+    }
+    return new NamespaceInfo(
+        name,
+        NamespaceInfo.newId(together),
+        chosen,
+        List.of(),
+        State.CREATING,
+        percent,
+        limits.ratePerSecond().orElse(0),
+        System.currentTimeMillis());
+  }
+
+  private static String lacksMajority(List<String> members, Collection<String> running) {
+    List<String> missing = members.stream().filter(node -> !running.contains(node)).toList();
+    return "has no majority: of its coordinators %s, %s do not answer; start them"
+        .formatted(sorted(members), sorted(missing));
+  }
+
+  /**
+   * Adds a namespace to the list. Repeats this if the leader of the catalog fails meanwhile; the id
+   * keeps the change from being applied twice.
+   */
+  private void enter(Author author, NamespaceInfo info, long deadline) throws InterruptedException {
+    String what = "create namespace '%s' on %s".formatted(info.name(), sorted(info.coordinators()));
+    unconfirmed.add(info.id());
+    Problem unknown = null;
+    do {
+      Problem failure =
+          access.change(author, what, new TokenChange.CreateNamespace(info)).orElse(null);
+      if (failure == null || access.state().namespaceList().withId(info.id()).isPresent()) {
+        return;
+      }
+      if (unknown == null && !failure.outcomeUnknown()) {
+        unconfirmed.remove(info.id());
+        throw new RefusedException(failure);
+      }
+      unknown = unknown == null ? failure : unknown;
+      TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+    } while (System.nanoTime() - deadline < 0);
+    throw new RefusedException(unknown);
+  }
+
+  private void awaitCreation(String id, long deadline) throws InterruptedException {
+    while (true) {
+      NamespaceInfo info = withId(id);
+      boolean over = System.nanoTime() - deadline > 0;
+      List<String> serving =
+          connected().filter(peer -> peer.hosting().serves(id)).map(PeerStatus::node).toList();
+      if (info.state() != State.CREATING
+          && ClusterView.isMajority(serving, info.coordinators())
+          && (over || isKnownEverywhere(info))) {
+        return;
+      }
+      if (over) {
+        throw new RefusedException(
+            ProblemCode.NOT_READY.retry(
+                ("the namespace '%s' does not work at a majority of its coordinators %s yet. Its"
+                        + " creation continues; repeat the request. If this goes on, see 'distric"
+                        + " doctor', or delete the namespace")
+                    .formatted(info.name(), sorted(info.coordinators())),
+                RETRY_SECONDS));
+      }
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
   }
 
   private NamespaceSpread spreadWithout(String name) {
@@ -187,28 +250,20 @@ public final class NamespaceCommands {
     if (!members.contains(node)) {
       throw refused(name, where + "is not a coordinator; choose among " + sorted(members));
     }
-    if (!cluster.connected().contains(node)) {
-      throw refused(name, where + "does not answer; start it, or choose another coordinator");
-    }
-    if (!holds && !usable().contains(node)) {
+    if (!holds && connected().anyMatch(peer -> peer.node().equals(node) && peer.draining())) {
       throw refused(name, where + "is drained or cannot write; choose another coordinator");
     }
   }
 
-  /** The coordinators at which a new namespace does not work yet. */
-  private List<String> late(NamespaceInfo info) {
-    if (info.state() == State.CREATING) {
-      return sorted(info.coordinators());
-    }
+  /** Whether each connected coordinator serves a new namespace, or can pass its requests on. */
+  private boolean isKnownEverywhere(NamespaceInfo info) {
     return connected()
         .filter(peer -> peer.startup() != Startup.LOADING)
-        .filter(
+        .allMatch(
             peer ->
                 info.coordinators().contains(peer.node())
-                    ? !peer.hosting().serves(info.id())
-                    : !peer.hosting().namespaces().containsKey(info.id()))
-        .map(PeerStatus::node)
-        .toList();
+                    ? peer.hosting().serves(info.id())
+                    : peer.hosting().namespaces().containsKey(info.id()));
   }
 
   /** Begins to move a namespace to other coordinators. Replaces a move that is under way. */
@@ -221,7 +276,15 @@ public final class NamespaceCommands {
     if (info.state() == State.CREATING) {
       throw refused(name, "is still being created; wait for this, or delete it");
     }
-    nodes.forEach(node -> requireUsable(name, node, info.coordinators().contains(node)));
+    for (String node : nodes) {
+      requireUsable(name, node, info.coordinators().contains(node));
+      if (!cluster.connected().contains(node)) {
+        throw refused(
+            name,
+            "cannot be placed on '%s', which does not answer; start it, or choose another coordinator"
+                .formatted(node));
+      }
+    }
     return change(
         author,
         "place namespace '%s' on %s".formatted(name, sorted(nodes)),

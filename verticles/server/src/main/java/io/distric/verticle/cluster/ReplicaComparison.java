@@ -140,7 +140,9 @@ public final class ReplicaComparison {
     List<String> members = cluster.members("catalog");
     List<String> lost = new ArrayList<>();
     for (PeerStatus peer : others.membersAndJoining()) {
+      // A first member of a new namespace has no logs for a moment, but does not ask to join.
       if (members.contains(peer.node())
+          && !peer.joining().isEmpty()
           && peer.cluster().isEmpty()
           && peer.raftAddress().isEmpty()) {
         lost.add(

@@ -82,7 +82,10 @@ final class NamespaceFindings {
               true,
               "namespace '%s' is %s, but its coordinators %s do not answer"
                   .formatted(name, state, missing),
-              "start them, or choose others with 'distric namespace place %s'".formatted(name)));
+              state.equals("creating")
+                  ? "start them, or delete the namespace and create it on others"
+                  : "start them, or choose others with 'distric namespace place %s'"
+                      .formatted(name)));
     } else if (!state.equals("ready") && seconds >= UNSETTLED_MAX.toSeconds()) {
       findings.add(
           new Finding(
