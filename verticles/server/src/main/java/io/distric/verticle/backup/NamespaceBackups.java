@@ -52,7 +52,7 @@ public final class NamespaceBackups {
 
   /** The namespaces of the cluster, by their names. */
   Map<String, NamespaceInfo> listed() {
-    return fronts.directory().namespaces().get();
+    return fronts.directory().all();
   }
 
   /**
@@ -80,7 +80,7 @@ public final class NamespaceBackups {
   }
 
   private List<Holder> holders(NamespaceInfo namespace) {
-    return fronts.directory().holders().apply(namespace);
+    return fronts.directory().serving(namespace);
   }
 
   /** Writes the complete backup of one namespace. */

@@ -264,7 +264,7 @@ public final class Cluster {
   /** Carries out commands that change the members. */
   public MemberCommands commands(Replicas replicas) {
     return new ClusterCommands(
-        view(replicas), member, () -> host == null ? directory().all() : List.of());
+        view(replicas), member, () -> host == null ? directory().all().values() : List.of());
   }
 
   /** Tells the other coordinators that this node has caught up, so that it can get leaderships. */

@@ -8,11 +8,12 @@ import io.distric.verticle.link.Destination;
 import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.LinkVerticle;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Tells where the namespaces of the cluster are served. Thread-safe; never blocks. */
 public final class NamespaceDirectory {
@@ -22,13 +23,7 @@ public final class NamespaceDirectory {
   private final LinkVerticle link;
   private final AccessService access;
 
-  /**
-   * Creates the directory of a node.
-   *
-   * @param link the link of the node
-   * @param access has the list of namespaces
-   */
-  public NamespaceDirectory(LinkVerticle link, AccessService access) {
+  NamespaceDirectory(LinkVerticle link, AccessService access) {
     this.link = link;
     this.access = access;
   }
@@ -42,9 +37,9 @@ public final class NamespaceDirectory {
    */
   public record Holder(String node, String grpc, String http, String tcp, boolean answers) {}
 
-  /** Returns the namespaces other than {@code default}. */
-  public Collection<NamespaceInfo> all() {
-    return access.state().namespaces().values();
+  /** Returns the namespaces other than {@code default}, by their names. */
+  public Map<String, NamespaceInfo> all() {
+    return access.state().namespaces();
   }
 
   /** Returns the other holders whose address is known. Those that answer come first. */
@@ -102,12 +97,43 @@ public final class NamespaceDirectory {
     return new Destination(namespace.id(), refusal, addresses);
   }
 
-  public static Problem notFound(String name) {
+  /** Returns the error for a name that is not in the list. */
+  public Problem unknown(String name) {
+    return access.isCurrent() ? notFound(name) : notCurrent();
+  }
+
+  /** Returns the error for a namespace that this node cannot reach. */
+  public static Problem unreachable(String name) {
+    return ProblemCode.NOT_READY.retry(
+        ("this node reaches no coordinator of namespace '%s' that is ready; try again, and see"
+                + " 'distric doctor' as an admin of the cluster. The coordinators must reach each"
+                + " other's http.port")
+            .formatted(name),
+        RETRY_SECONDS);
+  }
+
+  /**
+   * Returns the error for a client that has to connect to another coordinator.
+   *
+   * @param address selects the address for the protocol of the client
+   */
+  public static Problem elsewhere(
+      String name, List<Holder> others, Function<Holder, String> address) {
+    if (others.isEmpty()) {
+      return unreachable(name);
+    }
+    return ProblemCode.NAMESPACE_ELSEWHERE.retry(
+        "this coordinator does not serve namespace '%s'; connect to one of %s"
+            .formatted(name, others.stream().map(address).collect(Collectors.joining(", "))),
+        RETRY_SECONDS);
+  }
+
+  static Problem notFound(String name) {
     return ProblemCode.NAMESPACE_NOT_FOUND.problem(
         "there is no namespace '%s'; see 'distric namespace list'".formatted(name));
   }
 
-  public static Problem notCurrent() {
+  static Problem notCurrent() {
     return ProblemCode.NOT_READY.retry(
         "this coordinator may not know the latest changes of namespaces; try again", RETRY_SECONDS);
   }

@@ -2,6 +2,7 @@ package io.distric.verticle.entrance;
 
 import io.distric.access.NamespaceInfo;
 import io.distric.api.Problem;
+import io.distric.verticle.cluster.NamespaceDirectory;
 import io.distric.verticle.cluster.NamespaceDirectory.Holder;
 import io.distric.verticle.http.Refused;
 import io.distric.verticle.vertx.Connections;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class Entrances<E extends Entrance> {
 
   private final Context context;
-  private final Directory directory;
+  private final NamespaceDirectory directory;
   private final E ofDefault;
 
   /** By the id of the namespace, because a new one can have the name of one that still closes. */
@@ -46,7 +47,7 @@ public final class Entrances<E extends Entrance> {
    *
    * @param context of the server
    */
-  public Entrances(Context context, Directory directory, E ofDefault) {
+  public Entrances(Context context, NamespaceDirectory directory, E ofDefault) {
     this.context = context;
     this.directory = directory;
     this.ofDefault = ofDefault;
@@ -63,12 +64,12 @@ public final class Entrances<E extends Entrance> {
 
   /** Returns whether all requests are for {@code default}, unless they name another namespace. */
   boolean hasOnlyDefault() {
-    return directory.namespaces().get().isEmpty();
+    return directory.all().isEmpty();
   }
 
   /** Returns whether a namespace other than {@code default} has this name. */
   boolean knows(String name) {
-    return directory.namespaces().get().containsKey(name);
+    return directory.all().containsKey(name);
   }
 
   /**
@@ -86,7 +87,7 @@ public final class Entrances<E extends Entrance> {
     if (name.equals(NamespaceInfo.DEFAULT)) {
       return ofDefault;
     }
-    NamespaceInfo namespace = directory.namespaces().get().get(name);
+    NamespaceInfo namespace = directory.all().get(name);
     if (namespace == null) {
       throw new Refused(directory.unknown(name));
     }
@@ -107,13 +108,13 @@ public final class Entrances<E extends Entrance> {
 
   /** Returns the other coordinators that serve a namespace. */
   List<Holder> holders(String name) {
-    NamespaceInfo namespace = directory.namespaces().get().get(name);
-    return namespace == null ? List.of() : directory.holders().apply(namespace);
+    NamespaceInfo namespace = directory.all().get(name);
+    return namespace == null ? List.of() : directory.serving(namespace);
   }
 
   /** Returns the error that tells a client at which addresses it finds a namespace. */
   public Problem elsewhere(String name, Function<Holder, String> address) {
-    return Directory.elsewhere(name, holders(name), address);
+    return NamespaceDirectory.elsewhere(name, holders(name), address);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.distric.verticle.entrance;
 
 import io.distric.api.ProblemCode;
 import io.distric.config.NodeConfig;
+import io.distric.verticle.cluster.NamespaceDirectory;
 import io.distric.verticle.cluster.NamespaceDirectory.Holder;
 import io.distric.verticle.http.ClientAddress;
 import io.distric.verticle.http.HttpResponses;
@@ -102,7 +103,7 @@ final class Forwarding {
     opened.onFailure(
         _ -> {
           request.resume();
-          HttpResponses.problem(request, Directory.unreachable(namespace));
+          HttpResponses.problem(request, NamespaceDirectory.unreachable(namespace));
         });
   }
 

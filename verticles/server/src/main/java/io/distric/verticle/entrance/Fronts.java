@@ -1,6 +1,7 @@
 package io.distric.verticle.entrance;
 
 import io.distric.config.NodeConfig;
+import io.distric.verticle.cluster.NamespaceDirectory;
 import io.distric.verticle.http.KeyGate;
 import io.vertx.core.Vertx;
 
@@ -10,7 +11,8 @@ import io.vertx.core.Vertx;
  * @param gate of the namespace {@code default}
  * @param clusterKey empty if the cluster needs no keys
  */
-public record Fronts(NodeConfig config, KeyGate gate, Directory directory, String clusterKey) {
+public record Fronts(
+    NodeConfig config, KeyGate gate, NamespaceDirectory directory, String clusterKey) {
 
   /** Creates the front of a server, on its event loop. */
   public HttpFront http(Vertx vertx, Entrances<?> entrances) {

@@ -1,7 +1,6 @@
 package io.distric.verticle.launch;
 
 import io.distric.verticle.console.ConsoleFiles;
-import io.distric.verticle.entrance.Directory;
 import io.distric.verticle.entrance.Entrance;
 import io.distric.verticle.entrance.Entrances;
 import io.distric.verticle.entrance.Fronts;
@@ -48,12 +47,8 @@ final class NodePorts {
   @SuppressWarnings("NullAway.Init") // open() sets the last field
   NodePorts(RunningNamespace home) {
     access = home.clients;
-    Directory directory =
-        new Directory(
-            () -> access.service().state().namespaces(),
-            access.service()::isCurrent,
-            home.cluster.directory()::serving);
-    fronts = new Fronts(home.config, access.gate(), directory, access.key());
+
+    fronts = new Fronts(home.config, access.gate(), home.cluster.directory(), access.key());
     ports = ClientPorts.of(home.config);
   }
 
