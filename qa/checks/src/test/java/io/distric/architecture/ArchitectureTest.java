@@ -61,7 +61,7 @@ final class ArchitectureTest {
   }
 
   private static Stream<Case> cases() {
-    return Stream.of(dependencyCases(), subpackageCases(), determinismCases())
+    return Stream.of(dependencyCases(), subpackageCases(), determinismCases(), threadCases())
         .flatMap(Function.identity());
   }
 
@@ -120,6 +120,22 @@ final class ArchitectureTest {
             "UnlistedSubject"),
         dependency("layers of tasks", DependencyRules::tasksAreInLayers, "ClientUsesRunner"),
         dependency("layers of ingest", DependencyRules::ingestIsInLayers, "ProtocolUsesVerticle"));
+  }
+
+  private static Stream<Case> threadCases() {
+    ThreadRules real = new ThreadRules(ROOT);
+    ThreadRules planted = new ThreadRules(PLANTED);
+    return Stream.of(
+        new Case(
+            "schedulers only in Jobs",
+            real.noSchedulers(),
+            planted.noSchedulers(),
+            List.of(".scheduler()", ".timer()")),
+        new Case(
+            "other threads only with a reason",
+            real.onlyListedThreads(),
+            planted.onlyListedThreads(),
+            List.of(".pool()", ".executor()", ".thread()", ".virtual()", ".reference()")));
   }
 
   private static Stream<Case> determinismCases() {

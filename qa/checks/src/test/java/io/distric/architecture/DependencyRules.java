@@ -44,6 +44,7 @@ record DependencyRules(String root) {
     "security",
     "config",
     "telemetry",
+    "job",
     "tracing",
     "webhook"
   };

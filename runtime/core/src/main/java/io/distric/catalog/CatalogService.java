@@ -19,9 +19,9 @@ import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
+import io.distric.job.QueueThreads;
 import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Health;
-import io.distric.telemetry.LogNamespace;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -29,11 +29,9 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -43,7 +41,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The catalog of this node. It processes changes, answers queries and keeps the compiled rules up
- * to date. Thread-safe. It has three threads of its own, for writing, loading and merging.
+ * to date. Thread-safe. It has three queues with a thread each, for writing, loading and merging.
  */
 public final class CatalogService implements AutoCloseable {
 
@@ -131,7 +129,7 @@ public final class CatalogService implements AutoCloseable {
     this.freshness = new LogFreshness(group, System::nanoTime);
     reference.setBehind(() -> !freshness.isComplete() || !isActive());
     this.access = new AccessService(machine, group, proposer, upgrade, clock, freshness);
-    this.writing = thread("catalog-write", config.catalog().writesQueuedMax());
+    this.writing = QueueThreads.bounded("catalog-write", config.catalog().writesQueuedMax());
     this.loading = repeating("catalog-load");
     this.writes = registry.timer(Metrics.CATALOG_WRITE);
     gauges(registry);
@@ -153,19 +151,9 @@ public final class CatalogService implements AutoCloseable {
    * one waits, and after the shutdown.
    */
   static ThreadPoolExecutor repeating(String name) {
-    ThreadPoolExecutor thread = thread(name, 1);
+    ThreadPoolExecutor thread = QueueThreads.bounded(name, 1);
     thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     return thread;
-  }
-
-  private static ThreadPoolExecutor thread(String name, int queue) {
-    return new ThreadPoolExecutor(
-        1,
-        1,
-        0,
-        TimeUnit.SECONDS,
-        new ArrayBlockingQueue<>(queue),
-        LogNamespace.inheriting(Thread.ofPlatform().name(name).daemon().factory()));
   }
 
   private void gauges(MeterRegistry registry) {

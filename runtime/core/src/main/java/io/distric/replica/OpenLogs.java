@@ -1,6 +1,7 @@
 package io.distric.replica;
 
 import io.distric.config.ReplicaConfig;
+import io.distric.job.QueueThreads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -16,8 +17,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
@@ -41,7 +40,7 @@ final class OpenLogs {
 
   private static final Logger LOG = LoggerFactory.getLogger(OpenLogs.class);
   private static final int CAUSES_MAX = 10;
-  private static final long SUBMITTER_IDLE_SECONDS = 60;
+
   private static final Duration CLOSE_POLL = Duration.ofMillis(5);
 
   private final ReplicaConfig config;
@@ -130,7 +129,7 @@ final class OpenLogs {
   /** Opens a log in the running server. {@link #serve} must follow. */
   void start(GroupSpec spec) throws IOException {
     RaftGroupId id = id(spec.name());
-    ExecutorService submitter = submitter(spec.name());
+    ExecutorService submitter = QueueThreads.inOrder("replica-submit-" + spec.name());
     submitters.add(submitter);
     RatisGroup group =
         new RatisGroup(
@@ -138,20 +137,6 @@ final class OpenLogs {
     machines.put(id, group.machine());
     add(RaftGroup.valueOf(id, members(spec.name())), group);
     groups.put(spec.name(), group);
-  }
-
-  /** One thread, which ends while the log gets no entries. */
-  private static ExecutorService submitter(String log) {
-    ThreadPoolExecutor submitter =
-        new ThreadPoolExecutor(
-            1,
-            1,
-            SUBMITTER_IDLE_SECONDS,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            Thread.ofPlatform().name("replica-submit-" + log).daemon().factory());
-    submitter.allowCoreThreadTimeOut(true);
-    return submitter;
   }
 
   private void add(RaftGroup members, RatisGroup group) throws IOException {
@@ -193,16 +178,8 @@ final class OpenLogs {
 
   void tick() {
     for (RatisGroup group : groups.values()) {
-      try {
-        metadata.run(group);
-        group.tick();
-      } catch (RuntimeException | Error bug) {
-        LOG.error(
-            "The regular check of replicated log '{}' failed because of a bug; the check is"
-                + " repeated",
-            group.name(),
-            bug);
-      }
+      metadata.run(group);
+      group.tick();
     }
   }
 

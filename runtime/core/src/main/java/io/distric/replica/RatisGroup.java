@@ -63,6 +63,7 @@ final class RatisGroup {
   private final CommitNotice notice;
   private final boolean followersWait;
   private volatile boolean purgeWanted;
+  private volatile CompletableFuture<Long> lastSnapshot = CompletableFuture.completedFuture(-1L);
   private volatile CompletableFuture<Void> membersChange = CompletableFuture.completedFuture(null);
 
   /**
@@ -362,6 +363,7 @@ final class RatisGroup {
 
   CompletableFuture<Long> takeSnapshot() {
     CompletableFuture<Long> taken = new CompletableFuture<>();
+    lastSnapshot = taken;
     try {
       snapshots.execute(() -> takeSnapshot(taken));
     } catch (RejectedExecutionException closed) {
@@ -378,15 +380,15 @@ final class RatisGroup {
         long cpuBefore = THREADS.getCurrentThreadCpuTime();
         policy.written(machine.getStateMachineStorage().write(copy));
         policy.cost(THREADS.getCurrentThreadCpuTime() - cpuBefore);
-        purgeWanted = true;
         purge();
       }
       taken.complete(copy.index());
-    } catch (IOException | RuntimeException failed) {
+    } catch (IOException | RuntimeException | Error failed) {
       LOG.error(
-          "Writing a snapshot of replicated log '{}' failed, and is tried again. Until then, the"
-              + " log uses more disk space. Check the disk",
-          name,
+          "Writing a snapshot of replicated log '"
+              + name
+              + "' failed, and is tried again. Until then, the log uses more disk space. Check the"
+              + " disk",
           failed);
       policy.failed(covered);
       taken.completeExceptionally(failed);
@@ -397,12 +399,13 @@ final class RatisGroup {
    * Deletes log entries that the last snapshot covers, see {@link ReplicatedMachine#takeSnapshot}.
    * Ratis can only do this after another entry was applied, so it is tried again later.
    */
-  private void purge() {
+  private synchronized void purge() {
     SnapshotInfo latest = machine.getLatestSnapshot();
-    if (latest == null || machine.getLastAppliedTermIndex().getIndex() <= latest.getIndex()) {
+    purgeWanted =
+        latest == null || machine.getLastAppliedTermIndex().getIndex() <= latest.getIndex();
+    if (purgeWanted) {
       return;
     }
-    purgeWanted = false;
     long timeoutMillis = proposalTimeout.toMillis();
     SnapshotManagementRequest request =
         SnapshotManagementRequest.newCreate(
@@ -422,7 +425,7 @@ final class RatisGroup {
                 });
   }
 
-  /** Does regular work on the snapshot thread. */
+  /** Does regular work. Call it twice a second. */
   void tick() {
     proposals.expire(proposalTimeout, name);
     if (!membersChange.isDone()) {
@@ -430,8 +433,8 @@ final class RatisGroup {
       // Ratis notices this only when it receives another one.
       writeEmpty();
     }
-    if (policy.due()) {
-      takeSnapshot(new CompletableFuture<>());
+    if (lastSnapshot.isDone() && policy.due()) {
+      var _ = takeSnapshot();
     }
     if (lagging.haveCaughtUp() || purgeWanted) {
       purge();

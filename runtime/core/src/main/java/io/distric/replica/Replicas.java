@@ -1,6 +1,11 @@
 package io.distric.replica;
 
 import io.distric.config.ReplicaConfig;
+import io.distric.job.Job;
+import io.distric.job.Jobs;
+import io.distric.job.NextRound;
+import io.distric.job.QueueThreads;
+import io.distric.job.RunsOn;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,14 +14,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class Replicas implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Replicas.class);
-  private static final long TICK_MILLIS = 500;
+  private static final NextRound TICK = new NextRound(Duration.ZERO, Duration.ofMillis(500));
 
   /**
    * A write hangs if it takes this many election time-outs. A busy disk can need several seconds,
@@ -43,10 +51,12 @@ public final class Replicas implements AutoCloseable {
   private final ReplicaConfig config;
   private final LocalMember local;
   private final Peers peers;
-  private final ScheduledExecutorService snapshots = thread("replica-snapshots");
+  private final ExecutorService snapshots = QueueThreads.inOrder("replica-snapshots");
 
-  /** A thread of its own, because it can take long to write a snapshot. */
-  private final ScheduledExecutorService watch = thread("replica-watch");
+  /** The logs to add. The watch does this, because the supervisor is confined to it. */
+  private final Queue<FutureTask<?>> additions = new ConcurrentLinkedQueue<>();
+
+  private volatile @Nullable Job watch;
 
   private final Supervisor supervisor;
   private final AtomicBoolean accepting;
@@ -84,11 +94,6 @@ public final class Replicas implements AutoCloseable {
             peers,
             new HangingWrites(spec.name(), hang)));
     groups = more;
-  }
-
-  private static ScheduledExecutorService thread(String name) {
-    return Executors.newSingleThreadScheduledExecutor(
-        Thread.ofPlatform().name(name).daemon().factory());
   }
 
   /** Whether a folder has logs. */
@@ -166,12 +171,7 @@ public final class Replicas implements AutoCloseable {
 
   private void start() throws IOException {
     supervisor.open();
-    var _ =
-        snapshots.scheduleWithFixedDelay(
-            this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
-    var _ =
-        watch.scheduleWithFixedDelay(
-            this::checkLogs, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    watch = new Jobs().startTemporary("replica-watch", RunsOn.PLATFORM_THREAD, this::check);
   }
 
   /**
@@ -191,32 +191,31 @@ public final class Replicas implements AutoCloseable {
           }
           return true;
         };
+    FutureTask<Boolean> added = new FutureTask<>(adding);
+    additions.add(added);
+    Job running = watch;
+    if (running == null) {
+      throw new IOException("the replicated logs are closed");
+    }
+    running.wake();
     try {
-      watch.submit(adding).get();
+      added.get();
     } catch (ExecutionException failed) {
       throw new IOException(String.valueOf(failed.getCause()), failed);
     }
   }
 
-  /** Writes the snapshots that are due, and does other regular work of the logs. */
-  private void tick() {
+  /** Repairs the logs after a fault, starts the snapshots that are due, and adds logs. */
+  private NextRound check() throws InterruptedException {
+    supervisor.checkLogs();
+    for (FutureTask<?> adding = additions.poll(); adding != null; adding = additions.poll()) {
+      adding.run();
+    }
     OpenLogs logs = supervisor.logs();
     if (logs != null) {
       logs.tick();
     }
-  }
-
-  private void checkLogs() {
-    try {
-      supervisor.checkLogs();
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    } catch (RuntimeException | Error bug) {
-      // An exception would end the regular checks.
-      LOG.error(
-          "The regular check of the replicated logs failed because of a bug; the check is repeated",
-          bug);
-    }
+    return TICK;
   }
 
   /**
@@ -325,9 +324,10 @@ public final class Replicas implements AutoCloseable {
 
   private void closeLogs() {
     long deadline = System.nanoTime() + config.closeTimeout().toNanos();
-    watch.shutdownNow();
+    Job running = watch;
+    watch = null;
     try {
-      if (!watch.awaitTermination(left(deadline), TimeUnit.NANOSECONDS)) {
+      if (running != null && !running.stop(config.closeTimeout())) {
         throw new IOException("they were being opened again after a fault");
       }
       OpenLogs logs = supervisor.logs();
@@ -347,6 +347,7 @@ public final class Replicas implements AutoCloseable {
           "The replicated logs did not close properly: {}. Acknowledged data is not lost",
           late.getMessage());
     } finally {
+      additions.forEach(adding -> adding.cancel(false));
       snapshots.shutdown();
     }
   }

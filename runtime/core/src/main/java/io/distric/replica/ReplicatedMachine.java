@@ -50,6 +50,7 @@ final class ReplicatedMachine extends BaseStateMachine {
   private final LogWriterThread writer = new LogWriterThread();
   private final String group;
   private final LogMachine machine;
+  private final Runnable onChange;
   private final Proposals proposals;
   private final ByteString client;
   private final SnapshotPolicy policy;
@@ -78,6 +79,7 @@ final class ReplicatedMachine extends BaseStateMachine {
       Set<Long> skipped) {
     this.group = spec.name();
     this.machine = spec.machine();
+    this.onChange = spec.onChange();
     this.proposals = proposals;
     this.client = client;
     this.policy = policy;
@@ -189,6 +191,7 @@ final class ReplicatedMachine extends BaseStateMachine {
     synchronized (lock) {
       setLastAppliedTermIndex(recovery.recover(from));
     }
+    onChange.run();
   }
 
   @Override
@@ -217,6 +220,7 @@ final class ReplicatedMachine extends BaseStateMachine {
     policy.applied(data.getLogData().size());
     if (!data.getLogData().isEmpty()) {
       onApplied.run();
+      onChange.run();
     }
     return DONE;
   }
@@ -290,6 +294,7 @@ final class ReplicatedMachine extends BaseStateMachine {
       machine.leading(true, confTerm);
     }
     onApplied.run();
+    onChange.run();
   }
 
   @Override

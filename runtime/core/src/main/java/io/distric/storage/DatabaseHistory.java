@@ -4,6 +4,7 @@ import io.distric.api.Event;
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.config.HistoryConfig;
+import io.distric.job.Jobs;
 import io.distric.storage.FinishedInstances.Position;
 import io.distric.storage.HistoryBackend.Found;
 import java.io.IOException;
@@ -31,6 +32,7 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
   private final HistoryBackend backend;
   private final String name;
   private final List<HistoryFollower> followers = new ArrayList<>();
+  private final List<Runnable> stops;
 
   /** Why the last list had no instances of the database; empty if it had them. */
   private volatile String listFailure = "";
@@ -54,7 +56,8 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
       List<FileJournal> journals,
       int listScanMax,
       InstantSource clock,
-      boolean alone) {
+      boolean alone,
+      Jobs jobs) {
     this.name = config.store();
     this.backend = backend;
     this.journals = List.copyOf(journals);
@@ -63,7 +66,7 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
     for (int p = 0; p < journals.size(); p++) {
       followers.add(new HistoryFollower(p, journals.get(p), backend, config, clock, alone));
     }
-    followers.forEach(HistoryFollower::start);
+    stops = followers.stream().map(follower -> follower.start(jobs)).toList();
   }
 
   /** How far the database is behind the event journal, in seconds. */
@@ -212,7 +215,7 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
 
   @Override
   public void close() {
-    followers.forEach(HistoryFollower::close);
+    stops.forEach(Runnable::run);
     backend.close();
   }
 }

@@ -1,36 +1,40 @@
 package io.distric.storage;
 
 import io.distric.config.HistoryConfig;
+import io.distric.job.Job;
+import io.distric.job.Jobs;
+import io.distric.job.NextRound;
+import io.distric.job.RunsOn;
 import io.distric.storage.EventJournal.Gap;
 import io.distric.storage.EventJournal.GapException;
 import io.distric.storage.HistoryBackend.Batch;
-import io.distric.telemetry.LogNamespace;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies the finished instances of a partition from the event journal to a database. Runs on a
- * thread of its own; the getters are thread-safe.
+ * Copies the finished instances of a partition from the event journal to a database. Confined to
+ * its job; the getters are thread-safe.
  *
  * <p>The database stores the position with the instances, so that nothing is missing or stored
  * twice after a fault. If the coordinators of a cluster share a database, the first one that stores
  * a batch continues, and the others only watch the position. If it does not move, they continue.
  */
-final class HistoryFollower implements AutoCloseable {
+final class HistoryFollower {
 
   private static final Logger LOG = LoggerFactory.getLogger(HistoryFollower.class);
 
   private static final int INSTANCES_MAX = 2000;
   private static final int INSTANCES_STEP = 10;
   private static final long BYTES_MAX = 8 << 20;
-  private static final long IDLE_MILLIS = 100;
-  private static final long RETRY_MILLIS = 1000;
-  private static final long WATCH_MILLIS = 2000;
+  private static final NextRound IDLE =
+      new NextRound(Duration.ofMillis(100), Duration.ofSeconds(1));
+  private static final NextRound RETRY = NextRound.after(Duration.ofSeconds(1));
+  private static final NextRound WATCH = NextRound.after(Duration.ofSeconds(2));
   private static final long RETAIN_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /**
@@ -45,8 +49,8 @@ final class HistoryFollower implements AutoCloseable {
   private final HistoryConfig config;
   private final InstantSource clock;
   private final boolean alone;
-  private final CountDownLatch closing = new CountDownLatch(1);
-  private final Thread thread;
+
+  private volatile boolean closing;
   private volatile long position = -1;
 
   /** The last time at which the database had all finished instances. */
@@ -79,15 +83,6 @@ final class HistoryFollower implements AutoCloseable {
     this.config = config;
     this.clock = clock;
     this.alone = alone;
-    thread =
-        Thread.ofPlatform()
-            .name("history-" + partition)
-            .daemon()
-            .unstarted(LogNamespace.inherit(this::run));
-  }
-
-  void start() {
-    thread.start();
   }
 
   /** Log index up to which the database has all instances; -1 if it has not answered yet. */
@@ -107,23 +102,25 @@ final class HistoryFollower implements AutoCloseable {
 
   /** The database has all instances that ended up to this number of nanoseconds ago. */
   long lagNanos() {
-    return System.nanoTime() - completeNanos;
+    return failure.isEmpty() && position >= journal.lastIndex()
+        ? 0
+        : System.nanoTime() - completeNanos;
   }
 
-  private void run() {
-    try {
-      long pause = 0;
-      while (!closing.await(pause, TimeUnit.MILLISECONDS)) {
-        pause = stepOrRetry();
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    }
+  /** Starts the job. Running the result ends it. */
+  Runnable start(Jobs jobs) {
+    Job job =
+        jobs.startTemporary("history-" + partition, RunsOn.PLATFORM_THREAD, this::stepOrRetry);
+    return () -> {
+      closing = true;
+      // The database closes next, and a native call must not outlive it.
+      job.stopAndWait();
+    };
   }
 
-  private long stepOrRetry() {
+  private NextRound stepOrRetry() {
     try {
-      long pause = step();
+      NextRound next = step();
       if (!failure.isEmpty()) {
         LOG.info(
             "The history database answers again. Finished instances of partition {} are written to"
@@ -131,10 +128,10 @@ final class HistoryFollower implements AutoCloseable {
             partition);
         failure = "";
       }
-      return pause;
+      return next;
     } catch (IOException | RuntimeException failed) {
-      if (closing.getCount() == 0) {
-        return 0;
+      if (closing) {
+        return NextRound.NEVER;
       }
       if (failure.isEmpty()) {
         LOG.warn(
@@ -146,12 +143,12 @@ final class HistoryFollower implements AutoCloseable {
       failure = String.valueOf(failed.getMessage());
       batchMax = Math.max(INSTANCES_STEP, batchMax / 2);
       gapNanos = 0;
-      return RETRY_MILLIS;
+      return RETRY;
     }
   }
 
-  /** Stores the next batch. Returns the time until the next step in milliseconds. */
-  private long step() throws IOException {
+  /** Stores the next batch. */
+  private NextRound step() throws IOException {
     long began = System.nanoTime();
     long end = journal.lastIndex();
     if (position < 0 || !failure.isEmpty()) {
@@ -168,27 +165,27 @@ final class HistoryFollower implements AutoCloseable {
         retainedNanos = began - RETAIN_NANOS;
       }
     }
-    long pause = position < end ? advance() : IDLE_MILLIS;
+    NextRound next = position < end ? advance() : IDLE;
     if (position >= end) {
       completeNanos = began;
     }
-    return pause;
+    return next;
   }
 
-  private long advance() throws IOException {
+  private NextRound advance() throws IOException {
     if (!writes) {
       long before = position;
       moveTo(backend.position(partition));
       if (position != before) {
         gapNanos = 0;
-        return WATCH_MILLIS;
+        return WATCH;
       }
       writes = true;
     }
     return copy();
   }
 
-  private long copy() throws IOException {
+  private NextRound copy() throws IOException {
     Batch batch;
     try {
       batch = BatchReader.read(journal, partition, position, batchMax, BYTES_MAX);
@@ -198,7 +195,7 @@ final class HistoryFollower implements AutoCloseable {
       boolean first = position == 0 && gap.to() <= journal.firstIndex();
       if (!first && !alone && !waitedForOthers()) {
         writes = false;
-        return WATCH_MILLIS;
+        return WATCH;
       }
       batch = new Batch(partition, position, gap.to() - 1, !first, List.of());
     }
@@ -209,7 +206,7 @@ final class HistoryFollower implements AutoCloseable {
       reportGap(batch);
     }
     moveTo(stored);
-    return writes ? 0 : WATCH_MILLIS;
+    return writes ? NextRound.AT_ONCE : WATCH;
   }
 
   private boolean waitedForOthers() {
@@ -233,17 +230,5 @@ final class HistoryFollower implements AutoCloseable {
   private void moveTo(long stored) {
     position = stored;
     journal.hold(stored + 1);
-  }
-
-  @Override
-  public void close() {
-    closing.countDown();
-    // A database that does not answer would hold up the shutdown for its time limit.
-    thread.interrupt();
-    try {
-      thread.join();
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    }
   }
 }

@@ -1,5 +1,6 @@
 package io.distric.storage;
 
+import io.distric.job.QueueThreads;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -7,7 +8,6 @@ import java.nio.file.attribute.FileTime;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
@@ -31,7 +31,7 @@ final class SegmentMaintenance implements AutoCloseable {
   SegmentMaintenance(String name, SegmentFolder folder, Consumer<String> failed) {
     this.folder = folder;
     this.failed = failed;
-    executor = Executors.newSingleThreadExecutor(Thread.ofPlatform().name(name).daemon().factory());
+    executor = QueueThreads.inOrder(name);
   }
 
   void force(FileChannel channel) {

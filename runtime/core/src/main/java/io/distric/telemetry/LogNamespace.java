@@ -1,6 +1,7 @@
 package io.distric.telemetry;
 
 import java.util.concurrent.ThreadFactory;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
 /** Names a namespace other than {@code default} in the log lines of its threads. */
@@ -11,9 +12,18 @@ public final class LogNamespace {
 
   private LogNamespace() {}
 
-  /** Names a namespace in all further lines of this thread. */
-  public static void set(String namespace) {
-    MDC.put(KEY, namespace);
+  /** Returns the namespace of the calling thread; null for {@code default}. */
+  public static @Nullable String current() {
+    return MDC.get(KEY);
+  }
+
+  /** Names a namespace in all further lines of this thread; null names none. */
+  public static void set(@Nullable String namespace) {
+    if (namespace == null) {
+      MDC.remove(KEY);
+    } else {
+      MDC.put(KEY, namespace);
+    }
   }
 
   /** Returns the work for a new thread, which then has the namespace of the calling thread. */

@@ -6,6 +6,8 @@ import io.distric.command.Command;
 import io.distric.config.WebhookConfig;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.value.Times;
+import io.distric.job.Jobs;
+import io.distric.job.NextRound;
 import io.distric.protocol.Assignment;
 import io.distric.task.run.TaskRunner;
 import java.time.Duration;
@@ -14,31 +16,35 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the events of a webhook one after the other, and repeats failed requests. Runs on a thread
- * of its own; the status is for all threads.
+ * Sends the events of a webhook one after the other, and repeats failed requests. Confined to its
+ * job; the status is for all threads.
  */
-final class WebhookDelivery implements Runnable, WebhookEvents.Receiver {
+final class WebhookDelivery implements Jobs.Round, WebhookEvents.Receiver {
 
   private static final Logger LOG = LoggerFactory.getLogger(WebhookDelivery.class);
 
-  private static final long POLL_MILLIS = 100;
+  private static final NextRound IDLE = NextRound.onChange(Duration.ofMillis(100));
   private static final long FIRST_DELAY_MILLIS = 1000;
   private static final int DOUBLINGS_MAX = 20;
   private static final String GONE = "http_410";
 
   private final Webhook webhook;
   private final WebhookConfig config;
-  private final WebhookEvents events;
+  private final Function<Cursor, WebhookEvents> open;
+
+  /** Null after an error, which can leave its position after an event that was not delivered. */
+  private @Nullable WebhookEvents events;
+
   private final Requests requests;
   private final InstantSource clock;
   private volatile WebhookStatus status;
@@ -64,31 +70,29 @@ final class WebhookDelivery implements Runnable, WebhookEvents.Receiver {
     this.config = config;
     this.requests = requests;
     this.clock = clock;
-    Cursor from = Cursor.parse(status.cursor()).orElseThrow();
-    this.events = events.apply(from);
+    this.open = events;
+    this.events = reader();
   }
 
   WebhookStatus status() {
     return status;
   }
 
+  /** Delivers a page of events. */
   @Override
-  public void run() {
-    try {
-      while (!status.gone()) {
-        if (!events.read(this)) {
-          TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-        }
-      }
-    } catch (InterruptedException | RejectedExecutionException stopped) {
-      Thread.currentThread().interrupt();
-    } catch (RuntimeException | Error bug) {
-      LOG.error(
-          "Webhook {} sends no more events because of a bug. Restart this node to continue. Please"
-              + " report the bug",
-          webhook.id(),
-          bug);
+  public NextRound run() throws InterruptedException {
+    if (status.gone()) {
+      return NextRound.NEVER;
     }
+    WebhookEvents reader = events == null ? reader() : events;
+    events = null;
+    boolean more = reader.read(this);
+    events = reader;
+    return more ? NextRound.AT_ONCE : IDLE;
+  }
+
+  private WebhookEvents reader() {
+    return open.apply(Cursor.parse(status.cursor()).orElseThrow());
   }
 
   @Override

@@ -4,25 +4,28 @@ import io.distric.api.ClusterCursors;
 import io.distric.command.Command.SetValue;
 import io.distric.command.Hold;
 import io.distric.config.WebhookConfig;
+import io.distric.job.Job;
+import io.distric.job.Jobs;
+import io.distric.job.RunsOn;
 import io.distric.storage.EventJournal;
 import io.distric.task.run.TaskRunner;
 import io.distric.telemetry.LogNamespace;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Runs the deliveries of all webhooks while this node leads the first partition, which stores them
- * and their progress. Confined to one thread, except for metrics.
+ * and their progress. Confined to one job, except for metrics and closing.
  */
 public final class Webhooks {
 
@@ -46,7 +49,8 @@ public final class Webhooks {
       Executors.newThreadPerTaskExecutor(
           LogNamespace.inheriting(Thread.ofVirtual().name("distric-webhook-", 0).factory()));
   private final InstantSource clock;
-  private final Map<String, Running> running = new TreeMap<>();
+  private final Jobs jobs;
+  private final Map<String, Running> running = new ConcurrentSkipListMap<>();
   private long savedNanos;
   private long positionsSavedNanos;
 
@@ -61,7 +65,7 @@ public final class Webhooks {
     boolean put(List<SetValue> changes) throws InterruptedException;
   }
 
-  private record Running(Webhook webhook, WebhookDelivery delivery, Future<?> thread) {}
+  private record Running(Webhook webhook, WebhookDelivery delivery, Job job) {}
 
   /**
    * Creates an object that sends nothing yet.
@@ -77,7 +81,9 @@ public final class Webhooks {
       ClusterCursors cursors,
       TaskRunner tasks,
       InstantSource clock,
-      MeterRegistry registry) {
+      MeterRegistry registry,
+      Jobs jobs) {
+    this.jobs = jobs;
     this.config = config;
     this.table = table;
     this.journals = List.copyOf(journals);
@@ -135,7 +141,10 @@ public final class Webhooks {
             from -> new WebhookEvents(webhook.id(), journals, cursors, webhook.types(), from),
             requests,
             clock);
-    return new Running(webhook, delivery, threads.submit(delivery));
+    return new Running(
+        webhook,
+        delivery,
+        jobs.startTemporary("webhook-" + webhook.id(), RunsOn.VIRTUAL_THREAD, delivery));
   }
 
   /**
@@ -170,12 +179,13 @@ public final class Webhooks {
         running.values().stream()
             .filter(each -> !each.webhook.equals(wanted.get(each.webhook.id())))
             .toList();
-    old.forEach(each -> each.thread.cancel(true));
+    old.forEach(each -> each.job.stop(Duration.ZERO));
     running.values().removeAll(old);
   }
 
   /** Ends all deliveries, and stores their progress. */
   public void close() throws InterruptedException {
+    running.values().forEach(each -> each.job.close());
     threads.shutdownNow();
     var _ = threads.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
     if (table.leads()) {

@@ -8,6 +8,7 @@ import io.distric.api.InstanceRecord;
 import io.distric.config.ConfigLoader;
 import io.distric.config.HistoryConfig;
 import io.distric.config.JournalConfig;
+import io.distric.job.Jobs;
 import io.distric.storage.EventJournal.Gap;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -103,7 +104,13 @@ final class DatabaseHistoryTest {
   private static DatabaseHistory history(FileJournal journal, HistoryBackend database) {
     HistoryConfig config = ConfigLoader.with(Map.of("history.store", "slow")).history();
     return new DatabaseHistory(
-        config, database, List.of(journal), LIST_SCAN_MAX, InstantSource.system(), true);
+        config,
+        database,
+        List.of(journal),
+        LIST_SCAN_MAX,
+        InstantSource.system(),
+        true,
+        new Jobs());
   }
 
   private static void await(BooleanSupplier condition) {

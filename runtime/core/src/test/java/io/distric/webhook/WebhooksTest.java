@@ -12,6 +12,7 @@ import io.distric.api.EventTypes;
 import io.distric.command.Command.SetValue;
 import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
+import io.distric.job.Jobs;
 import io.distric.protocol.EventBatch;
 import io.distric.storage.FileJournal;
 import io.distric.task.run.TaskRegistry;
@@ -77,6 +78,8 @@ final class WebhooksTest {
     }
   }
 
+  private final Jobs jobs = new Jobs();
+
   @BeforeEach
   void open() throws Exception {
     journal = FileJournal.open(dir, 0, config.journal(), InstantSource.system());
@@ -92,7 +95,8 @@ final class WebhooksTest {
         new ClusterCursors("c1", () -> 5),
         tasks,
         InstantSource.system(),
-        meters);
+        meters,
+        jobs);
   }
 
   @AfterEach
@@ -313,6 +317,7 @@ final class WebhooksTest {
     byte[] data = "{}".getBytes(StandardCharsets.UTF_8);
     Event event = new Event.ClusterChanged(1, type, "n" + index, data);
     journal.append(new EventBatch(0, next, List.of(event)), List.of());
+    jobs.changed();
   }
 
   /** Returns the number in the subject of an event. */

@@ -14,13 +14,14 @@ import io.distric.catalog.item.Origins;
 import io.distric.catalog.log.Author;
 import io.distric.config.CatalogConfig;
 import io.distric.dsl.source.SourceText;
+import io.distric.job.Jobs;
+import io.distric.job.NextRound;
+import io.distric.job.RunsOn;
 import io.distric.telemetry.Health;
-import io.distric.telemetry.LogNamespace;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.ClosedWatchServiceException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,9 +41,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the files of a folder to the catalog whenever they change. A thread of its own checks the
- * folder after file system events and at regular intervals. If the folder contains errors, the
- * catalog stays unchanged.
+ * Applies the files of a folder to the catalog whenever they change. A job checks the folder after
+ * file system events and at regular intervals. If the folder contains errors, the catalog stays
+ * unchanged.
  */
 public final class CatalogFolder implements AutoCloseable {
 
@@ -67,7 +68,7 @@ public final class CatalogFolder implements AutoCloseable {
   private final InstantSource clock;
   private final FolderEvents events;
   private final FolderStatus status;
-  private final Thread thread;
+  private final Jobs jobs = new Jobs();
 
   /** Completes after the first check, see {@link #start}. */
   private final CompletableFuture<Boolean> first = new CompletableFuture<>();
@@ -108,11 +109,6 @@ public final class CatalogFolder implements AutoCloseable {
     this.clock = clock;
     this.events = new FolderEvents(this.folder);
     this.status = new FolderStatus(this.folder);
-    this.thread =
-        Thread.ofPlatform()
-            .name("catalog-folder")
-            .daemon()
-            .unstarted(LogNamespace.inherit(this::run));
   }
 
   /**
@@ -122,7 +118,7 @@ public final class CatalogFolder implements AutoCloseable {
    *     the catalog stayed unchanged
    */
   public CompletableFuture<Boolean> start() {
-    thread.start();
+    jobs.start("catalog-folder", RunsOn.PLATFORM_THREAD, this::checkAndWait);
     return first;
   }
 
@@ -161,17 +157,10 @@ public final class CatalogFolder implements AutoCloseable {
     return status.rejection();
   }
 
-  private void run() {
-    try {
-      while (!Thread.interrupted()) {
-        checkFolder();
-        events.await(pause(), config.debounce());
-      }
-    } catch (InterruptedException | ClosedWatchServiceException e) {
-      LOG.debug("folder {} is no longer watched", folder);
-    } finally {
-      first.complete(false);
-    }
+  private NextRound checkAndWait() throws InterruptedException {
+    checkFolder();
+    events.await(pause(), config.debounce());
+    return NextRound.AT_ONCE;
   }
 
   /**
@@ -214,10 +203,9 @@ public final class CatalogFolder implements AutoCloseable {
       retry = true;
       reportFault("folder %s cannot be read: %s".formatted(folder, e.getMessage()));
       first.complete(false);
-    } catch (ClosedWatchServiceException closed) {
-      throw closed;
+
     } catch (RuntimeException | OutOfMemoryError e) {
-      // If this thread ended, the node would ignore all further changes without a warning.
+      // The status of the folder must show the fault.
       retry = true;
       reportFault("folder %s could not be read, and is tried again: %s".formatted(folder, e));
       first.complete(false);
@@ -363,7 +351,8 @@ public final class CatalogFolder implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    thread.interrupt();
+    jobs.close();
+    first.complete(false);
     events.close();
   }
 }

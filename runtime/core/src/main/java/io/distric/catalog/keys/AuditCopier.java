@@ -5,6 +5,10 @@ import io.distric.access.TokenChange.CopyRecords;
 import io.distric.access.UncopiedRecords;
 import io.distric.api.Problem;
 import io.distric.catalog.log.Author;
+import io.distric.job.Job;
+import io.distric.job.Jobs;
+import io.distric.job.NextRound;
+import io.distric.job.RunsOn;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +18,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Copies the audit log of a namespace to that of the cluster, while this node leads the namespace's
  * catalog. The cluster's log stores the position together with the records, so that each arrives
- * once. Has a virtual thread of its own; thread-safe.
+ * once. Confined to its job.
  */
-public final class AuditCopier implements AutoCloseable {
+public final class AuditCopier {
 
   private static final Logger LOG = LoggerFactory.getLogger(AuditCopier.class);
   private static final Duration PAUSE = Duration.ofMillis(500);
@@ -24,25 +28,23 @@ public final class AuditCopier implements AutoCloseable {
   private static final Author NOBODY = new Author("", "");
 
   private final NamespaceAccess access;
-  private final Thread thread;
 
-  /** Starts the thread for a namespace other than {@code default}. */
-  public AuditCopier(NamespaceAccess access) {
+  private AuditCopier(NamespaceAccess access) {
     this.access = access;
-    this.thread = Thread.ofVirtual().name("audit-copy-" + access.name()).start(this::run);
   }
 
-  private void run() {
-    try {
-      while (true) {
-        Thread.sleep(PAUSE);
-        if (!isComplete() && access.own().leads()) {
-          copyAll();
-        }
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
+  /** Starts the job for a namespace other than {@code default}. */
+  public static void start(NamespaceAccess access, Jobs jobs) {
+    AuditCopier copier = new AuditCopier(access);
+    jobs.onClose("copy of the audit log", () -> copier.copyLast(jobs));
+    jobs.start("audit-copy", copier::copy);
+  }
+
+  private NextRound copy() throws InterruptedException {
+    if (!isComplete() && access.own().leads()) {
+      copyAll();
     }
+    return position() != null && isComplete() ? NextRound.onChange(PAUSE) : NextRound.after(PAUSE);
   }
 
   private boolean isComplete() {
@@ -55,17 +57,9 @@ public final class AuditCopier implements AutoCloseable {
   }
 
   private void copyAll() throws InterruptedException {
-    try {
-      boolean more = true;
-      while (more) {
-        more = copySome();
-      }
-    } catch (RuntimeException e) {
-      LOG.warn(
-          "Records of the namespace '{}' are not in the audit log of the cluster yet; the node"
-              + " tries again",
-          access.name(),
-          e);
+    boolean more = true;
+    while (more) {
+      more = copySome();
     }
   }
 
@@ -97,29 +91,22 @@ public final class AuditCopier implements AutoCloseable {
     return problem.isEmpty();
   }
 
-  /** Ends the thread. If the namespace has been deleted, copies its last records first. */
-  @Override
-  public void close() {
-    thread.interrupt();
-    try {
-      var _ = thread.join(CLOSE_TIMEOUT);
-      if (!isComplete() && access.cluster().state().namespaceName(access.id()).isEmpty()) {
-        Thread last = Thread.startVirtualThread(this::copyLast);
-        var _ = last.join(CLOSE_TIMEOUT);
-        last.interrupt();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  /** Copies the last records if the namespace has been deleted. */
+  private void copyLast(Jobs jobs) {
+    if (isComplete() || access.cluster().state().namespaceName(access.id()).isPresent()) {
+      return;
     }
-  }
-
-  private void copyLast() {
-    try {
-      copyAll();
-    } catch (InterruptedException late) {
-      LOG.warn(
-          "The audit log of the cluster may lack the last records of the deleted namespace '{}'",
-          access.name());
+    Jobs.Round round =
+        () -> {
+          copyAll();
+          return NextRound.NEVER;
+        };
+    try (Job last = jobs.startTemporary("audit-copy", RunsOn.VIRTUAL_THREAD, round)) {
+      if (!last.awaitEnd(CLOSE_TIMEOUT)) {
+        LOG.warn(
+            "The audit log of the cluster may lack the last records of the deleted namespace '{}'",
+            access.name());
+      }
     }
   }
 }

@@ -4,13 +4,11 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.task.TaskDescription;
+import io.distric.job.Jobs;
 import io.distric.task.api.TaskPlugin;
-import io.distric.telemetry.LogNamespace;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,20 +18,17 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks the active workflows when workers report other parameters, and logs warnings. Workers
  * often connect after the catalog was applied, for example to a node with a watched folder.
- * Confined to its own thread.
+ * Confined to its job.
  */
-public final class TaskTypeWatch implements AutoCloseable {
+public final class TaskTypeWatch {
 
   private static final Logger LOG = LoggerFactory.getLogger(TaskTypeWatch.class);
-  private static final long CHECK_SECONDS = 2;
+  private static final Duration PAUSE = Duration.ofSeconds(2);
   private static final int LOGGED_MAX = 20;
 
   private final TaskTypes types;
   private final Supplier<Model> active;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          LogNamespace.inheriting(
-              Thread.ofPlatform().name("catalog-task-types").daemon().factory()));
+
   private Set<TaskDescription> checked = Set.of();
 
   /** The types whose descriptions are new. It has no plugins, which {@code apply} has asked. */
@@ -54,13 +49,9 @@ public final class TaskTypeWatch implements AutoCloseable {
     this.active = active;
   }
 
-  public void start() {
-    var _ =
-        thread.scheduleWithFixedDelay(
-            () -> newWarnings().forEach(line -> LOG.warn("{}", line)),
-            CHECK_SECONDS,
-            CHECK_SECONDS,
-            TimeUnit.SECONDS);
+  public void start(Jobs jobs) {
+    jobs.every(
+        "catalog-task-types", PAUSE, () -> newWarnings().forEach(line -> LOG.warn("{}", line)));
   }
 
   /** Returns the first warnings about the types that have changed since the last call. */
@@ -92,10 +83,5 @@ public final class TaskTypeWatch implements AutoCloseable {
                         workflow.id(),
                         found.message(),
                         found.hint().isEmpty() ? "" : "; " + found.hint()));
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
   }
 }

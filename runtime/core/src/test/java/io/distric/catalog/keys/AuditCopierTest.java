@@ -18,6 +18,7 @@ import io.distric.access.TokenChange.DeleteNamespace;
 import io.distric.access.UncopiedRecords;
 import io.distric.catalog.CatalogHarness;
 import io.distric.catalog.FakeLanguage;
+import io.distric.job.Jobs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -56,8 +57,8 @@ final class AuditCopierTest {
     }
 
     // when
-    try (AuditCopier _ = new AuditCopier(pay);
-        AuditCopier _ = new AuditCopier(pay)) {
+    try (Jobs _ = copy(pay);
+        Jobs _ = copy(pay)) {
       awaitCopies(pay);
     }
 
@@ -78,7 +79,7 @@ final class AuditCopierTest {
     own.record(AUTHOR, "pause workflow a, catalog version 1: create key ");
 
     // when
-    try (AuditCopier _ = new AuditCopier(pay)) {
+    try (Jobs _ = copy(pay)) {
       awaitCopies(pay);
     }
 
@@ -98,7 +99,7 @@ final class AuditCopierTest {
     cluster.change(AUTHOR, "delete namespace pay", new DeleteNamespace("1"));
 
     // when
-    new AuditCopier(pay).close();
+    copy(pay).close();
 
     // then
     assertEquals(
@@ -114,14 +115,14 @@ final class AuditCopierTest {
       own.record(AUTHOR, "in the backup");
       again.own().record(AUTHOR, "in the backup");
       own.record(AUTHOR, "lost");
-      try (AuditCopier _ = new AuditCopier(pay)) {
+      try (Jobs _ = copy(pay)) {
         awaitCopies(pay);
       }
       restored.now.addAndGet(1);
       again.own().record(AUTHOR, "new");
 
       // when
-      try (AuditCopier _ = new AuditCopier(again)) {
+      try (Jobs _ = copy(again)) {
         awaitCopies(again);
       }
 
@@ -175,6 +176,12 @@ final class AuditCopierTest {
         List.of("create namespace pay"),
         later.archive().records().stream().map(AuditRecord::what).toList());
     assertEquals(4, later.audit().getFirst().number());
+  }
+
+  private static Jobs copy(NamespaceAccess of) {
+    Jobs jobs = new Jobs();
+    AuditCopier.start(of, jobs);
+    return jobs;
   }
 
   private void awaitCopies(NamespaceAccess of) throws InterruptedException {

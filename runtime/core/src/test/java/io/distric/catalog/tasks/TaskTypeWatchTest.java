@@ -40,22 +40,20 @@ final class TaskTypeWatchTest {
     List<TaskDescription> reported = new ArrayList<>();
     AtomicReference<Model> active = new AtomicReference<>(Model.EMPTY);
     TaskSignature signature = TaskSignature.of("").optional("amount", TaskSignature.Shape.NUMBER);
-    try (TaskTypeWatch watch =
-        new TaskTypeWatch(new Reported(reported), () -> Objects.requireNonNull(active.get()))) {
-      reported.add(
-          KnownType.of("shop.tax", true, 1, List.of(signature)).description().orElseThrow());
-      assertEquals(List.of(), watch.newWarnings());
+    TaskTypeWatch watch =
+        new TaskTypeWatch(new Reported(reported), () -> Objects.requireNonNull(active.get()));
+    reported.add(KnownType.of("shop.tax", true, 1, List.of(signature)).description().orElseThrow());
+    assertEquals(List.of(), watch.newWarnings());
 
-      // when
-      active.set(new SourceReader().read(new SourceText("a.distric", SOURCE)).model());
+    // when
+    active.set(new SourceReader().read(new SourceText("a.distric", SOURCE)).model());
 
-      // then
-      assertEquals(
-          List.of(
-              "Workflow 'order' does not fit the parameters that workers have reported: shop.tax"
-                  + " has no parameter 'amont'; did you mean amount?"),
-          watch.newWarnings());
-      assertEquals(List.of(), watch.newWarnings());
-    }
+    // then
+    assertEquals(
+        List.of(
+            "Workflow 'order' does not fit the parameters that workers have reported: shop.tax"
+                + " has no parameter 'amont'; did you mean amount?"),
+        watch.newWarnings());
+    assertEquals(List.of(), watch.newWarnings());
   }
 }

@@ -4,6 +4,7 @@ import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
+import io.distric.job.Jobs;
 import io.distric.partition.PartitionQueries;
 import io.distric.protocol.EventBatch;
 import io.distric.storage.DatabaseHistory;
@@ -36,8 +37,10 @@ public final class TestHistory implements AutoCloseable {
 
   private final List<FileJournal> journals = new ArrayList<>();
   private final HistoryStore store;
+  private final Jobs jobs;
 
-  private TestHistory(List<FileJournal> journals, HistoryStore store) {
+  private TestHistory(List<FileJournal> journals, HistoryStore store, Jobs jobs) {
+    this.jobs = jobs;
     this.journals.addAll(journals);
     this.store = store;
   }
@@ -50,8 +53,10 @@ public final class TestHistory implements AutoCloseable {
   public static TestHistory open(Path dir, String... settings) throws IOException {
     NodeConfig config = config(settings);
     List<FileJournal> journals = journals(dir, config);
+    Jobs jobs = new Jobs();
     if (!config.history().enabled()) {
-      return new TestHistory(journals, new FileHistory(journals, config.journal().listScanMax()));
+      return new TestHistory(
+          journals, new FileHistory(journals, config.journal().listScanMax()), jobs);
     }
     HistoryProvider.NodeContext context =
         new HistoryProvider.NodeContext(dir.resolve("history"), "c1", 100);
@@ -63,7 +68,9 @@ public final class TestHistory implements AutoCloseable {
             journals,
             config.journal().listScanMax(),
             () -> NOW,
-            true));
+            true,
+            jobs),
+        jobs);
   }
 
   private static NodeConfig config(String... settings) {
@@ -94,6 +101,7 @@ public final class TestHistory implements AutoCloseable {
       journal.append(
           new EventBatch(partition, journal.lastIndex() + 1, List.of()), List.of(instance));
     }
+    jobs.changed();
   }
 
   /** Deletes all files of the journals except for the last ones. */

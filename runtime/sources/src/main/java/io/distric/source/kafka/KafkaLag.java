@@ -1,11 +1,12 @@
 package io.distric.source.kafka;
 
+import io.distric.job.Jobs;
 import io.distric.source.SourceNode;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
@@ -15,8 +16,8 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Runs on a thread of its own until it is interrupted, because the reader can wait for the node for
- * a long time. Counts the records that this node has not processed yet.
+ * Counts the records that this node has not processed yet. It is a job of its own, because the
+ * reader can wait for the node for a long time.
  *
  * @param names the names of all partitions; another thread changes them
  * @param reading the partitions that are being read; another thread changes them
@@ -28,32 +29,27 @@ record KafkaLag(
     SourceNode node,
     Map<TopicPartition, String> names,
     Map<TopicPartition, KafkaPart> reading,
-    LongConsumer lag)
-    implements Runnable {
+    LongConsumer lag) {
 
-  private static final long PAUSE_MILLIS = 1000;
+  private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  @Override
-  public void run() {
+  void start(Jobs jobs) {
     // A partition without a leader keeps its last end.
     Map<String, Long> ends = new HashMap<>();
-    try {
-      while (true) {
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-        Map<TopicPartition, String> own = new HashMap<>(names);
-        own.values().removeIf(name -> !node.reads(name));
-        findEnds(own, ends);
-        long sum = 0;
-        for (Map.Entry<TopicPartition, String> each : own.entrySet()) {
-          KafkaPart part = reading.get(each.getKey());
-          long done = part == null ? node.position(each.getValue()) : part.done();
-          sum += done < 0 ? 0 : Math.max(0, ends.getOrDefault(each.getValue(), 0L) - done);
-        }
-        lag.accept(sum);
-      }
-    } catch (InterruptedException closed) {
-      // The reader interrupts this thread.
+    jobs.every("kafka-lag", PAUSE, () -> count(ends));
+  }
+
+  private void count(Map<String, Long> ends) throws InterruptedException {
+    Map<TopicPartition, String> own = new HashMap<>(names);
+    own.values().removeIf(name -> !node.reads(name));
+    findEnds(own, ends);
+    long sum = 0;
+    for (Map.Entry<TopicPartition, String> each : own.entrySet()) {
+      KafkaPart part = reading.get(each.getKey());
+      long done = part == null ? node.position(each.getValue()) : part.done();
+      sum += done < 0 ? 0 : Math.max(0, ends.getOrDefault(each.getValue(), 0L) - done);
     }
+    lag.accept(sum);
   }
 
   private void findEnds(Map<TopicPartition, String> own, Map<String, Long> ends)

@@ -3,6 +3,7 @@ package io.distric.source.kafka;
 import io.distric.api.ProblemCode;
 import io.distric.command.RefusedRecord;
 import io.distric.config.KafkaConfig;
+import io.distric.job.Jobs;
 import io.distric.source.Delivery;
 import io.distric.source.SourceNode;
 import io.distric.source.SourceRecord;
@@ -51,7 +52,7 @@ final class KafkaReader implements AutoCloseable {
   private final Listener listener;
   private final Delivery delivery;
   private final KafkaTopics topics;
-  private final Thread lag;
+  private final Jobs jobs = new Jobs();
   private final Map<TopicPartition, KafkaPart> reading = new ConcurrentHashMap<>();
 
   /** Why partitions of this node are not read. */
@@ -86,12 +87,8 @@ final class KafkaReader implements AutoCloseable {
     this.delivery = new Delivery(node, listener::onWaiting);
     this.topics = new KafkaTopics(admin, config, node);
     this.consumer = settings.consumer();
-    this.lag =
-        Thread.ofVirtual()
-            .name("kafka lag")
-            .start(
-                new KafkaLag(
-                    admin, settings.isolation(), node, topics.names(), reading, listener::onLag));
+    new KafkaLag(admin, settings.isolation(), node, topics.names(), reading, listener::onLag)
+        .start(jobs);
   }
 
   /** Reads and processes the next records. Returns soon if there are none. */
@@ -341,7 +338,7 @@ final class KafkaReader implements AutoCloseable {
 
   @Override
   public void close() {
-    lag.interrupt();
+    jobs.close();
     // The client cannot close its connections while the thread is interrupted.
     boolean interrupted = Thread.interrupted();
     try {

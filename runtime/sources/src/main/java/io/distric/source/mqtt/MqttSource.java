@@ -4,6 +4,7 @@ import io.distric.source.Source;
 import io.distric.source.SourceNode;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,8 @@ import java.util.stream.Stream;
 
 /** Reads from an MQTT broker, with a connection for each topic filter. Thread-safe. */
 final class MqttSource implements Source {
+
+  private static final Duration CLOSE_MAX = Duration.ofSeconds(10);
 
   private final SourceNode node;
   private final Vertx vertx =
@@ -65,15 +68,9 @@ final class MqttSource implements Source {
 
   @Override
   public void close() {
-    subscriptions.forEach(MqttSubscription::stop);
-    try {
-      for (MqttSubscription subscription : subscriptions) {
-        subscription.awaitStop();
-      }
-      vertx.close().await();
-    } catch (InterruptedException e) {
-      var _ = vertx.close();
-      Thread.currentThread().interrupt();
-    }
+    // All subscriptions begin to stop before the first one is awaited.
+    subscriptions.forEach(subscription -> subscription.stop(Duration.ZERO));
+    subscriptions.forEach(subscription -> subscription.stop(CLOSE_MAX));
+    vertx.close().toCompletionStage().toCompletableFuture().join();
   }
 }

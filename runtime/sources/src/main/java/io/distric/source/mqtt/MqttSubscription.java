@@ -1,10 +1,14 @@
 package io.distric.source.mqtt;
 
 import io.distric.access.Sha256;
+import io.distric.job.Job;
+import io.distric.job.Jobs;
+import io.distric.job.NextRound;
+import io.distric.job.RunsOn;
 import io.distric.source.SourceNode;
-import io.distric.telemetry.LogNamespace;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +24,7 @@ final class MqttSubscription {
 
   private static final Logger LOG = LoggerFactory.getLogger(MqttSubscription.class);
 
-  private static final long IDLE_MILLIS = 100;
+  private static final NextRound IDLE = NextRound.after(Duration.ofMillis(100));
   private static final long RETRY_MILLIS_MIN = 250;
   private static final long RETRY_MILLIS_MAX = 30_000;
 
@@ -29,8 +33,6 @@ final class MqttSubscription {
 
   /** This number of connections in a row with a full inbox is a fault. */
   private static final int OVERFLOWS_MAX = 3;
-
-  private static final long CLOSE_MILLIS = 10_000;
 
   /** Brokers need not accept client ids with more than 23 characters. */
   private static final int HASH_DIGITS = 12;
@@ -43,7 +45,9 @@ final class MqttSubscription {
   private final String part;
   private final String clientId;
   private final DroppedMessages dropped;
-  private final Thread thread;
+  private final Jobs jobs = new Jobs();
+  private long retryMillis = RETRY_MILLIS_MIN;
+  private volatile @Nullable Job job;
 
   /** The inbox of the open connection, or null. */
   private volatile @Nullable MqttInbox inbox;
@@ -69,12 +73,10 @@ final class MqttSubscription {
     this.part = name + "/" + filter + "#";
     this.clientId = settings.clientName() + "-" + Sha256.hex(filter).substring(0, HASH_DIGITS);
     this.dropped = new DroppedMessages(filter);
-    this.thread =
-        Thread.ofVirtual().name("mqtt " + filter).unstarted(LogNamespace.inherit(this::run));
   }
 
   void start() {
-    thread.start();
+    job = jobs.startTemporary("mqtt " + filter, RunsOn.VIRTUAL_THREAD, this::run);
   }
 
   /** Returns whether there is a connection. */
@@ -106,32 +108,23 @@ final class MqttSubscription {
     return dropped.count();
   }
 
-  private void run() {
-    long retry = RETRY_MILLIS_MIN;
+  private NextRound run() throws InterruptedException {
+    if (!hasToRead()) {
+      fault = "";
+      overflows = 0;
+      dropped.log();
+      return IDLE;
+    }
+    long start = System.nanoTime();
     try {
-      while (true) {
-        if (!hasToRead()) {
-          fault = "";
-          overflows = 0;
-          dropped.log();
-          TimeUnit.MILLISECONDS.sleep(IDLE_MILLIS);
-          continue;
-        }
-        long start = System.nanoTime();
-        try {
-          read();
-        } catch (IOException | RuntimeException failed) {
-          if (System.nanoTime() - start > STABLE_NANOS) {
-            retry = RETRY_MILLIS_MIN;
-          }
-          report(failed);
-          dropped.log();
-          TimeUnit.MILLISECONDS.sleep(retry);
-          retry = Math.min(2 * retry, RETRY_MILLIS_MAX);
-        }
-      }
-    } catch (InterruptedException stopped) {
-      // stop() interrupts this thread.
+      read();
+      return NextRound.AT_ONCE;
+    } catch (IOException | RuntimeException failed) {
+      long pause = System.nanoTime() - start > STABLE_NANOS ? RETRY_MILLIS_MIN : retryMillis;
+      retryMillis = Math.min(2 * pause, RETRY_MILLIS_MAX);
+      report(failed);
+      dropped.log();
+      return NextRound.after(Duration.ofMillis(pause));
     }
   }
 
@@ -187,12 +180,11 @@ final class MqttSubscription {
     }
   }
 
-  /** Begins to stop. */
-  void stop() {
-    thread.interrupt();
-  }
-
-  void awaitStop() throws InterruptedException {
-    thread.join(CLOSE_MILLIS);
+  /** Stops, and waits up to a time for the end of the connection. */
+  void stop(Duration timeout) {
+    Job started = job;
+    if (started != null) {
+      started.stop(timeout);
+    }
   }
 }

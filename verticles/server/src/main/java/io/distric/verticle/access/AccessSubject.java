@@ -18,10 +18,10 @@ public final class AccessSubject implements Subject {
   public AccessSubject(RunningNamespace namespace) {
     access = namespace.access();
     answers =
-        new AnswerRecorder(namespace.partitions, namespace.replicas, namespace.gateway, access);
-    namespace.resources.add("audit of answers", answers::close);
+        new AnswerRecorder(
+            namespace.partitions, namespace.replicas, namespace.gateway, access, namespace.jobs);
     if (!namespace.config.scope().isDefault()) {
-      namespace.resources.add("copy of the audit log", new AuditCopier(access));
+      AuditCopier.start(access, namespace.jobs);
     }
   }
 

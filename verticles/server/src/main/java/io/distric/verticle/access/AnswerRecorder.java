@@ -6,16 +6,17 @@ import io.distric.api.Problem;
 import io.distric.catalog.keys.AccessService;
 import io.distric.catalog.keys.NamespaceAccess;
 import io.distric.catalog.log.Author;
+import io.distric.job.Jobs;
+import io.distric.job.NextRound;
 import io.distric.replica.Replicas;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.workflow.decide.UnrecordedAnswer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -23,54 +24,48 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes the answers to waits with roles to the audit log, for the partitions that this node leads.
- * Has a thread of its own; thread-safe.
+ * Thread-safe.
  */
 public final class AnswerRecorder {
   private static final Logger LOG = LoggerFactory.getLogger(AnswerRecorder.class);
-  private static final long CHECK_MILLIS = 200;
+  private static final Duration PAUSE = Duration.ofMillis(200);
   private static final long POLL_MILLIS = 20;
   private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
   private static final int BATCH_MAX = 200;
-  private static final int CLOSE_SECONDS = 2;
 
   private final Partitions partitions;
   private final Replicas replicas;
   private final PartitionGateway gateway;
   private final AccessService access;
   private final AccessService cluster;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("answer-audit").daemon().factory());
 
-  /** Starts the thread. */
+  /** Starts the job. The next leader writes the answers that remain when it closes. */
   public AnswerRecorder(
-      Partitions partitions, Replicas replicas, PartitionGateway gateway, NamespaceAccess access) {
+      Partitions partitions,
+      Replicas replicas,
+      PartitionGateway gateway,
+      NamespaceAccess access,
+      Jobs jobs) {
     this.partitions = partitions;
     this.replicas = replicas;
     this.gateway = gateway;
     this.access = access.own();
     this.cluster = access.cluster();
-    var _ =
-        thread.scheduleWithFixedDelay(
-            this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    jobs.start("answer-audit", this::check);
   }
 
-  private void check() {
-    try {
-      for (int partition = 0; partition < gateway.partitions(); partition++) {
-        List<UnrecordedAnswer> answers = oldest(partition);
-        if (!answers.isEmpty()
-            && access.isCurrent()
-            && replicas.group(Partitions.group(partition)).status().leads()) {
-          record(partition, answers);
-        }
+  private NextRound check() throws InterruptedException {
+    boolean waiting = false;
+    for (int partition = 0; partition < gateway.partitions(); partition++) {
+      List<UnrecordedAnswer> answers = oldest(partition);
+      waiting |= !answers.isEmpty();
+      if (!answers.isEmpty()
+          && access.isCurrent()
+          && replicas.group(Partitions.group(partition)).status().leads()) {
+        record(partition, answers);
       }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    } catch (RuntimeException | Error bug) {
-      LOG.error(
-          "Answers were not written to the audit log because of a bug; the node tries again", bug);
     }
+    return waiting ? NextRound.after(PAUSE) : NextRound.onChange(PAUSE);
   }
 
   private List<UnrecordedAnswer> oldest(int partition) {
@@ -111,11 +106,5 @@ public final class AnswerRecorder {
         }
       }
     }
-  }
-
-  /** Ends the thread. The next leader writes the remaining answers. */
-  public void close() throws InterruptedException {
-    thread.shutdownNow();
-    var _ = thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
   }
 }

@@ -6,15 +6,17 @@ import io.distric.catalog.keys.NamespaceAccess;
 import io.distric.catalog.log.Author;
 import io.distric.command.Command;
 import io.distric.command.Hold;
-import io.distric.telemetry.LogNamespace;
+import io.distric.job.Jobs;
+import io.distric.job.NextRound;
+import io.distric.job.RunsOn;
 import io.distric.verticle.bulk.BulkProgress.State;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.instances.Reasons;
-import io.distric.verticle.process.Repeating;
 import io.distric.verticle.refusal.RefusedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,8 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -36,15 +36,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the bulk actions, on a thread of its own. Each coordinator has one, but only the leader of
- * the first partition works. It keeps only the pace in memory, so another leader can go on.
+ * Runs the bulk actions. Each coordinator has this job, but only the leader of the first partition
+ * works. It keeps only the pace in memory, so another leader can go on.
  */
 public final class BulkRunner {
   private static final Logger LOG = LoggerFactory.getLogger(BulkRunner.class);
-  private static final long CHECK_MILLIS = 100;
-  private static final long IDLE_CHECK_MILLIS = 500;
+  private static final NextRound WAITING = NextRound.after(Duration.ofMillis(100));
+  private static final NextRound IDLE = NextRound.onChange(Duration.ofMillis(500));
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final int CLOSE_SECONDS = 2;
 
   /** Number of ended actions that are kept. */
   private static final int ENDED_MAX = 100;
@@ -64,12 +63,10 @@ public final class BulkRunner {
   /** Spares an idle leader from decoding the actions that have ended. */
   private final Set<String> ended = new HashSet<>();
 
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          LogNamespace.inheriting(Thread.ofPlatform().name("bulk-actions").daemon().factory()));
+  private volatile boolean closing;
 
   /**
-   * Starts the thread.
+   * Creates a runner that has to be started.
    *
    * @param parser reads the body of a stored request
    */
@@ -87,29 +84,23 @@ public final class BulkRunner {
     this.cluster = access.cluster();
     this.reasons = reasons;
     this.parser = parser;
-    Repeating.start(thread, this::check, this::pauseMillis);
   }
 
-  private long pauseMillis() {
-    return ended.containsAll(due.keySet()) ? IDLE_CHECK_MILLIS : CHECK_MILLIS;
+  /** Starts the job. When it closes, the next leader goes on with the actions. */
+  public void start(Jobs jobs) {
+    jobs.start("bulk-actions", RunsOn.PLATFORM_THREAD, this::check);
+    jobs.onClose("bulk actions", () -> closing = true);
   }
 
-  private void check() {
-    try {
-      boolean busy = true;
-      while (busy && table.leads() && !Thread.currentThread().isInterrupted()) {
-        busy = false;
-        for (BulkOrder order : running()) {
-          busy |= advance(order);
-        }
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    } catch (RuntimeException | Error bug) {
-      if (!thread.isShutdown()) {
-        LOG.error("Bulk actions were delayed by a bug; the node tries again", bug);
-      }
+  private NextRound check() throws InterruptedException {
+    boolean busy = false;
+    for (BulkOrder order : table.leads() ? running() : List.<BulkOrder>of()) {
+      busy |= advance(order);
     }
+    if (busy) {
+      return NextRound.AT_ONCE;
+    }
+    return ended.containsAll(due.keySet()) ? IDLE : WAITING;
   }
 
   private List<BulkOrder> running() {
@@ -158,7 +149,7 @@ public final class BulkRunner {
           order.id(),
           unreadable.getMessage());
     } catch (RuntimeException bug) {
-      if (thread.isShutdown()) {
+      if (closing) {
         return false;
       }
       LOG.error("Bulk action {} has failed because of a bug", order.id(), bug);
@@ -274,12 +265,6 @@ public final class BulkRunner {
     if (!removals.isEmpty()) {
       var _ = table.put(removals);
     }
-  }
-
-  /** Ends the thread. The next leader goes on with the actions. */
-  public void close() throws InterruptedException {
-    thread.shutdownNow();
-    var _ = thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Replaces a progress only if no other leader has changed it since this one has read it. */

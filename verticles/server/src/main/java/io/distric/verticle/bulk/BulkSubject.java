@@ -35,7 +35,7 @@ public final class BulkSubject implements Subject {
             namespace.access(),
             instances::reasons,
             BulkBody::parse);
-    namespace.resources.add("bulk actions", runner::close);
+    runner.start(namespace.jobs);
   }
 
   @Override

@@ -41,9 +41,8 @@ public record CatalogSubject(
     namespace.resources.add("catalog folder", watched);
     watched.register(namespace.health);
     watched.register(namespace.registry);
-    namespace.resources.add(
-        "events of the folder",
-        new FolderNews(watched, catalog.reference(), namespace.table, namespace.identity.nodeId()));
+    new FolderNews(watched, catalog.reference(), namespace.table, namespace.identity.nodeId())
+        .start(namespace.jobs);
     return watched.start();
   }
 

@@ -5,63 +5,49 @@ import io.distric.catalog.folder.CatalogFolder;
 import io.distric.codec.JsonText;
 import io.distric.command.Command.Notice;
 import io.distric.command.Command.SetValue;
+import io.distric.job.Jobs;
 import io.distric.verticle.gateway.ClusterTable;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Publishes the event {@code catalog.rejected} for the watched folder of this node, on a thread of
- * its own. The cluster stores the reason together with the event, so that a restart or a new leader
- * does not repeat it.
+ * Publishes the event {@code catalog.rejected} for the watched folder of this node. The cluster
+ * stores the reason together with the event, so that a restart or a new leader does not repeat it.
  */
-public final class FolderNews implements AutoCloseable {
+public final class FolderNews {
 
-  private static final Logger LOG = LoggerFactory.getLogger(FolderNews.class);
   private static final String KEY = "news/folder/";
-  private static final long CHECK_MILLIS = 500;
+  private static final Duration PAUSE = Duration.ofMillis(500);
   private static final int REASON_CHARS_MAX = 4_000;
 
   private final CatalogFolder folder;
   private final CatalogReference catalogs;
   private final ClusterTable table;
   private final String nodeId;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("folder-news").daemon().factory());
 
   /** The reason at the last check. Faults that last for a single check have no event. */
   private String lastReason = "";
 
-  /** Starts the thread. */
   public FolderNews(
       CatalogFolder folder, CatalogReference catalogs, ClusterTable table, String nodeId) {
     this.folder = folder;
     this.catalogs = catalogs;
     this.table = table;
     this.nodeId = nodeId;
-    var _ =
-        thread.scheduleWithFixedDelay(
-            this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private void check() {
-    try {
-      String all = folder.rejection();
-      String reason = all.substring(0, Math.min(all.length(), REASON_CHARS_MAX));
-      if (reason.equals(lastReason) && table.isAvailable()) {
-        publish(reason);
-      }
-      lastReason = reason;
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    } catch (RuntimeException bug) {
-      LOG.error("The event catalog.rejected was not published because of a bug", bug);
+  public void start(Jobs jobs) {
+    jobs.every("folder-news", PAUSE, this::check);
+  }
+
+  private void check() throws InterruptedException {
+    String all = folder.rejection();
+    String reason = all.substring(0, Math.min(all.length(), REASON_CHARS_MAX));
+    if (reason.equals(lastReason) && table.isAvailable()) {
+      publish(reason);
     }
+    lastReason = reason;
   }
 
   private void publish(String reason) throws InterruptedException {
@@ -85,10 +71,5 @@ public final class FolderNews implements AutoCloseable {
     out.name("catalog_version").number(catalogs.get().version());
     out.name("reason").text(reason);
     return out.endObject().toBytes();
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
   }
 }

@@ -6,6 +6,7 @@ import io.distric.api.NodeResources;
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.log.CatalogMachine;
 import io.distric.config.NodeConfig;
+import io.distric.job.Jobs;
 import io.distric.protocol.Addresses;
 import io.distric.replica.LocalMember;
 import io.distric.replica.Replicas;
@@ -164,7 +165,8 @@ public final class Cluster {
   }
 
   /** Opens the replicated logs. */
-  public Replicas openLogs(LocalMember.Start start, Partitions partitions, CatalogMachine catalog)
+  public Replicas openLogs(
+      LocalMember.Start start, Partitions partitions, CatalogMachine catalog, Jobs jobs)
       throws IOException {
     Replicas replicas =
         partitions.openLogs(
@@ -179,17 +181,17 @@ public final class Cluster {
     logs = replicas;
     member.use(replicas, partitions);
     if (config.cluster().enabled()) {
-      missingEvents.start(partitions);
+      missingEvents.start(partitions, jobs);
     }
     return replicas;
   }
 
   /**
    * Starts the regular checks of {@link ClusterWatch}, and measures how long the certificate of
-   * this node is valid. Closing the result ends the checks.
+   * this node is valid.
    */
-  public AutoCloseable watch(
-      Replicas replicas, CatalogService catalog, Health health, MeterRegistry registry) {
+  public void watch(
+      Replicas replicas, CatalogService catalog, Health health, MeterRegistry registry, Jobs jobs) {
     if (host == null) {
       directory = new NamespaceDirectory(link, catalog.access());
       RollCall answering = new RollCall(view(replicas), member, catalog.access(), bus);
@@ -209,11 +211,10 @@ public final class Cluster {
         new ClusterWatch(
             config.cluster().addresses().size(), folder, view(replicas), member, catalog, others);
     if (config.cluster().enabled()) {
-      watch.start(health);
+      watch.start(health, jobs);
     } else {
       ReplicaComparison.registerAlone(health, folder.identity().nodeId(), member::replicaReport);
     }
-    return watch;
   }
 
   /** Decides when the partitions get the engine level of a new release. */
@@ -344,7 +345,7 @@ public final class Cluster {
   }
 
   public void close() throws Exception {
-    missingEvents.close();
+
     deployed.close();
   }
 

@@ -1,29 +1,25 @@
 package io.distric.verticle.cluster;
 
 import io.distric.catalog.CatalogService;
+import io.distric.job.Jobs;
+import io.distric.job.NextRound;
+import io.distric.job.RunsOn;
 import io.distric.telemetry.Health;
-import io.distric.telemetry.LogNamespace;
 import io.distric.verticle.data.DataFolder;
-import io.distric.verticle.process.Repeating;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Does the regular work of a coordinator in a cluster, on a separate thread: notices when the
- * cluster has accepted or removed this node, adds members, transfers leaderships, replaces stopped
- * leaders and dead connections, loads the newest catalog, and checks the clock and the replicas.
+ * Does the regular work of a coordinator in a cluster: notices when the cluster has accepted or
+ * removed this node, adds members, transfers leaderships, replaces stopped leaders and dead
+ * connections, loads the newest catalog, and checks the clock and the replicas.
  */
-public final class ClusterWatch implements AutoCloseable {
+public final class ClusterWatch {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ClusterWatch.class);
-  private static final long CHECK_MILLIS = 100;
-  private static final long IDLE_CHECK_MILLIS = 500;
+  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration IDLE_PAUSE = Duration.ofMillis(500);
   private static final String REMOVED =
       "the other coordinators have removed this node from the cluster; stop it, or restart it to"
           + " join again as a new member";
@@ -46,9 +42,6 @@ public final class ClusterWatch implements AutoCloseable {
   private final StoppedLeaders stoppedLeaders;
   private final RemovedMember removedMember;
   private final ReplicaComparison comparison;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          LogNamespace.inheriting(Thread.ofPlatform().name("cluster-watch").daemon().factory()));
 
   /**
    * Creates a watch that has to be started.
@@ -68,7 +61,7 @@ public final class ClusterWatch implements AutoCloseable {
     this.cluster = cluster;
     this.catalog = catalog;
     this.clocks = self.clocks();
-    this.changes = new MemberChanges(cluster, folder.identity().clusterId(), self, thread);
+    this.changes = new MemberChanges(cluster, folder.identity().clusterId(), self);
     this.moves = placement == null ? null : new Moves(cluster, self, placement, changes);
     this.leaderships = new Leaderships(cluster, self);
     this.stoppedLeaders = new StoppedLeaders(cluster, self);
@@ -76,11 +69,10 @@ public final class ClusterWatch implements AutoCloseable {
     this.removedMember = new RemovedMember(folder, cluster);
   }
 
-  public void start(Health health) {
+  public void start(Health health, Jobs jobs) {
     health.register("cluster", this::health);
     comparison.register(health);
-    Repeating.start(
-        thread, this::check, () -> cluster.link().isIdle() ? IDLE_CHECK_MILLIS : CHECK_MILLIS);
+    jobs.start("cluster-watch", RunsOn.PLATFORM_THREAD, this::check);
   }
 
   private Health.Result health() {
@@ -133,42 +125,31 @@ public final class ClusterWatch implements AutoCloseable {
     return 1 + (int) cluster.link().peers().stream().filter(p -> p.cluster().equals(id)).count();
   }
 
-  private void check() {
-    try {
-      catalog.catchUp();
-      stoppedLeaders.check(System.nanoTime());
-      changes.check();
-      if (moves != null) {
-        moves.check();
-      }
-      leaderships.check();
-      clocks.compare(cluster.link().peers(), System.currentTimeMillis());
-      cluster.replicas().reconnect(cluster.others(), SILENCE_MAX);
-      removedMember.check();
-      comparison.check();
-      DataFolder.Identity identity = folder.identity();
-      if (identity.membership() == DataFolder.Membership.JOINING && isMember()) {
-        folder.setCluster(identity.clusterId(), DataFolder.Membership.JOINED);
-      }
-      if (identity.membership() == DataFolder.Membership.CREATING && joined() >= majority()) {
-        folder.setCluster(identity.clusterId(), DataFolder.Membership.FOUNDER);
-        cluster.replicas().acceptEntries();
-      }
-    } catch (IOException | RuntimeException | Error failed) {
-      LOG.error(
-          "The regular check of the cluster's members failed, and is repeated. If this goes on,"
-              + " check the disk of the data folder",
-          failed);
+  private NextRound check() throws IOException {
+    catalog.catchUp();
+    stoppedLeaders.check(System.nanoTime());
+    changes.check();
+    if (moves != null) {
+      moves.check();
     }
+    leaderships.check();
+    clocks.compare(cluster.link().peers(), System.currentTimeMillis());
+    cluster.replicas().reconnect(cluster.others(), SILENCE_MAX);
+    removedMember.check();
+    comparison.check();
+    DataFolder.Identity identity = folder.identity();
+    if (identity.membership() == DataFolder.Membership.JOINING && isMember()) {
+      folder.setCluster(identity.clusterId(), DataFolder.Membership.JOINED);
+    }
+    if (identity.membership() == DataFolder.Membership.CREATING && joined() >= majority()) {
+      folder.setCluster(identity.clusterId(), DataFolder.Membership.FOUNDER);
+      cluster.replicas().acceptEntries();
+    }
+    return NextRound.after(cluster.link().isIdle() ? IDLE_PAUSE : PAUSE);
   }
 
   private boolean isMember() {
     return cluster.replicas().groups().stream()
         .allMatch(group -> cluster.members(group.name()).contains(cluster.node()));
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
   }
 }

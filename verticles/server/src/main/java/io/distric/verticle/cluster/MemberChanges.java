@@ -7,12 +7,11 @@ import io.distric.verticle.link.PeerStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,24 +29,19 @@ final class MemberChanges {
 
   private final ClusterView cluster;
   private final String clusterId;
-  private final Executor thread;
+
   private final ClusterMember self;
 
   /** How often the members were changed for each coordinator. */
   private final Map<String, Integer> turns = new HashMap<>();
 
-  private final Set<String> changing = new HashSet<>();
+  /** The logs with a change under way. Any thread. */
+  private final Set<String> changing = ConcurrentHashMap.newKeySet();
 
-  /**
-   * Creates an object that changes nothing yet.
-   *
-   * @param thread the thread that calls {@link #check}
-   */
-  MemberChanges(ClusterView cluster, String clusterId, ClusterMember self, Executor thread) {
+  MemberChanges(ClusterView cluster, String clusterId, ClusterMember self) {
     this.cluster = cluster;
     this.clusterId = clusterId;
     this.self = self;
-    this.thread = thread;
   }
 
   /** Starts the changes that are needed. Call it several times a second. */
@@ -113,9 +107,7 @@ final class MemberChanges {
         members.stream().map(Member::nodeId).toList());
     changing.add(log.name());
     turns.merge(node, 1, Integer::sum);
-    var _ =
-        log.setMembers(members)
-            .whenCompleteAsync((done, failure) -> changed(log.name(), failure), thread);
+    var _ = log.setMembers(members).whenComplete((done, failure) -> changed(log.name(), failure));
   }
 
   private void changed(String group, @Nullable Throwable failure) {
@@ -127,7 +119,7 @@ final class MemberChanges {
         "Changing the members of replicated log '{}' failed, and is tried again: {}",
         group,
         failure.toString());
-    CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS, thread)
+    CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
         .execute(() -> changing.remove(group));
   }
 }

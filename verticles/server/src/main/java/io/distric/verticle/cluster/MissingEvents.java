@@ -1,17 +1,18 @@
 package io.distric.verticle.cluster;
 
+import io.distric.job.Jobs;
+import io.distric.job.RunsOn;
 import io.distric.protocol.JournalPart;
 import io.distric.storage.EventJournal;
 import io.distric.storage.FileJournal;
 import io.distric.storage.GapFiller;
 import io.distric.verticle.data.Partitions;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
@@ -22,19 +23,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Copies events and finished instances from other coordinators if this node does not have them,
- * because it was restored from a snapshot or its journal was damaged. Works on a thread of its own.
+ * because it was restored from a snapshot or its journal was damaged. Confined to its job.
  */
-public final class MissingEvents implements AutoCloseable {
+public final class MissingEvents {
 
   private static final Logger LOG = LoggerFactory.getLogger(MissingEvents.class);
-  private static final long CHECK_SECONDS = 3;
+  private static final Duration PAUSE = Duration.ofSeconds(3);
   private static final long ANSWER_SECONDS_MAX = 10;
 
   private final Source source;
   private final BooleanSupplier paused;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("missing-events").daemon().factory());
 
   private volatile BooleanSupplier caughtUp = () -> false;
   private volatile BooleanSupplier urgent = () -> false;
@@ -67,10 +65,8 @@ public final class MissingEvents implements AutoCloseable {
   }
 
   /** Begins to look for gaps regularly. */
-  public void start(Partitions partitions) {
-    var _ =
-        thread.scheduleWithFixedDelay(
-            () -> check(partitions), CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
+  public void start(Partitions partitions, Jobs jobs) {
+    jobs.every("missing-events", RunsOn.PLATFORM_THREAD, PAUSE, () -> check(partitions));
   }
 
   /**
@@ -102,7 +98,9 @@ public final class MissingEvents implements AutoCloseable {
       unanswered = false;
       fillOnce(partitions);
       after = gaps(partitions);
-    } while (!after.equals(before) && urgent.getAsBoolean() && !thread.isShutdown());
+    } while (!after.equals(before)
+        && urgent.getAsBoolean()
+        && !Thread.currentThread().isInterrupted());
     boolean exhausted = after.equals(before) && !unanswered && !paused.getAsBoolean();
     // A coordinator that is down may have the only copy, unless it has been asked about these gaps.
     boolean asked = (asksAll && covered.getAsBoolean()) || (complete && after.equals(checkedGaps));
@@ -184,10 +182,5 @@ public final class MissingEvents implements AutoCloseable {
       unanswered = true;
       return null;
     }
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
   }
 }

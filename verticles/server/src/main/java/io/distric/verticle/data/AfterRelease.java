@@ -1,10 +1,14 @@
 package io.distric.verticle.data;
 
 import io.distric.command.Hold;
+import io.distric.job.Job;
+import io.distric.job.Jobs;
+import io.distric.job.NextRound;
+import io.distric.job.RunsOn;
 import io.distric.verticle.node.FailureText;
 import io.distric.verticle.process.OpenResources;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,7 +17,7 @@ import org.slf4j.LoggerFactory;
 public final class AfterRelease {
 
   private static final Logger LOG = LoggerFactory.getLogger(AfterRelease.class);
-  private static final long POLL_MILLIS = 100;
+  private static final NextRound HELD = NextRound.onChange(Duration.ofMillis(100));
 
   private AfterRelease() {}
 
@@ -37,6 +41,7 @@ public final class AfterRelease {
       String namespace,
       Partitions partitions,
       OpenResources resources,
+      Jobs jobs,
       Consumer<String> giveUp,
       Part part)
       throws IOException, InterruptedException {
@@ -46,33 +51,32 @@ public final class AfterRelease {
     }
     LOG.warn("This node is held: {}", Hold.reason(namespace));
     OpenResources delayed = new OpenResources();
-    Thread thread =
-        Thread.ofPlatform()
-            .name("after-release")
-            .daemon()
-            .start(() -> await(partitions, delayed, giveUp, part));
+    Job job =
+        jobs.startTemporary(
+            "after-release",
+            RunsOn.PLATFORM_THREAD,
+            () -> startIfReleased(partitions, delayed, giveUp, part));
     resources.add(
         "parts that wait for the release",
         () -> {
-          thread.interrupt();
-          thread.join();
+          job.stopAndWait();
           delayed.close();
         });
   }
 
-  private static void await(
-      Partitions partitions, OpenResources resources, Consumer<String> giveUp, Part part) {
+  private static NextRound startIfReleased(
+      Partitions partitions, OpenResources resources, Consumer<String> giveUp, Part part)
+      throws InterruptedException {
+    // A log that is opened again after a fault has an empty state for a moment.
+    if (partitions.isHeld() || !partitions.haveState()) {
+      return HELD;
+    }
+    LOG.info("The cluster was released, and starts its work");
     try {
-      // A log that is opened again after a fault has an empty state for a moment.
-      while (partitions.isHeld() || !partitions.haveState()) {
-        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-      }
-      LOG.info("The cluster was released, and starts its work");
       part.start(resources);
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-    } catch (IOException | RuntimeException failed) {
+    } catch (IOException | RuntimeException | Error failed) {
       giveUp.accept(FailureText.of(failed));
     }
+    return NextRound.NEVER;
   }
 }

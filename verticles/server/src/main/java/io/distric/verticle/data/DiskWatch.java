@@ -1,7 +1,9 @@
 package io.distric.verticle.data;
 
+import io.distric.job.Jobs;
+import io.distric.job.NextRound;
+import io.distric.job.RunsOn;
 import io.distric.telemetry.Health;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +11,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class DiskWatch implements BooleanSupplier {
 
   private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
-  private static final long CHECK_MILLIS = 1000;
+  private static final NextRound CHECKED = NextRound.after(Duration.ofSeconds(1));
   private static final long POLL_MILLIS = 100;
   private static final int RESERVE_PARTS = 4;
 
@@ -69,19 +70,9 @@ public final class DiskWatch implements BooleanSupplier {
   }
 
   /** Begins the regular checks. */
-  public void start(Vertx vertx, Health health) {
+  public void start(Jobs jobs, Health health) {
     health.register("disk", () -> shortage().map(Health.Result::down).orElseGet(Health.Result::ok));
-    vertx.setPeriodic(
-        0,
-        CHECK_MILLIS,
-        timer -> {
-          try {
-            vertx.executeBlocking(this::checkAndRetain);
-          } catch (RejectedExecutionException closing) {
-            // While Vert.x closes, its timers run for longer than its threads.
-            vertx.cancelTimer(timer);
-          }
-        });
+    jobs.start("disk-watch", RunsOn.PLATFORM_THREAD, this::checkAndRetain);
   }
 
   /**
@@ -97,10 +88,15 @@ public final class DiskWatch implements BooleanSupplier {
     };
   }
 
-  private boolean checkAndRetain() throws IOException {
-    boolean nowFull = check();
+  private NextRound checkAndRetain() {
+    try {
+      check();
+    } catch (IOException gone) {
+      // The replicated logs report a missing folder.
+      return CHECKED;
+    }
     retentions.forEach(this::retain);
-    return nowFull;
+    return CHECKED;
   }
 
   private void retain(Retention retention, Semaphore turn) {

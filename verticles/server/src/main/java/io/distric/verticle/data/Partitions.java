@@ -8,6 +8,7 @@ import io.distric.config.CoordinateConfig;
 import io.distric.config.NodeConfig;
 import io.distric.facts.FactsGauges;
 import io.distric.facts.FactsMachine;
+import io.distric.job.Jobs;
 import io.distric.partition.DefinitionReader;
 import io.distric.partition.PartitionMachine;
 import io.distric.partition.PartitionQueries;
@@ -70,12 +71,14 @@ public final class Partitions implements AutoCloseable {
   private final FactsMachine facts = new FactsMachine();
   private final AtomicBoolean noting = new AtomicBoolean();
   private final DataFolder data;
+  private final Jobs jobs;
   private final int listScanMax;
   private final boolean isDefault;
   private final int engineLevelMax;
   private @Nullable DatabaseHistory database;
 
-  private Partitions(DataFolder data, NodeConfig config, int engineLevelMax) {
+  private Partitions(DataFolder data, NodeConfig config, Jobs jobs, int engineLevelMax) {
+    this.jobs = jobs;
     this.data = data;
     this.listScanMax = config.journal().listScanMax();
     this.isDefault = config.scope().isDefault();
@@ -85,17 +88,19 @@ public final class Partitions implements AutoCloseable {
   /**
    * Opens the journals.
    *
+   * @param jobs of the namespace; each change of its logs wakes them
    * @param engineLevelMax highest engine level that this node supports; a level is a version of the
    *     rules by which commands are processed
    */
   public static Partitions open(
       DataFolder folder,
       NodeConfig config,
+      Jobs jobs,
       int engineLevelMax,
       Health health,
       MeterRegistry registry)
       throws IOException {
-    Partitions partitions = new Partitions(folder, config, engineLevelMax);
+    Partitions partitions = new Partitions(folder, config, jobs, engineLevelMax);
     for (int p = 0; p < config.coordinate().partitions(); p++) {
       InstanceDisk disk = partitions.waiting.open(folder.dir(), p, config.coordinate(), registry);
       PartitionEngine engine = new PartitionEngine(p, DefinitionReader::read, engineLevelMax, disk);
@@ -238,12 +243,12 @@ public final class Partitions implements AutoCloseable {
       @Nullable Replicas host)
       throws IOException {
     List<GroupSpec> groups = new ArrayList<>();
-    groups.add(new GroupSpec("catalog", catalog));
+    groups.add(new GroupSpec("catalog", catalog, jobs::changed));
     for (int p = 0; p < machines.size(); p++) {
-      groups.add(new GroupSpec(group(p), machines.get(p)));
+      groups.add(new GroupSpec(group(p), machines.get(p), jobs::changed));
     }
     if (joinsFacts || StoredLogs.names(folder.raft()).contains(FactsMachine.LOG)) {
-      groups.add(new GroupSpec(FactsMachine.LOG, facts));
+      groups.add(factsLog());
     }
     DataFolder.Identity identity = folder.identity();
     LocalMember local =
@@ -378,7 +383,13 @@ public final class Partitions implements AutoCloseable {
     InstantSource clock = () -> Instant.ofEpochMilli(machines.getFirst().gauges().now());
     DatabaseHistory opened =
         new DatabaseHistory(
-            config.history(), backend, journals, listScanMax, clock, !config.cluster().enabled());
+            config.history(),
+            backend,
+            journals,
+            listScanMax,
+            clock,
+            !config.cluster().enabled(),
+            jobs);
     database = opened;
     health.register("history", () -> Health.Result.ok(opened.state()));
     Gauge.builder(Metrics.HISTORY_LAG, opened, DatabaseHistory::lagSeconds).register(registry);
@@ -395,6 +406,11 @@ public final class Partitions implements AutoCloseable {
       journal.close();
     }
     noteLevel();
+  }
+
+  /** Describes the log {@code facts}, which need not exist yet. */
+  public GroupSpec factsLog() {
+    return new GroupSpec(FactsMachine.LOG, facts, jobs::changed);
   }
 
   private static Health.Result health(FileJournal journal) {

@@ -76,6 +76,7 @@ public final class ExecuteVerticle extends VerticleBase {
   private final Map<String, Timer> timers = new HashMap<>();
   private ReportSender reports;
   private boolean draining;
+  private boolean watchesTimeLimits;
 
   /** Factor by which the configured number of slots is multiplied. */
   private int instances;
@@ -131,8 +132,7 @@ public final class ExecuteVerticle extends VerticleBase {
     bus.<Integer>localConsumer(Addresses.LEASE_ENDED, message -> onLeaseEnded(message.body()));
     bus.localConsumer(Addresses.DRAIN, message -> drain());
     vertx.setPeriodic(0, config.execute().heartbeat().toMillis(), timer -> sendHeartbeat());
-    vertx.setPeriodic(
-        TIME_LIMIT_CHECK_MILLIS, timer -> attempts.interruptOverdue(System.nanoTime()));
+
     return Future.succeededFuture();
   }
 
@@ -307,9 +307,25 @@ public final class ExecuteVerticle extends VerticleBase {
       return;
     }
     attempts.add(attempt);
+    watchTimeLimits();
     if (thread != TaskThread.PLATFORM || !start(attempt, Thread.ofPlatform().daemon())) {
       start(attempt, Thread.ofVirtual());
     }
+  }
+
+  /** The timer runs only while there are attempts, so that an idle worker costs little. */
+  private void watchTimeLimits() {
+    if (watchesTimeLimits || attempts.size() == 0) {
+      return;
+    }
+    watchesTimeLimits = true;
+    vertx.setTimer(
+        TIME_LIMIT_CHECK_MILLIS,
+        _ -> {
+          watchesTimeLimits = false;
+          watchTimeLimits();
+          attempts.interruptOverdue(System.nanoTime());
+        });
   }
 
   private boolean hasSlot(Assignment assignment) {

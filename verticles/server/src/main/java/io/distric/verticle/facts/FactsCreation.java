@@ -32,6 +32,7 @@ public final class FactsCreation {
   private static final Logger LOG = LoggerFactory.getLogger(FactsCreation.class);
 
   private final FactsMachine machine;
+  private final GroupSpec spec;
   private final Replicas replicas;
   private final ClusterTable table;
   private final CatalogReference catalogs;
@@ -52,13 +53,14 @@ public final class FactsCreation {
    * @param upgraded whether all coordinators know the log
    */
   public FactsCreation(
-      FactsMachine machine,
+      Partitions partitions,
       Replicas replicas,
       ClusterTable table,
       CatalogReference catalogs,
       DataFolder.Identity identity,
       BooleanSupplier upgraded) {
-    this.machine = machine;
+    this.machine = partitions.facts();
+    this.spec = partitions.factsLog();
     this.replicas = replicas;
     this.table = table;
     this.catalogs = catalogs;
@@ -83,7 +85,7 @@ public final class FactsCreation {
     if (stored != null) {
       List<Member> first = Member.listOf(new String(stored, StandardCharsets.UTF_8));
       boolean isFirst = first.stream().anyMatch(member -> member.nodeId().equals(node));
-      replicas.add(new GroupSpec(FactsMachine.LOG, machine), isFirst ? first : List.of());
+      replicas.add(spec, isFirst ? first : List.of());
       LOG.info("This node has created its replica of the log 'facts'");
     }
   }

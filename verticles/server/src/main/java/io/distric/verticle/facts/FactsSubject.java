@@ -27,7 +27,7 @@ public final class FactsSubject implements Subject {
     IntSupplier level = () -> namespace.partitions.machine(ClusterTable.PARTITION).gauges().level();
     FactsCreation creation =
         new FactsCreation(
-            namespace.partitions.facts(),
+            namespace.partitions,
             namespace.replicas,
             namespace.table,
             catalogs,
@@ -42,9 +42,8 @@ public final class FactsSubject implements Subject {
             () -> FactsLimits.of(namespace.config),
             level,
             namespace.cluster::clockIsWrong);
-    NodeFacts work = new NodeFacts(log, creation, upkeep, namespace.health, namespace.registry);
-    namespace.resources.add("upkeep of facts", work);
-    work.start(!namespace.config.scope().isDefault());
+    new NodeFacts(log, creation, upkeep, namespace.health, namespace.registry)
+        .start(namespace.jobs);
   }
 
   @Override

@@ -3,32 +3,25 @@ package io.distric.verticle.facts;
 import io.distric.facts.FactsGauges;
 import io.distric.facts.FactsLog;
 import io.distric.facts.FactsMachine;
+import io.distric.job.Jobs;
+import io.distric.job.NextRound;
 import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Health;
-import io.distric.telemetry.LogNamespace;
 import io.distric.telemetry.Metrics;
 import io.distric.verticle.cluster.GroupHealth;
 import io.distric.verticle.process.NodeWatch;
-import io.distric.verticle.process.Repeating;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Creates and maintains the log {@code facts} on a thread of its own, and reports its state. */
-public final class NodeFacts implements AutoCloseable {
+/** Creates and maintains the log {@code facts}, and reports its state. */
+public final class NodeFacts {
 
-  private static final Logger LOG = LoggerFactory.getLogger(NodeFacts.class);
-  private static final long CHECK_MILLIS = 50;
-  private static final long IDLE_CHECK_MILLIS = 250;
-  private static final long RETRY_SECONDS = 5;
+  private static final NextRound BUSY = NextRound.after(Duration.ofMillis(50));
+  private static final NextRound IDLE = new NextRound(BUSY.min(), Duration.ofSeconds(1));
 
   /** How long the health check reports that keys were dropped. */
   private static final Duration REMEMBERED = Duration.ofMinutes(10);
@@ -38,9 +31,6 @@ public final class NodeFacts implements AutoCloseable {
   private final FactsUpkeep upkeep;
   private final Health health;
   private final MeterRegistry registry;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          LogNamespace.inheriting(Thread.ofPlatform().name("facts-upkeep").daemon().factory()));
   private final boolean existedAtStart;
   private boolean reported;
 
@@ -58,13 +48,7 @@ public final class NodeFacts implements AutoCloseable {
     this.existedAtStart = log.exists();
   }
 
-  /**
-   * Starts the thread.
-   *
-   * @param guest whether the namespace is not {@code default}; it then checks less often while
-   *     nothing is to do, because a node can have 20
-   */
-  public void start(boolean guest) {
+  public void start(Jobs jobs) {
     FactsMachine machine = log.machine();
 
     registry.gauge(Metrics.WINDOW_KEYS, machine, it -> it.gauges().keys());
@@ -81,8 +65,7 @@ public final class NodeFacts implements AutoCloseable {
     Gauge.builder(Metrics.IDS_FORGOTTEN_AGE, machine, NodeFacts::forgottenAgeSeconds)
         .tags(Metrics.LIMIT, "facts.idBytesMax", Metrics.GROUP, FactsMachine.LOG)
         .register(registry);
-    Repeating.start(
-        thread, this::check, () -> guest && isIdle() ? IDLE_CHECK_MILLIS : CHECK_MILLIS);
+    jobs.start("facts-upkeep", this::check);
   }
 
   private boolean isIdle() {
@@ -93,22 +76,11 @@ public final class NodeFacts implements AutoCloseable {
     return machine.forgottenIds().lastAge(InstantSource.system().millis()).toMillis() / 1e3;
   }
 
-  private void check() {
-    try {
-      try {
-        creation.check();
-        log.group().get().ifPresent(this::report);
-        upkeep.check();
-      } catch (IOException | RuntimeException | Error failed) {
-        LOG.error(
-            "The log 'facts' was not created or maintained, so that messages for windows may be"
-                + " refused. The node tries again",
-            failed);
-        TimeUnit.SECONDS.sleep(RETRY_SECONDS);
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    }
+  private NextRound check() throws IOException, InterruptedException {
+    creation.check();
+    log.group().get().ifPresent(this::report);
+    upkeep.check();
+    return isIdle() ? IDLE : BUSY;
   }
 
   private void report(ReplicaGroup group) {
@@ -132,10 +104,5 @@ public final class NodeFacts implements AutoCloseable {
         : Health.Result.ok(
             "windows have filled facts.windowBytesMax (%d bytes) and dropped keys within the last 10 minutes, so that some counts are too low"
                 .formatted(log.machine().gauges().limits().windowBytes()));
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
   }
 }

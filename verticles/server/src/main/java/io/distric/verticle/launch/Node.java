@@ -3,6 +3,7 @@ package io.distric.verticle.launch;
 import io.distric.config.HostPort;
 import io.distric.config.NamespaceSettings;
 import io.distric.config.NodeConfig;
+import io.distric.job.Jobs;
 import io.distric.protocol.WorkerHello;
 import io.distric.replica.Replicas;
 import io.distric.telemetry.Health;
@@ -71,6 +72,7 @@ public final class Node implements RunningNode {
   private final PrometheusMeterRegistry registry;
   private final CompletableFuture<Optional<String>> ended = new CompletableFuture<>();
   private final OpenResources resources = new OpenResources();
+  private final Jobs jobs = new Jobs(resources::add);
 
   private final CompletableFuture<EventLoops> starting;
   private DataFolder folder;
@@ -199,7 +201,7 @@ public final class Node implements RunningNode {
     NamespaceSubject namespaces = new NamespaceSubject(home, budgets, metrics);
     Subjects subjects = new Subjects(home, namespaces, backups, metrics);
     budgets.follow(identity.nodeId(), () -> home.clients.service().state().namespaces());
-    disk.start(loops.vertx(), health);
+    disk.start(jobs, health);
     watch(home.replicas);
     opened.open(subjects);
     ports = opened.ports();
@@ -270,9 +272,7 @@ public final class Node implements RunningNode {
   /** Reports faults of the logs and event loops. */
   private void watch(Replicas replicas) {
     resources.add("meters", JvmMeters.bind(registry));
-    NodeWatch watch = new NodeWatch(replicas, loops.watch(), this::giveUp);
-    watch.start(health, registry);
-    resources.add("node watch", watch);
+    new NodeWatch(replicas, loops.watch(), this::giveUp).start(health, registry, jobs);
   }
 
   /** Reads or creates the name and the key of the node, and starts tracing. */

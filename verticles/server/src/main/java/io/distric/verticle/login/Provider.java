@@ -1,29 +1,29 @@
 package io.distric.verticle.login;
 
 import io.distric.config.OidcConfig;
+import io.distric.job.Job;
+import io.distric.job.Jobs;
+import io.distric.job.NextRound;
+import io.distric.job.RunsOn;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the addresses and signing keys of the provider up to date, on a thread of its own. While
- * the provider is down, the last known ones stay in use. Thread-safe.
+ * Keeps the addresses and signing keys of the provider up to date. While the provider is down, the
+ * last known ones stay in use. Thread-safe.
  */
 final class Provider implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Provider.class);
-  private static final long REFRESH_MINUTES = 5;
+  private static final NextRound REFRESH = new NextRound(Duration.ZERO, Duration.ofMinutes(5));
 
   /** Tokens with unknown keys cause at most one request to the provider within this time. */
   private static final Duration PAUSE = Duration.ofSeconds(3);
@@ -31,13 +31,13 @@ final class Provider implements AutoCloseable {
   private final String issuer;
   private final ProviderHttp http;
   private final InstantSource clock;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("distric-oidc").daemon().factory());
   private final AtomicBoolean requested = new AtomicBoolean();
   private volatile @Nullable Published published;
   private volatile Instant attemptedAt = Instant.EPOCH;
   private volatile boolean failing;
+
+  /** Null before the start and after closing. */
+  private volatile @Nullable Job job;
 
   /**
    * The data that a provider publishes.
@@ -59,7 +59,7 @@ final class Provider implements AutoCloseable {
 
   /** Begins to ask the provider. Does not wait for it. */
   void start() {
-    var _ = thread.scheduleWithFixedDelay(this::refresh, 0, REFRESH_MINUTES, TimeUnit.MINUTES);
+    job = new Jobs().startTemporary("oidc-keys", RunsOn.VIRTUAL_THREAD, this::refresh);
   }
 
   /** Returns the last known data, or null if the provider has never answered. */
@@ -88,12 +88,9 @@ final class Provider implements AutoCloseable {
     if (Duration.between(attemptedAt, clock.instant()).abs().compareTo(PAUSE) < 0) {
       return !failing;
     }
-    if (requested.compareAndSet(false, true)) {
-      try {
-        thread.execute(this::refresh);
-      } catch (RejectedExecutionException stopping) {
-        return false;
-      }
+    Job started = job;
+    if (started != null && requested.compareAndSet(false, true)) {
+      started.wake();
     }
     return false;
   }
@@ -115,11 +112,15 @@ final class Provider implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdownNow();
+    Job started = job;
+    job = null;
+    if (started != null) {
+      started.close();
+    }
     http.close();
   }
 
-  private void refresh() {
+  private NextRound refresh() {
     try {
       var _ = fetch();
       if (failing) {
@@ -127,7 +128,7 @@ final class Provider implements AutoCloseable {
       }
       failing = false;
     } catch (SsoException e) {
-      if (!failing && !thread.isShutdown()) {
+      if (!failing && !Thread.currentThread().isInterrupted()) {
         LOG.warn("The keys for single sign-on cannot be read: {}", e.getMessage());
       }
       failing = true;
@@ -135,6 +136,7 @@ final class Provider implements AutoCloseable {
       attemptedAt = clock.instant();
       requested.set(false);
     }
+    return REFRESH;
   }
 
   private static URI endpoint(JsonObject metadata, String name) throws SsoException {

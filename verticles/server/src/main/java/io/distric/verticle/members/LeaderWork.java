@@ -1,57 +1,28 @@
 package io.distric.verticle.members;
 
-import io.distric.telemetry.LogNamespace;
+import io.distric.job.Jobs;
 import io.distric.webhook.Webhooks;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.time.Duration;
 
 /**
- * Publishes the events of the cluster, and sends webhooks. Each coordinator has this thread, but
- * only the one that leads the first partition publishes and sends.
+ * Publishes the events of the cluster, and sends webhooks. Each coordinator has this job, but only
+ * the one that leads the first partition publishes and sends.
  */
 public final class LeaderWork {
 
-  private static final Logger LOG = LoggerFactory.getLogger(LeaderWork.class);
-  private static final long CHECK_MILLIS = 500;
+  private static final Duration PAUSE = Duration.ofMillis(500);
 
-  private static final int CLOSE_SECONDS = 2;
+  private LeaderWork() {}
 
-  private final ClusterNews news;
-  private final Webhooks webhooks;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          LogNamespace.inheriting(Thread.ofPlatform().name("leader-work").daemon().factory()));
-
-  /** Starts the thread. */
-  public LeaderWork(ClusterNews news, Webhooks webhooks) {
-    this.news = news;
-    this.webhooks = webhooks;
-    var _ =
-        thread.scheduleWithFixedDelay(
-            this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
-  }
-
-  private void check() {
-    try {
-      news.check();
-      webhooks.check();
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    } catch (RuntimeException | Error bug) {
-      LOG.error(
-          "Events of the cluster were not published or sent because of a bug; the node tries again",
-          bug);
-    }
-  }
-
-  /** Ends the work, and stores the progress of the webhooks. */
-  public void close() throws InterruptedException {
-    thread.shutdownNow();
-    if (thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-      webhooks.close();
-    }
+  /** Starts the job. The progress of the webhooks is stored when it closes. */
+  public static void start(ClusterNews news, Webhooks webhooks, Jobs jobs) {
+    jobs.onClose("webhooks", webhooks::close);
+    jobs.every(
+        "leader-work",
+        PAUSE,
+        () -> {
+          news.check();
+          webhooks.check();
+        });
   }
 }

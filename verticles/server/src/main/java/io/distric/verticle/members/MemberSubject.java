@@ -65,6 +65,6 @@ public final class MemberSubject implements Subject {
             namespace.cluster::connected,
             () -> catalog.queries().versions(),
             () -> catalog.access().state().approvals().proposals());
-    namespace.resources.add("work of the leader", new LeaderWork(news, webhooks)::close);
+    LeaderWork.start(news, webhooks, namespace.jobs);
   }
 }

@@ -2,6 +2,8 @@ package io.distric.verticle.monitoring;
 
 import io.distric.config.HostPort;
 import io.distric.config.NodeConfig;
+import io.distric.job.Jobs;
+import io.distric.job.RunsOn;
 import io.distric.security.NodeTls;
 import io.distric.telemetry.Health;
 import io.distric.verticle.process.JvmMeters;
@@ -9,10 +11,8 @@ import io.distric.verticle.process.OpenResources;
 import io.distric.verticle.vertx.EventLoops;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,11 +39,9 @@ public record WorkerMonitoring(
     if (tls != null) {
       tls.register(registry, InstantSource.system());
     }
-    ScheduledExecutorService checks =
-        Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("worker-watch").daemon().factory());
-    resources.add("check of the event loops", checks::shutdownNow);
-    var _ = checks.scheduleWithFixedDelay(loops.watch()::stalledChecks, 1, 1, TimeUnit.SECONDS);
+    new Jobs(resources::add)
+        .every(
+            "worker-watch", RunsOn.OWN_THREAD, Duration.ofSeconds(1), loops.watch()::stalledChecks);
     health.registerVital("event-loops", loops.watch()::health);
     MonitoringVerticle server = new MonitoringVerticle(config, tls, health, registry);
     try {

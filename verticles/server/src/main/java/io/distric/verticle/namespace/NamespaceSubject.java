@@ -45,9 +45,7 @@ public record NamespaceSubject(RunningNamespace home, Budgets budgets, Namespace
         new NamespaceHost(home, budgets, metrics, ports, server, new NamespaceFolders(data));
     Namespaces namespaces = new Namespaces(host, home.health, handsOver);
     home.resources.add("namespaces", namespaces);
-    namespaces.start();
-    RestoredNamespaces restored = new RestoredNamespaces(data, host);
-    home.resources.add("restored namespaces", restored);
-    restored.start();
+    namespaces.start(home.jobs);
+    new RestoredNamespaces(data, host).start(home.jobs);
   }
 }

@@ -2,6 +2,10 @@ package io.distric.verticle.namespace;
 
 import io.distric.access.NamespaceInfo;
 import io.distric.access.NamespaceList;
+import io.distric.job.Job;
+import io.distric.job.Jobs;
+import io.distric.job.NextRound;
+import io.distric.job.RunsOn;
 import io.distric.telemetry.Health;
 import io.distric.verticle.diagnosis.Finding;
 import io.distric.verticle.http.ClientPorts;
@@ -16,22 +20,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens, closes and deletes the namespaces of this node, as their list says. One thread follows the
+ * Opens, closes and deletes the namespaces of this node, as their list says. One job follows the
  * list, and never waits for a namespace, see {@link HeldNamespace}. Thread-safe.
  */
 final class Namespaces implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Namespaces.class);
-  private static final long CHECK_MILLIS = 200;
+  private static final NextRound CHECKED = NextRound.after(Duration.ofMillis(200));
   private static final Duration RETRY_MIN = Duration.ofSeconds(1);
   private static final Duration RETRY_MAX = Duration.ofMinutes(1);
 
@@ -44,9 +45,7 @@ final class Namespaces implements AutoCloseable {
   private final NamespaceHost host;
   private final Health health;
   private final BooleanSupplier handsOver;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("namespaces").daemon().factory());
+  private volatile @Nullable Job job;
 
   /** By the ids of the namespaces, as the next two. */
   private final Map<String, HeldNamespace> held = new ConcurrentHashMap<>();
@@ -87,32 +86,26 @@ final class Namespaces implements AutoCloseable {
     this.handsOver = handsOver;
   }
 
-  void start() throws IOException {
+  void start(Jobs jobs) throws IOException {
     host.folders().finishDeletions();
     host.metrics().addFaults(this::faults);
     host.home().cluster.report(() -> hosting);
-    var _ = thread.scheduleWithFixedDelay(this::check, 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    job = jobs.startTemporary("namespaces", RunsOn.PLATFORM_THREAD, this::check);
   }
 
-  private void check() {
-    try {
-      // In this order, the list is at least as new as the answer.
-      boolean current = host.access().isCurrent();
-      NamespaceList list = host.list();
-      Map.copyOf(held).forEach((id, namespace) -> follow(id, namespace, list));
-      pauses.keySet().removeIf(id -> heldHere(list, id).isEmpty());
-      list.byName().values().forEach(info -> openIfDue(info, current));
-      hosting = report(list);
-      host.metrics().watch();
-      if (current && !list.byName().equals(compared) && System.nanoTime() - deletesAt >= 0) {
-        deleteUnused(list);
-      }
-    } catch (IOException | RuntimeException | Error failed) {
-      LOG.error(
-          "The regular check of the namespaces failed, and is repeated. If this goes on, check the"
-              + " disk of the data folder",
-          failed);
+  private NextRound check() throws IOException {
+    // In this order, the list is at least as new as the answer.
+    boolean current = host.access().isCurrent();
+    NamespaceList list = host.list();
+    Map.copyOf(held).forEach((id, namespace) -> follow(id, namespace, list));
+    pauses.keySet().removeIf(id -> heldHere(list, id).isEmpty());
+    list.byName().values().forEach(info -> openIfDue(info, current));
+    hosting = report(list);
+    host.metrics().watch();
+    if (current && !list.byName().equals(compared) && System.nanoTime() - deletesAt >= 0) {
+      deleteUnused(list);
     }
+    return CHECKED;
   }
 
   private Optional<NamespaceInfo> heldHere(NamespaceList list, String id) {
@@ -288,7 +281,11 @@ final class Namespaces implements AutoCloseable {
   /** Closes all namespaces at the same time, and waits for them. */
   @Override
   public void close() {
-    thread.close();
+    Job started = job;
+    if (started != null) {
+      // A round could open another namespace.
+      started.stopAndWait();
+    }
     hosting = new Hosting(hosting.httpPort(), hosting.tcpPort(), Map.of(), false);
     held.values().forEach(namespace -> namespace.stop(handsOver.getAsBoolean()));
     held.values().forEach(HeldNamespace::awaitEnd);

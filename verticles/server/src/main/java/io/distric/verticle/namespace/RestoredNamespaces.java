@@ -7,19 +7,20 @@ import io.distric.api.Problem;
 import io.distric.backup.RestoredNamespace;
 import io.distric.catalog.keys.AccessService;
 import io.distric.catalog.log.Author;
+import io.distric.job.Jobs;
+import io.distric.job.NextRound;
+import io.distric.job.RunsOn;
 import io.distric.verticle.cluster.NamespaceCommands;
 import io.distric.verticle.diagnosis.Finding;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,20 +29,17 @@ import org.slf4j.LoggerFactory;
  * node as their only coordinator. It never replaces a namespace that has data in this cluster.
  * Thread-safe.
  */
-final class RestoredNamespaces implements AutoCloseable {
+final class RestoredNamespaces {
 
   private static final Logger LOG = LoggerFactory.getLogger(RestoredNamespaces.class);
-  private static final long CHECK_MILLIS = 1000;
+  private static final NextRound CHECKED = NextRound.after(Duration.ofSeconds(1));
 
   private final Path data;
   private final NamespaceHost host;
   private final String node;
   private final AccessService access;
-  private final ScheduledExecutorService checks =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("distric-restored-namespaces").daemon().factory());
 
-  /** The last logged problem of each folder. Confined to the thread of the checks. */
+  /** The last logged problem of each folder. Confined to the job. */
   private final Map<Path, String> logged = new HashMap<>();
 
   private volatile List<Finding> unused = List.of();
@@ -58,12 +56,12 @@ final class RestoredNamespaces implements AutoCloseable {
     this.access = host.access();
   }
 
-  void start() {
+  void start(Jobs jobs) {
     host.metrics().addFaults(() -> unused);
-    var _ = checks.scheduleWithFixedDelay(this::check, 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    jobs.start("restored-namespaces", RunsOn.PLATFORM_THREAD, this::check);
   }
 
-  private void check() {
+  private NextRound check() throws InterruptedException {
     try {
       List<RestoredNamespace> waiting = RestoredNamespace.in(data);
       List<Finding> found = new ArrayList<>();
@@ -77,9 +75,8 @@ final class RestoredNamespaces implements AutoCloseable {
       unused = List.copyOf(found);
     } catch (IOException | RuntimeException failed) {
       report(data, failed.toString());
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
     }
+    return CHECKED;
   }
 
   private Finding finding(RestoredNamespace restored, String why) {
@@ -147,10 +144,5 @@ final class RestoredNamespaces implements AutoCloseable {
     if (!why.equals(logged.put(folder, why))) {
       LOG.warn("The restored data of a namespace in {} is not in use yet: {}", folder, why);
     }
-  }
-
-  @Override
-  public void close() {
-    checks.shutdownNow();
   }
 }

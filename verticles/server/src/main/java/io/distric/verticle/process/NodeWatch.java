@@ -1,5 +1,7 @@
 package io.distric.verticle.process;
 
+import io.distric.job.Jobs;
+import io.distric.job.RunsOn;
 import io.distric.replica.ReplicaGroup;
 import io.distric.replica.Replicas;
 import io.distric.telemetry.Health;
@@ -8,21 +10,15 @@ import io.distric.verticle.vertx.EventLoopWatch;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks a node once a second, and ends it if only a restart of the process can help: its logs
  * cannot be opened again, or an event loop has stopped working. Runs on its own thread.
  */
-public final class NodeWatch implements AutoCloseable {
-
-  private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
+public final class NodeWatch {
 
   /** The node ends if an event loop has been blocked for this time. */
   private static final int STALLED_SECONDS_MAX = 60;
@@ -30,9 +26,6 @@ public final class NodeWatch implements AutoCloseable {
   private final Replicas replicas;
   private final EventLoopWatch eventLoops;
   private final Consumer<String> end;
-  private final ScheduledExecutorService checks =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("node-watch").daemon().factory());
 
   /**
    * Creates a watch that has to be started.
@@ -45,11 +38,11 @@ public final class NodeWatch implements AutoCloseable {
     this.end = end;
   }
 
-  public void start(Health health, MeterRegistry registry) {
+  public void start(Health health, MeterRegistry registry, Jobs jobs) {
     health.registerVital("logs", this::logHealth);
     health.registerVital("event-loops", eventLoops::health);
     Gauge.builder(Metrics.NODE_READY, health, it -> it.report().up() ? 1 : 0).register(registry);
-    var _ = checks.scheduleWithFixedDelay(this::check, 1, 1, TimeUnit.SECONDS);
+    jobs.every("node-watch", RunsOn.OWN_THREAD, Duration.ofSeconds(1), this::check);
   }
 
   /** Adds the gauges of a log. */
@@ -61,14 +54,8 @@ public final class NodeWatch implements AutoCloseable {
   }
 
   private void check() {
-    try {
-      int stalledSeconds = eventLoops.stalledChecks();
-      replicas.gaveUp().or(() -> stalledTooLong(stalledSeconds)).ifPresent(end);
-    } catch (RuntimeException | Error bug) {
-      LOG.error(
-          "The regular check of this node failed because of a bug; it is repeated in a second",
-          bug);
-    }
+    int stalledSeconds = eventLoops.stalledChecks();
+    replicas.gaveUp().or(() -> stalledTooLong(stalledSeconds)).ifPresent(end);
   }
 
   private static Optional<String> stalledTooLong(int seconds) {
@@ -90,10 +77,5 @@ public final class NodeWatch implements AutoCloseable {
       }
     }
     return Health.Result.ok();
-  }
-
-  @Override
-  public void close() {
-    checks.shutdownNow();
   }
 }

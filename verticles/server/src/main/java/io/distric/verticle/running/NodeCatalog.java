@@ -4,6 +4,7 @@ import io.distric.catalog.CatalogService;
 import io.distric.catalog.log.CatalogMachine;
 import io.distric.catalog.tasks.TaskTypeWatch;
 import io.distric.config.NodeConfig;
+import io.distric.job.Jobs;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.WorkerHello;
 import io.distric.replica.Replicas;
@@ -30,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 record NodeCatalog(
     NodeConfig config,
     OpenResources resources,
+    Jobs jobs,
     EventLoops loops,
     ClusterTable table,
     Health health,
@@ -50,6 +52,7 @@ record NodeCatalog(
             config,
             InstantSource.system(),
             event -> {
+              jobs.changed();
               // ClusterNews publishes it if the cluster can store events.
               if (!table.isAvailable()) {
                 bus.publish(Addresses.LIVE, event, Delivery.LOCAL);
@@ -58,9 +61,7 @@ record NodeCatalog(
             registry);
     resources.add("catalog", catalog);
     catalog.register(health);
-    TaskTypeWatch watch = new TaskTypeWatch(types, () -> catalog.reference().get().model());
-    resources.add("check of task types", watch);
-    watch.start();
+    new TaskTypeWatch(types, () -> catalog.reference().get().model()).start(jobs);
     return catalog;
   }
 

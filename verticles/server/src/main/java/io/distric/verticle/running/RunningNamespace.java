@@ -9,6 +9,7 @@ import io.distric.catalog.log.CatalogMachine;
 import io.distric.config.NodeConfig;
 import io.distric.config.Scope;
 import io.distric.dsl.ast.Model;
+import io.distric.job.Jobs;
 import io.distric.partition.PartitionQueries;
 import io.distric.replica.LocalMember;
 import io.distric.replica.ReplicaGroup;
@@ -51,6 +52,9 @@ public final class RunningNamespace {
 
   /** Closes the parts of the namespace, the last one first. */
   public final OpenResources resources;
+
+  /** Runs the regular work. Each job closes with the resources, at the place of its start. */
+  public final Jobs jobs;
 
   /** They have the event bus of the namespace. */
   public final EventLoops loops;
@@ -97,13 +101,14 @@ public final class RunningNamespace {
     registry = place.registry();
     tasks = place.tasks();
     resources = place.resources();
+    jobs = new Jobs(resources::add);
     reads = new BlockingReads(config.http().readsInflightMax());
 
     LocalMember.Start start = cluster.decideStart();
-    partitions = Partitions.open(folder, config, shared.engineLevelMax(), health, registry);
+    partitions = Partitions.open(folder, config, jobs, shared.engineLevelMax(), health, registry);
     place.journals().add("journals", partitions);
     CatalogMachine machine = new CatalogMachine();
-    replicas = cluster.openLogs(start, partitions, machine);
+    replicas = cluster.openLogs(start, partitions, machine, jobs);
     resources.add("replicated logs", replicas);
     // The node may have joined another cluster when its logs were opened.
     identity = folder.identity();
@@ -115,7 +120,7 @@ public final class RunningNamespace {
     table = new ClusterTable(partitions, replicas, gateway);
     upgrade = cluster.upgrade(replicas, partitions);
     catalog =
-        new NodeCatalog(config, resources, loops, table, health, registry)
+        new NodeCatalog(config, resources, jobs, loops, table, health, registry)
             .open(machine, replicas, tasks, upgrade);
     status = new NodeStatus(config, identity, catalog, replicas, upgrade);
     watchLogs();
@@ -129,7 +134,7 @@ public final class RunningNamespace {
   }
 
   private void watchLogs() {
-    resources.add("cluster watch", cluster.watch(replicas, catalog, health, registry));
+    cluster.watch(replicas, catalog, health, registry, jobs);
     resources.add(
         "deletion of old data", shared.disk().add(missing -> partitions.retain(folder, missing)));
     for (ReplicaGroup group : replicas.groups()) {

@@ -62,7 +62,12 @@ public final class SourceSubject implements Subject {
    */
   public void start(Consumer<String> giveUp) throws IOException, InterruptedException {
     AfterRelease.start(
-        namespace.config.scope().name(), partitions, namespace.resources, giveUp, this::openAll);
+        namespace.config.scope().name(),
+        partitions,
+        namespace.resources,
+        namespace.jobs,
+        giveUp,
+        this::openAll);
   }
 
   private void openAll(OpenResources resources) throws IOException, InterruptedException {

@@ -37,6 +37,7 @@ public record WebhookSubject(RunningNamespace namespace) implements Subject {
         namespace.cursors,
         new TaskRunner(namespace.tasks, config.execute().resultBytesMax(), Tracing.OFF),
         InstantSource.system(),
-        namespace.registry);
+        namespace.registry,
+        namespace.jobs);
   }
 }

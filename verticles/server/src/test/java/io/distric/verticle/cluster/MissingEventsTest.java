@@ -35,8 +35,8 @@ final class MissingEventsTest {
   void shouldFillAGapWithTheEventsOfAnotherCoordinator() throws Exception {
     // given
     try (FileJournal complete = open("complete");
-        FileJournal restored = open("restored");
-        MissingEvents missing = from(Map.of("n1", complete))) {
+        FileJournal restored = open("restored")) {
+      MissingEvents missing = from(Map.of("n1", complete));
       append(complete, 1, ENTRIES);
       restored.restored(ENTRIES);
       append(restored, ENTRIES + 1, ENTRIES + 10);
@@ -64,8 +64,8 @@ final class MissingEventsTest {
     Map<String, FileJournal> others = new LinkedHashMap<>();
     try (FileJournal late = open("late");
         FileJournal early = open("early");
-        FileJournal restored = open("restored");
-        MissingEvents missing = from(others)) {
+        FileJournal restored = open("restored")) {
+      MissingEvents missing = from(others);
       others.put("n1", late);
       others.put("n2", early);
       late.restored(50);
