@@ -36,7 +36,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** Routes for access keys and the audit log. */
-public final class AccessRoutes implements Routes {
+final class AccessRoutes implements Routes {
 
   private static final int BODY_BYTES_MAX = 4 << 10;
   private static final Set<String> BODY_KEYS =
@@ -56,18 +56,18 @@ public final class AccessRoutes implements Routes {
 
   /** Records that others are about to write to the audit log. */
   @FunctionalInterface
-  public interface PendingRecords {
+  interface PendingRecords {
     /** Blocks until the log has them, or until a time limit has passed. */
     void await() throws InterruptedException;
   }
 
   /** Creates the routes of {@code default}. */
-  public AccessRoutes(AccessService access, PendingRecords pending) {
+  AccessRoutes(AccessService access, PendingRecords pending) {
     this(NamespaceAccess.ofDefault(access), pending);
   }
 
   /** Creates the routes of a namespace. */
-  public AccessRoutes(NamespaceAccess access, PendingRecords pending) {
+  AccessRoutes(NamespaceAccess access, PendingRecords pending) {
     this.audit = new AuditRoute(access.own(), pending, threads);
     this.access = access;
   }

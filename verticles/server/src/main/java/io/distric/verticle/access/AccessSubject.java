@@ -17,9 +17,7 @@ public final class AccessSubject implements Subject {
 
   public AccessSubject(RunningNamespace namespace) {
     access = namespace.access();
-    answers =
-        new AnswerRecorder(
-            namespace.partitions, namespace.replicas, namespace.gateway, access, namespace.jobs);
+    answers = new AnswerRecorder(namespace);
     if (!namespace.config.scope().isDefault()) {
       AuditCopier.start(access, namespace.jobs);
     }

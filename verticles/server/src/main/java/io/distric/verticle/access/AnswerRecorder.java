@@ -4,13 +4,10 @@ import io.distric.access.AuditRecord;
 import io.distric.access.VisibleText;
 import io.distric.api.Problem;
 import io.distric.catalog.keys.AccessService;
-import io.distric.catalog.keys.NamespaceAccess;
 import io.distric.catalog.log.Author;
-import io.distric.job.Jobs;
 import io.distric.job.NextRound;
-import io.distric.replica.Replicas;
 import io.distric.verticle.data.Partitions;
-import io.distric.verticle.gateway.PartitionGateway;
+import io.distric.verticle.running.RunningNamespace;
 import io.distric.workflow.decide.UnrecordedAnswer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,42 +23,33 @@ import org.slf4j.LoggerFactory;
  * Writes the answers to waits with roles to the audit log, for the partitions that this node leads.
  * Thread-safe.
  */
-public final class AnswerRecorder {
+final class AnswerRecorder {
   private static final Logger LOG = LoggerFactory.getLogger(AnswerRecorder.class);
   private static final Duration PAUSE = Duration.ofMillis(200);
   private static final long POLL_MILLIS = 20;
   private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
   private static final int BATCH_MAX = 200;
 
-  private final Partitions partitions;
-  private final Replicas replicas;
-  private final PartitionGateway gateway;
+  private final RunningNamespace namespace;
   private final AccessService access;
   private final AccessService cluster;
 
   /** Starts the job. The next leader writes the answers that remain when it closes. */
-  public AnswerRecorder(
-      Partitions partitions,
-      Replicas replicas,
-      PartitionGateway gateway,
-      NamespaceAccess access,
-      Jobs jobs) {
-    this.partitions = partitions;
-    this.replicas = replicas;
-    this.gateway = gateway;
-    this.access = access.own();
-    this.cluster = access.cluster();
-    jobs.start("answer-audit", this::check);
+  AnswerRecorder(RunningNamespace namespace) {
+    this.namespace = namespace;
+    this.access = namespace.access().own();
+    this.cluster = namespace.access().cluster();
+    namespace.jobs.start("answer-audit", this::check);
   }
 
   private NextRound check() throws InterruptedException {
     boolean waiting = false;
-    for (int partition = 0; partition < gateway.partitions(); partition++) {
+    for (int partition = 0; partition < namespace.gateway.partitions(); partition++) {
       List<UnrecordedAnswer> answers = oldest(partition);
       waiting |= !answers.isEmpty();
       if (!answers.isEmpty()
           && access.isCurrent()
-          && replicas.group(Partitions.group(partition)).status().leads()) {
+          && namespace.replicas.group(Partitions.group(partition)).status().leads()) {
         record(partition, answers);
       }
     }
@@ -69,7 +57,8 @@ public final class AnswerRecorder {
   }
 
   private List<UnrecordedAnswer> oldest(int partition) {
-    return UnrecordedAnswer.oldest(partitions.machine(partition).engine().values(), BATCH_MAX);
+    return UnrecordedAnswer.oldest(
+        namespace.partitions.machine(partition).engine().values(), BATCH_MAX);
   }
 
   private void record(int partition, List<UnrecordedAnswer> answers) throws InterruptedException {
@@ -91,16 +80,19 @@ public final class AnswerRecorder {
     }
     if (!recorded.isEmpty()) {
       var _ =
-          gateway.send(partition, recorded.stream().map(UnrecordedAnswer::removal).toList()).join();
+          namespace
+              .gateway
+              .send(partition, recorded.stream().map(UnrecordedAnswer::removal).toList())
+              .join();
     }
   }
 
   /** Waits up to five seconds until the audit log has the answers that this node knows. */
-  public void awaitRecords() throws InterruptedException {
+  void awaitRecords() throws InterruptedException {
     long deadline = System.nanoTime() + WAIT_NANOS_MAX;
-    for (int partition = 0; partition < gateway.partitions(); partition++) {
+    for (int partition = 0; partition < namespace.gateway.partitions(); partition++) {
       for (UnrecordedAnswer answer : oldest(partition)) {
-        while (partitions.machine(partition).engine().values().containsKey(answer.key())
+        while (namespace.partitions.machine(partition).engine().values().containsKey(answer.key())
             && System.nanoTime() - deadline < 0) {
           TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }

@@ -17,17 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the audit log of a namespace. That of {@code default} has the records of all others. */
-final class AuditRoute {
-
-  private final AccessService access;
-  private final AccessRoutes.PendingRecords pending;
-  private final BlockingReads threads;
-
-  AuditRoute(AccessService access, AccessRoutes.PendingRecords pending, BlockingReads threads) {
-    this.access = access;
-    this.pending = pending;
-    this.threads = threads;
-  }
+record AuditRoute(
+    AccessService access, AccessRoutes.PendingRecords pending, BlockingReads threads) {
 
   void list(Call call) {
     int limit = Parameters.limit(call.request());

@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The route that writes a backup. Thread-safe. */
-public final class BackupRoutes implements Routes {
+final class BackupRoutes implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupRoutes.class);
   private static final int RETRY_SECONDS = 10;
@@ -38,7 +38,7 @@ public final class BackupRoutes implements Routes {
    * @param history whether the backup has events and finished instances
    * @param key of the client, for the coordinators of other namespaces; empty if it has none
    */
-  public record Order(boolean history, String key) {
+  record Order(boolean history, String key) {
     @Override
     public String toString() {
       return history ? "backup with history" : "backup without history";
@@ -47,7 +47,7 @@ public final class BackupRoutes implements Routes {
 
   /** Writes backups of the cluster, or of one namespace. */
   @FunctionalInterface
-  public interface Source {
+  interface Source {
     /**
      * Writes everything that was acknowledged before the call. Blocks. Throws a {@link
      * RefusedException} if this node may lack a part of it.
@@ -60,7 +60,7 @@ public final class BackupRoutes implements Routes {
    *
    * @param keys returns the key of a request
    */
-  public BackupRoutes(Source source, Function<HttpServerRequest, Optional<String>> keys) {
+  BackupRoutes(Source source, Function<HttpServerRequest, Optional<String>> keys) {
     this.keys = keys;
     this.source = source;
   }

@@ -7,7 +7,7 @@ import io.distric.verticle.gateway.PartitionGateway;
 import java.util.function.Supplier;
 
 /** Ends the {@link Hold} of a restored cluster. Thread-safe. */
-public final class ClusterHold {
+final class ClusterHold {
 
   private final PartitionGateway gateway;
   private final Supplier<ClusterStatus> cluster;
@@ -17,13 +17,13 @@ public final class ClusterHold {
    *
    * @param cluster returns the state of the cluster as this node sees it
    */
-  public ClusterHold(PartitionGateway gateway, Supplier<ClusterStatus> cluster) {
+  ClusterHold(PartitionGateway gateway, Supplier<ClusterStatus> cluster) {
     this.gateway = gateway;
     this.cluster = cluster;
   }
 
   /** Releases the cluster if it is held, and returns its state. */
-  public Changed<ClusterStatus> release() {
+  Changed<ClusterStatus> release() {
     ClusterStatus before = cluster.get();
     // Level 0: this node has no data yet, and cannot know whether the cluster is held.
     boolean held = before.held() || before.engineLevel().used() == 0;

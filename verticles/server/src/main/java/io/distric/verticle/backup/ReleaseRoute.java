@@ -10,15 +10,7 @@ import io.distric.verticle.route.PositionJson;
 import io.distric.verticle.route.Routes;
 
 /** The route that ends the hold of a restored cluster. */
-public final class ReleaseRoute implements Routes {
-
-  private final ClusterHold hold;
-  private final BlockingReads threads;
-
-  public ReleaseRoute(ClusterHold hold, BlockingReads threads) {
-    this.hold = hold;
-    this.threads = threads;
-  }
+record ReleaseRoute(ClusterHold hold, BlockingReads threads) implements Routes {
 
   @Override
   public void bind(Handlers handlers) {

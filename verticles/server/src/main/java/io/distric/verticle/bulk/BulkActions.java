@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Starts, lists and stops bulk actions. The {@link BulkRunner} runs them. Thread-safe. */
-public final class BulkActions {
+final class BulkActions {
   /** Maximum number of actions that run at once. */
   private static final int RUNNING_MAX = 10;
 
@@ -40,7 +40,7 @@ public final class BulkActions {
    *
    * @param stoppedBy the client that has asked to stop it, or null
    */
-  public record Action(BulkOrder order, BulkProgress progress, @Nullable String stoppedBy) {
+  record Action(BulkOrder order, BulkProgress progress, @Nullable String stoppedBy) {
     static Action of(BulkOrder order, SortedMap<String, byte[]> values) {
       byte[] stop = values.get(order.stopKey());
       return new Action(
@@ -59,7 +59,7 @@ public final class BulkActions {
    *
    * @param engineTime returns the latest time of all partitions, which the ids of instances contain
    */
-  public BulkActions(
+  BulkActions(
       PartitionGateway gateway,
       ClusterTable table,
       BulkCommands commands,
@@ -73,7 +73,7 @@ public final class BulkActions {
   }
 
   /** Returns the actions that a client may see, the newest first. */
-  public List<Action> list(Client client) {
+  List<Action> list(Client client) {
     return all().stream().filter(it -> it.order.sender().isVisibleTo(client)).toList();
   }
 
@@ -83,7 +83,7 @@ public final class BulkActions {
   }
 
   /** Returns an action. One that the client may not see counts as missing. */
-  public Action find(String id, Client client) throws IOException {
+  Action find(String id, Client client) throws IOException {
     return gateway.confirmed(
         () ->
             BulkOrder.find(table.values(), id)
@@ -103,7 +103,7 @@ public final class BulkActions {
    * @param key a repeated request with this key gets the first action; null: none
    * @param allowed the workflows that the sender may use
    */
-  public Changed<Action> start(
+  Changed<Action> start(
       BulkRequest request,
       String body,
       BulkOrder.Sender sender,
@@ -155,7 +155,7 @@ public final class BulkActions {
   }
 
   /** Asks the leader to stop an action. Has no effect on one that has ended. */
-  public Changed<Action> stop(String id, Client client) throws IOException {
+  Changed<Action> stop(String id, Client client) throws IOException {
     Action action = find(id, client);
     if (!action.runs() || action.stoppedBy != null) {
       return new Changed<>(action, gateway.position());

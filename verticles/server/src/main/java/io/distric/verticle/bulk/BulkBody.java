@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the request for a bulk action. It refuses whatever it does not know, because an ignored
  * condition would select more instances than the client meant.
  */
-public final class BulkBody {
+final class BulkBody {
   private static final int RATE = 100;
   private static final int RATE_MAX = 10_000;
   private static final int REASON_LENGTH_MAX = 500;
@@ -67,7 +67,7 @@ public final class BulkBody {
   }
 
   /** Reads a body that a node has stored. */
-  public static BulkRequest parse(String json) {
+  static BulkRequest parse(String json) {
     return read(new JsonBody((Value.Fields) Json.trusted(json.getBytes(StandardCharsets.UTF_8))));
   }
 

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * Applies the operation of a bulk action to single instances, through the services that requests
  * for one instance use. Each operation can be repeated without a second effect. Thread-safe.
  */
-public record BulkCommands(
+record BulkCommands(
     InstanceQueries queries,
     Instances instances,
     Signals signals,

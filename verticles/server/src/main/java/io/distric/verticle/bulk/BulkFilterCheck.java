@@ -12,8 +12,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /** Refuses a bulk action whose filter has an unknown name and matches nothing. Thread-safe. */
-public record BulkFilterCheck(
-    FilterNames names, InstanceQueries queries, Supplier<Reasons> reasons) {
+record BulkFilterCheck(FilterNames names, InstanceQueries queries, Supplier<Reasons> reasons) {
 
   /** Only the instances with ids below {@code before} count. */
   void check(BulkRequest request, NamePatterns allowed, UUID before) throws IOException {

@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** What a bulk action does to each instance. */
-public sealed interface BulkOperation {
+sealed interface BulkOperation {
   /** Returns the name in the API. */
   default String word() {
     return switch (this) {

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * @param before only instances with lower ids existed at the start
  * @param versions for a move: the versions of the workflow and its children at the start
  */
-public record BulkOrder(
+record BulkOrder(
     String id, String body, Sender sender, long createdAt, UUID before, String versions) {
   private static final String PREFIX = "bulk/order/";
 
@@ -32,7 +32,7 @@ public record BulkOrder(
    *
    * @param keyId id of its access key; empty for a person, a certificate or the key of the node
    */
-  public record Sender(
+  record Sender(
       String name,
       String displayName,
       List<String> roles,
@@ -41,7 +41,7 @@ public record BulkOrder(
       String address) {
 
     /** Copies the rights of a client. */
-    public static Sender of(Client client, String keyId, String address) {
+    static Sender of(Client client, String keyId, String address) {
       return new Sender(
           client.name(),
           client.displayName(),
@@ -52,7 +52,7 @@ public record BulkOrder(
     }
 
     /** Returns the client, without the scope. */
-    public Client client() {
+    Client client() {
       return Client.person(name, displayName, roles, "");
     }
 

@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.stream.LongStream;
 
 /** How far a bulk action has come. Not thread-safe: each reader decodes its own copy. */
-public final class BulkProgress {
+final class BulkProgress {
   private static final int MESSAGE_LENGTH_MAX = 500;
 
   private State state = State.RUNNING;
@@ -26,7 +26,7 @@ public final class BulkProgress {
   private List<Target> inflight = List.of();
 
   /** The states of an action. Their names are stored. */
-  public enum State {
+  enum State {
     RUNNING,
     /** It has handled all instances, or counted their refusals. */
     COMPLETED,
@@ -36,7 +36,7 @@ public final class BulkProgress {
     FAILED;
 
     /** Returns the name in the API. */
-    public String word() {
+    String word() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
@@ -52,42 +52,42 @@ public final class BulkProgress {
     this.reached = before;
   }
 
-  public State state() {
+  State state() {
     return state;
   }
 
   /** Returns why the action waits or has ended early; empty if it does neither. */
-  public String message() {
+  String message() {
     return message;
   }
 
   /** Returns the end in milliseconds since the epoch; 0 while the action runs. */
-  public long endedAt() {
+  long endedAt() {
     return endedAt;
   }
 
   /** Returns the number of instances that matched at the start; -1 until they are counted. */
-  public long total() {
+  long total() {
     return total;
   }
 
   /** Returns the number of instances that were changed, or that a dry run would change. */
-  public long done() {
+  long done() {
     return done;
   }
 
   /** Returns the number of instances that needed no change. */
-  public long unchanged() {
+  long unchanged() {
     return unchanged;
   }
 
   /** Returns the instances whose outcome was not known when the action ended. */
-  public List<UUID> unknown() {
+  List<UUID> unknown() {
     return state == State.RUNNING ? List.of() : inflight.stream().map(Target::id).toList();
   }
 
   /** Returns the refusals, and the effects that a dry run has found. */
-  public BulkTally tally() {
+  BulkTally tally() {
     return tally;
   }
 

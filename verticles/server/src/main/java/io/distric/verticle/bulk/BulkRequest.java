@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param rate maximum number of instances in a second; a dry run has no limit
  * @param filterJson the conditions as the client wrote them
  */
-public record BulkRequest(
+record BulkRequest(
     BulkOperation operation,
     InstanceFilter filter,
     @Nullable DeadLetterSelection failure,
@@ -23,14 +23,14 @@ public record BulkRequest(
     String filterJson) {
 
   /** Returns whether open instances can match. */
-  public boolean selectsOpen() {
+  boolean selectsOpen() {
     return operation.reachesOpen()
         && failure == null
         && filter.statuses().stream().anyMatch(status -> !status.terminal());
   }
 
   /** Returns whether dead letters can match. */
-  public boolean selectsDeadLetters() {
+  boolean selectsDeadLetters() {
     return operation.reachesDeadLetters()
         && !filter.paused()
         && filter.statuses().contains(Status.FAILED);

@@ -28,7 +28,7 @@ import java.util.function.Function;
  * @param keyIds returns the id of a request's access key; empty if it has none
  * @param signalNames returns the names of the signals for which a workflow waits
  */
-public record BulkRoutes(
+record BulkRoutes(
     BulkActions actions,
     Function<HttpServerRequest, String> keyIds,
     Function<String, Set<String>> signalNames,

@@ -2,7 +2,6 @@ package io.distric.verticle.bulk;
 
 import io.distric.access.VisibleText;
 import io.distric.catalog.keys.AccessService;
-import io.distric.catalog.keys.NamespaceAccess;
 import io.distric.catalog.log.Author;
 import io.distric.command.Command;
 import io.distric.command.Hold;
@@ -14,6 +13,7 @@ import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.instances.Reasons;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.running.RunningNamespace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * Runs the bulk actions. Each coordinator has this job, but only the leader of the first partition
  * works. It keeps only the pace in memory, so another leader can go on.
  */
-public final class BulkRunner {
+final class BulkRunner {
   private static final Logger LOG = LoggerFactory.getLogger(BulkRunner.class);
   private static final NextRound WAITING = NextRound.after(Duration.ofMillis(100));
   private static final NextRound IDLE = NextRound.onChange(Duration.ofMillis(500));
@@ -54,7 +53,7 @@ public final class BulkRunner {
   private final AccessService access;
   private final AccessService cluster;
   private final Supplier<Reasons> reasons;
-  private final Function<String, BulkRequest> parser;
+
   private final InstantSource clock = InstantSource.system();
 
   /** The earliest time of each action's next step, by {@link System#nanoTime}. */
@@ -65,29 +64,17 @@ public final class BulkRunner {
 
   private volatile boolean closing;
 
-  /**
-   * Creates a runner that has to be started.
-   *
-   * @param parser reads the body of a stored request
-   */
-  public BulkRunner(
-      PartitionGateway gateway,
-      ClusterTable table,
-      BulkCommands commands,
-      NamespaceAccess access,
-      Supplier<Reasons> reasons,
-      Function<String, BulkRequest> parser) {
-    this.gateway = gateway;
-    this.table = table;
+  BulkRunner(RunningNamespace namespace, BulkCommands commands, Supplier<Reasons> reasons) {
+    this.gateway = namespace.gateway;
+    this.table = namespace.table;
     this.commands = commands;
-    this.access = access.own();
-    this.cluster = access.cluster();
+    this.access = namespace.access().own();
+    this.cluster = namespace.access().cluster();
     this.reasons = reasons;
-    this.parser = parser;
   }
 
   /** Starts the job. When it closes, the next leader goes on with the actions. */
-  public void start(Jobs jobs) {
+  void start(Jobs jobs) {
     jobs.start("bulk-actions", RunsOn.PLATFORM_THREAD, this::check);
     jobs.onClose("bulk actions", () -> closing = true);
   }
@@ -161,7 +148,7 @@ public final class BulkRunner {
   private void step(BulkActions.Action action, Stored stored, long start)
       throws IOException, InterruptedException {
     BulkOrder order = action.order();
-    BulkRequest request = parser.apply(order.body());
+    BulkRequest request = BulkBody.parse(order.body());
     String obstacle = obstacle(order, request);
     if (obstacle != null) {
       end(action, stored, State.FAILED, obstacle);
@@ -207,7 +194,7 @@ public final class BulkRunner {
 
   /** Counts the instances of an interrupted step that were changed. The others stay unknown. */
   private void settle(BulkActions.Action action) throws IOException {
-    BulkOperation operation = parser.apply(action.order().body()).operation();
+    BulkOperation operation = BulkBody.parse(action.order().body()).operation();
     List<BulkProgress.Target> open = new ArrayList<>();
     for (BulkProgress.Target target : action.progress().inflight()) {
       if (commands
@@ -246,7 +233,7 @@ public final class BulkRunner {
 
   private boolean isDryRun(BulkOrder order) {
     try {
-      return parser.apply(order.body()).dryRun();
+      return BulkBody.parse(order.body()).dryRun();
     } catch (RefusedException unreadable) {
       return false;
     }

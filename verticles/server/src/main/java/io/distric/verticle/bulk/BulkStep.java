@@ -20,15 +20,14 @@ import org.jspecify.annotations.Nullable;
  * Handles the next instances of a bulk action. It stores their ids before it changes them, so that
  * the next leader can finish the step. Used once, by the thread of the {@link BulkRunner}.
  */
-final class BulkStep {
+record BulkStep(
+    BulkOrder order,
+    BulkRequest request,
+    BulkProgress progress,
+    BulkCommands commands,
+    Store store) {
   /** Maximum number of instances in a step. */
   private static final int BATCH_MAX = 200;
-
-  private final BulkOrder order;
-  private final BulkRequest request;
-  private final BulkProgress progress;
-  private final BulkCommands commands;
-  private final Store store;
 
   /** Stores the progress. */
   interface Store {
@@ -43,19 +42,6 @@ final class BulkStep {
    * @param last whether no instance is left
    */
   record Result(int sent, boolean last) {}
-
-  BulkStep(
-      BulkOrder order,
-      BulkRequest request,
-      BulkProgress progress,
-      BulkCommands commands,
-      Store store) {
-    this.order = order;
-    this.request = request;
-    this.progress = progress;
-    this.commands = commands;
-    this.store = store;
-  }
 
   Result run(BulkSelection selection) throws IOException, InterruptedException {
     if (progress.total() < 0) {

@@ -27,15 +27,7 @@ public final class BulkSubject implements Subject {
             instances.signals(),
             instances.deadLetters(),
             id -> namespace.activeCatalog().definitions(id));
-    BulkRunner runner =
-        new BulkRunner(
-            namespace.gateway,
-            namespace.table,
-            commands,
-            namespace.access(),
-            instances::reasons,
-            BulkBody::parse);
-    runner.start(namespace.jobs);
+    new BulkRunner(namespace, commands, instances::reasons).start(namespace.jobs);
   }
 
   @Override

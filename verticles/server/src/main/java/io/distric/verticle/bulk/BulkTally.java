@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Counts the refusals of a bulk action by their causes, and the effects of moves by their kinds and
  * steps. The limits keep it within the size of a value of the cluster. Not thread-safe.
  */
-public final class BulkTally {
+final class BulkTally {
   private static final int REFUSALS_MAX = 20;
   private static final int EFFECTS_MAX = 50;
   private static final int EXAMPLES_MAX = 3;
@@ -43,7 +43,7 @@ public final class BulkTally {
    * @param detail the message of a refusal, or the detail of an effect; can be empty
    * @param count number of instances
    */
-  public record Group(String kind, String step, String detail, long count, List<UUID> examples) {
+  record Group(String kind, String step, String detail, long count, List<UUID> examples) {
     private List<String> key() {
       return List.of(kind, step, detail);
     }
@@ -56,19 +56,19 @@ public final class BulkTally {
   }
 
   /** Returns the causes of refusals, the most frequent first. */
-  public List<Group> refusals() {
+  List<Group> refusals() {
     return refusals.values().stream()
         .sorted(Comparator.comparingLong(Group::count).reversed())
         .toList();
   }
 
   /** Returns the number of refused instances. */
-  public long refused() {
+  long refused() {
     return refusals.values().stream().mapToLong(Group::count).sum();
   }
 
   /** Returns the effects in the order in which they were found. */
-  public List<Group> effects() {
+  List<Group> effects() {
     return List.copyOf(effects.values());
   }
 

@@ -33,32 +33,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Routes to list, read and change single items of a kind, such as rules. */
-final class CatalogItemRoutes implements Routes {
-
-  private final ItemKind kind;
-  private final CatalogService service;
-  private final CatalogWrites writes;
-  private final BlockingReads reads;
-  private final long bytesMax;
-  private final UploadBudget budget;
-  private final BiConsumer<JsonText, String> scheduleState;
-
-  CatalogItemRoutes(
-      ItemKind kind,
-      CatalogService service,
-      CatalogWrites writes,
-      BlockingReads reads,
-      long bytesMax,
-      UploadBudget budget,
-      BiConsumer<JsonText, String> scheduleState) {
-    this.scheduleState = scheduleState;
-    this.kind = kind;
-    this.service = service;
-    this.writes = writes;
-    this.reads = reads;
-    this.bytesMax = bytesMax;
-    this.budget = budget;
-  }
+record CatalogItemRoutes(
+    ItemKind kind,
+    CatalogService service,
+    CatalogWrites writes,
+    BlockingReads reads,
+    long bytesMax,
+    UploadBudget budget,
+    BiConsumer<JsonText, String> scheduleState)
+    implements Routes {
 
   @Override
   public void bind(Handlers handlers) {

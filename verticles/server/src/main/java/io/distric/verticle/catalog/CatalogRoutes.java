@@ -32,7 +32,7 @@ import java.util.function.BiConsumer;
 /**
  * HTTP routes for rules, workflows and catalog versions. Each event loop adds them to its router.
  */
-public final class CatalogRoutes implements Routes {
+final class CatalogRoutes implements Routes {
 
   private final CatalogService service;
   private final CatalogWrites writes;
@@ -51,7 +51,7 @@ public final class CatalogRoutes implements Routes {
    * @param registry metrics of the node
    * @param scheduleState adds the state of a schedule to its item
    */
-  public CatalogRoutes(
+  CatalogRoutes(
       CatalogService service,
       FactsReads facts,
       NodeConfig config,

@@ -41,8 +41,7 @@ public record CatalogSubject(
     namespace.resources.add("catalog folder", watched);
     watched.register(namespace.health);
     watched.register(namespace.registry);
-    new FolderNews(watched, catalog.reference(), namespace.table, namespace.identity.nodeId())
-        .start(namespace.jobs);
+    new FolderNews(namespace, watched).start();
     return watched.start();
   }
 

@@ -23,15 +23,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Applies changes to the catalog and sends the result on the event loop of the request. */
-final class CatalogWrites {
+record CatalogWrites(CatalogService service) {
 
   private static final int PRECONDITION_FAILED = 412;
-
-  private final CatalogService service;
-
-  CatalogWrites(CatalogService service) {
-    this.service = service;
-  }
 
   /** Changes the catalog, and answers with the outcome. */
   void apply(Call call, CatalogChange change) {

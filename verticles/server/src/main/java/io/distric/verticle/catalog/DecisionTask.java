@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The task {@code decision.evaluate}. It runs on coordinators. Thread-safe. */
-public final class DecisionTask implements HideableTask {
+final class DecisionTask implements HideableTask {
 
   private static final long RETRY_MILLIS = 50;
 
@@ -24,7 +24,7 @@ public final class DecisionTask implements HideableTask {
   private final InstantSource clock;
   private volatile @Nullable DecisionEvaluator last;
 
-  public DecisionTask(CatalogReference catalogs, InstantSource clock) {
+  DecisionTask(CatalogReference catalogs, InstantSource clock) {
     this.catalogs = catalogs;
     this.clock = clock;
   }

@@ -20,15 +20,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The route that compares two versions of the catalog. */
-final class DifferenceRoute implements Routes {
-
-  private final VersionDifferences differences;
-  private final BlockingReads reads;
-
-  DifferenceRoute(VersionDifferences differences, BlockingReads reads) {
-    this.differences = differences;
-    this.reads = reads;
-  }
+record DifferenceRoute(VersionDifferences differences, BlockingReads reads) implements Routes {
 
   @Override
   public void bind(Handlers handlers) {

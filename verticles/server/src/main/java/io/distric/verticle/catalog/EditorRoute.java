@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The route with the completion and the hover text of the language server. Thread-safe. */
-public final class EditorRoute implements Routes {
+final class EditorRoute implements Routes {
 
   private static final int BODY_BYTES_MAX = 2 << 20;
   private static final Set<String> KEYS = Set.of("text", "offset");
@@ -51,7 +51,7 @@ public final class EditorRoute implements Routes {
    *
    * @param tasks returns the task types that workers offer
    */
-  public EditorRoute(
+  EditorRoute(
       CatalogReference catalogs, Supplier<List<TaskDescription>> tasks, BlockingReads reads) {
     this.catalogs = catalogs;
     this.tasks = tasks;

@@ -11,17 +11,9 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
 /** Route that disables rules or rolls back at once, also if changes need approval. */
-final class EmergencyRoute {
+record EmergencyRoute(CatalogWrites writes, UploadBudget budget) {
 
   private static final int BODY_BYTES_MAX = 1 << 20;
-
-  private final CatalogWrites writes;
-  private final UploadBudget budget;
-
-  EmergencyRoute(CatalogWrites writes, UploadBudget budget) {
-    this.writes = writes;
-    this.budget = budget;
-  }
 
   void handle(Call call) {
     CatalogBody.read(call, BODY_BYTES_MAX, budget, source -> writes.apply(call, change(source)));

@@ -21,18 +21,10 @@ import org.jspecify.annotations.Nullable;
  * The route that rolls single items back. It is not an option of the rollback of a whole version,
  * because a node of an older release would ignore the option and roll everything back.
  */
-final class ItemRollbackRoute implements Routes {
+record ItemRollbackRoute(CatalogWrites writes, UploadBudget budget) implements Routes {
 
   private static final int BODY_BYTES_MAX = 1 << 20;
   private static final int ITEMS_MAX = 1_000;
-
-  private final CatalogWrites writes;
-  private final UploadBudget budget;
-
-  ItemRollbackRoute(CatalogWrites writes, UploadBudget budget) {
-    this.writes = writes;
-    this.budget = budget;
-  }
 
   @Override
   public void bind(Handlers handlers) {

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param refusal the error that the sender would get, or null if the message would be accepted
  * @param explanations one for each rule, in the order of evaluation; empty if not requested
  */
-public record MessageTrial(
+record MessageTrial(
     ActiveCatalog catalog,
     long now,
     List<Diagnostic> warnings,
@@ -41,7 +41,7 @@ public record MessageTrial(
     List<Explanation> explanations) {
 
   /** Returns the inputs of the {@link #runs} that are missing, or have another type. */
-  public List<InputViolation> inputViolations() {
+  List<InputViolation> inputViolations() {
     Map<String, List<Schema.Field>> inputs = new HashMap<>();
     catalog.model().workflows().forEach(workflow -> inputs.put(workflow.id(), workflow.inputs()));
     Set<InputViolation> found = new LinkedHashSet<>();

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Evaluates messages without any effect: nothing is stored, started, published or counted.
  * Thread-safe. Trials block, and run one after the other, so that they use at most one core.
  */
-public final class MessageTrials {
+final class MessageTrials {
 
   /** Maximum number of trials that run or wait. */
   private static final int INFLIGHT_MAX = 8;
@@ -65,7 +65,7 @@ public final class MessageTrials {
    * @param explain whether to explain the rules
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  public record Request(
+  record Request(
       byte[] message,
       @Nullable String type,
       AssumedSender sender,
@@ -78,9 +78,9 @@ public final class MessageTrials {
    *
    * @param alone false: they are added to the active catalog, and replace items with the same id
    */
-  public record Rules(SourceText source, boolean alone) {}
+  record Rules(SourceText source, boolean alone) {}
 
-  public MessageTrials(
+  MessageTrials(
       CatalogReference catalogs, FactsReads facts, NodeConfig config, InstantSource clock) {
     this.catalogs = catalogs;
     this.facts = facts;
@@ -91,7 +91,7 @@ public final class MessageTrials {
   }
 
   /** Tries a message. Throws a {@link RefusedException} if it or the rules cannot be read. */
-  public MessageTrial run(Request request) {
+  MessageTrial run(Request request) {
     if (request.message().length > config.messageBytesMax()) {
       throw new RefusedException(
           ProblemCode.MESSAGE_TOO_LARGE.problem(

@@ -18,17 +18,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Route that says how often each rule has matched in the whole cluster. Thread-safe. */
-public final class RuleStatisticsRoute implements Routes {
-
-  private final RuleUses uses;
-  private final CatalogReference catalogs;
-  private final BlockingReads threads;
-
-  public RuleStatisticsRoute(RuleUses uses, CatalogReference catalogs, BlockingReads threads) {
-    this.uses = uses;
-    this.catalogs = catalogs;
-    this.threads = threads;
-  }
+record RuleStatisticsRoute(RuleUses uses, CatalogReference catalogs, BlockingReads threads)
+    implements Routes {
 
   @Override
   public void bind(Handlers handlers) {

@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** Sums the matches of rules over all coordinators. Thread-safe; blocks. */
-public record RuleUses(Coordinators coordinators) {
+record RuleUses(Coordinators coordinators) {
 
   /**
    * The sums.
@@ -16,9 +16,9 @@ public record RuleUses(Coordinators coordinators) {
    * @param uses one for each rule of the query
    * @param missing the coordinators that have not answered
    */
-  public record Sums(List<RuleUse> uses, List<String> missing) {}
+  record Sums(List<RuleUse> uses, List<String> missing) {}
 
-  public Sums sum(RuleUse.Query query) throws InterruptedException {
+  Sums sum(RuleUse.Query query) throws InterruptedException {
     Coordinators.Answers answers =
         coordinators.ask(new Question(Question.RULE_USES, query.toBytes()));
     List<RuleUse> sums = new ArrayList<>(Collections.nCopies(query.rules().size(), RuleUse.NONE));

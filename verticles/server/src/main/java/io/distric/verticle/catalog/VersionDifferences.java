@@ -17,16 +17,10 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Compares versions of the catalog. Thread-safe. Its methods block. */
-public final class VersionDifferences {
+record VersionDifferences(CatalogService catalog) {
 
   /** A page ends early when the contents of its items have more characters than this. */
   private static final int PAGE_CHARS_MAX = 4 << 20;
-
-  private final CatalogService catalog;
-
-  public VersionDifferences(CatalogService catalog) {
-    this.catalog = catalog;
-  }
 
   /**
    * A request for a page of differences.
@@ -36,7 +30,7 @@ public final class VersionDifferences {
    * @param after the last item of the page before; null for the first page
    * @param limit maximum number of items
    */
-  public record Query(OptionalLong from, OptionalLong to, @Nullable ItemKey after, int limit) {}
+  record Query(OptionalLong from, OptionalLong to, @Nullable ItemKey after, int limit) {}
 
   /**
    * A page of differences.
@@ -44,11 +38,11 @@ public final class VersionDifferences {
    * @param counts numbers of differences on all pages
    * @param more whether another page follows
    */
-  public record Page(
+  record Page(
       long from, long to, Map<ChangeType, Long> counts, List<ItemDifference> items, boolean more) {}
 
   /** Compares two versions. Throws a {@link RefusedException} if one of them is not stored. */
-  public Page compare(Query query) {
+  Page compare(Query query) {
     CatalogQueries queries = catalog.queries();
     long to = stored(queries, query.to().orElse(queries.catalogVersion()));
     long from = stored(queries, query.from().orElse(Math.max(0, to - 1)));

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Changes the members of the cluster on request. Sends each change to the coordinator that can
  * carry it out, and repeats it until it has an effect. Thread-safe; the methods block.
  */
-public final class ClusterCommands implements MemberCommands {
+final class ClusterCommands implements MemberCommands {
 
   private static final long TIMEOUT_SECONDS = 30;
   private static final long POLL_MILLIS = 100;
@@ -47,7 +47,7 @@ public final class ClusterCommands implements MemberCommands {
    *
    * @param namespaces returns the namespaces other than {@code default}
    */
-  public ClusterCommands(
+  ClusterCommands(
       ClusterView cluster, ClusterMember self, Supplier<Collection<NamespaceInfo>> namespaces) {
     this.namespaces = namespaces;
     this.cluster = cluster;

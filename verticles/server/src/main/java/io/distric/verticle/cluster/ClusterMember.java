@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Reports the status of this coordinator to other nodes, and carries out their membership changes.
  * Thread-safe.
  */
-public final class ClusterMember implements LocalCoordinator {
+final class ClusterMember implements LocalCoordinator {
 
   /** Under load, the JVM has compiled most code of a coordinator after this time. */
   private static final long WARM_UP_NANOS = Duration.ofMinutes(1).toNanos();
@@ -92,7 +92,7 @@ public final class ClusterMember implements LocalCoordinator {
    *     rules by which commands are processed
    * @param onDrain makes the worker of this node take no more tasks
    */
-  public ClusterMember(
+  ClusterMember(
       NodeConfig config,
       DataFolder folder,
       BooleanSupplier diskIsFull,
@@ -108,7 +108,7 @@ public final class ClusterMember implements LocalCoordinator {
   }
 
   /** Sets a function that returns the status of the other coordinators. */
-  public void follow(Supplier<List<PeerStatus>> coordinators) {
+  void follow(Supplier<List<PeerStatus>> coordinators) {
     others = coordinators;
   }
 
@@ -118,7 +118,7 @@ public final class ClusterMember implements LocalCoordinator {
    *
    * @param node the member of the node
    */
-  public void placeBy(Placement wanted, ClusterMember node) {
+  void placeBy(Placement wanted, ClusterMember node) {
     placement = wanted;
     host = node;
   }
@@ -141,7 +141,7 @@ public final class ClusterMember implements LocalCoordinator {
   }
 
   /** Sets a function that returns what this node reports about namespaces. It must not block. */
-  public void report(Supplier<Hosting> state) {
+  void report(Supplier<Hosting> state) {
     hosting = state;
   }
 
@@ -155,18 +155,18 @@ public final class ClusterMember implements LocalCoordinator {
   }
 
   /** Whether an operator has drained this node. */
-  public boolean isDraining() {
+  boolean isDraining() {
     ClusterMember node = host;
     return node == null ? draining : node.draining;
   }
 
   /** Tells the other coordinators that this node has caught up, so that it can get leaderships. */
-  public void announceStarted() {
+  void announceStarted() {
     startedAt = OptionalLong.of(System.nanoTime());
   }
 
   /** Whether this node has caught up since its start. */
-  public boolean hasStarted() {
+  boolean hasStarted() {
     return startedAt.isPresent();
   }
 
@@ -200,7 +200,7 @@ public final class ClusterMember implements LocalCoordinator {
   }
 
   /** The replicated logs are open. */
-  public void use(Replicas opened, Partitions all) {
+  void use(Replicas opened, Partitions all) {
     partitions = all;
     replicas = opened;
   }
@@ -229,7 +229,7 @@ public final class ClusterMember implements LocalCoordinator {
   }
 
   /** The settings and replicas of this coordinator. */
-  public ReplicaReport replicaReport() {
+  ReplicaReport replicaReport() {
     Replicas open = replicas;
     Partitions all = partitions;
     return open == null || all == null
@@ -246,22 +246,22 @@ public final class ClusterMember implements LocalCoordinator {
   }
 
   /** CPU and memory of this coordinator. */
-  public NodeResources resources() {
+  NodeResources resources() {
     return resources.sample();
   }
 
   /** The clocks of the other coordinators. */
-  public OtherClocks clocks() {
+  OtherClocks clocks() {
     return clocks;
   }
 
   /** Adds a partition, with a function that returns the workers to which it gives no new tasks. */
-  public void addPartition(Supplier<Map<String, String>> paused) {
+  void addPartition(Supplier<Map<String, String>> paused) {
     pausing.add(paused);
   }
 
   /** Returns workers that get no new tasks from this node, with the reason. */
-  public Map<String, String> pausedWorkers() {
+  Map<String, String> pausedWorkers() {
     Map<String, String> all = new TreeMap<>();
     pausing.forEach(paused -> all.putAll(paused.get()));
     return all;
@@ -296,7 +296,7 @@ public final class ClusterMember implements LocalCoordinator {
   }
 
   /** Whether this node is new, and its cluster has the log of facts. */
-  public boolean joinsFacts() {
+  boolean joinsFacts() {
     return joinsFacts;
   }
 
@@ -365,7 +365,7 @@ public final class ClusterMember implements LocalCoordinator {
   }
 
   /** Whether this node should write little, because it drains, or its disk is full or hangs. */
-  public boolean avoidsWriting() {
+  boolean avoidsWriting() {
     return isDraining() || diskIsFull.getAsBoolean() || diskHangs();
   }
 

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * namespaces says that it is new. Its coordinators create them together, so that a majority is
  * enough.
  */
-public final class ClusterStart {
+final class ClusterStart {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterStart.class);
   private static final long POLL_MILLIS = 50;
@@ -78,7 +78,7 @@ public final class ClusterStart {
    * @throws IOException if the data folder cannot be written, or the other coordinators belong to
    *     another cluster than {@code node.clusterId} or have another number of partitions
    */
-  public LocalMember.Start decide() throws IOException, InterruptedException {
+  LocalMember.Start decide() throws IOException, InterruptedException {
     DataFolder.Identity identity = folder.identity();
     if (!config.cluster().enabled()) {
       refuseToStartEmpty();

@@ -46,7 +46,7 @@ public final class ClusterUpgrade implements Upgrade {
    *
    * @param node the upgrade of {@code default}; null if this is it
    */
-  public ClusterUpgrade(
+  ClusterUpgrade(
       ClusterView cluster,
       Partitions partitions,
       ClusterMember self,

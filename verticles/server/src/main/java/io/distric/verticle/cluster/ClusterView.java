@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param replicas the replicated logs
  * @param link connections to the other coordinators
  */
-public record ClusterView(String node, Replicas replicas, LinkVerticle link) {
+record ClusterView(String node, Replicas replicas, LinkVerticle link) {
 
   /** Returns the other coordinators that answer. */
   List<String> others() {

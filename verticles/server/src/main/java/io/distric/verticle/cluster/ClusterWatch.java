@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * removed this node, adds members, transfers leaderships, replaces stopped leaders and dead
  * connections, loads the newest catalog, and checks the clock and the replicas.
  */
-public final class ClusterWatch {
+final class ClusterWatch {
 
   private static final Duration PAUSE = Duration.ofMillis(100);
   private static final Duration IDLE_PAUSE = Duration.ofMillis(500);
@@ -48,7 +48,7 @@ public final class ClusterWatch {
    *
    * @param coordinators configured number of coordinators
    */
-  public ClusterWatch(
+  ClusterWatch(
       int coordinators,
       DataFolder folder,
       ClusterView cluster,
@@ -69,7 +69,7 @@ public final class ClusterWatch {
     this.removedMember = new RemovedMember(folder, cluster);
   }
 
-  public void start(Health health, Jobs jobs) {
+  void start(Health health, Jobs jobs) {
     health.register("cluster", this::health);
     comparison.register(health);
     jobs.start("cluster-watch", RunsOn.PLATFORM_THREAD, this::check);

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Transfers all leaderships of a coordinator that stops, so that clients of the other coordinators
  * get no errors. Confined to the thread that stops the node.
  */
-public final class HandOver {
+final class HandOver {
 
   private static final Logger LOG = LoggerFactory.getLogger(HandOver.class);
   private static final long POLL_MILLIS = 20;
@@ -35,7 +35,7 @@ public final class HandOver {
   private final Map<String, Integer> received = new HashMap<>();
 
   /** Prepares the hand-over of the coordinator of this process. */
-  public HandOver(ClusterView cluster, ClusterMember self) {
+  HandOver(ClusterView cluster, ClusterMember self) {
     this.cluster = cluster;
     this.self = self;
   }
@@ -44,7 +44,7 @@ public final class HandOver {
    * Blocks until other members lead, or the time is over. Does not wait for a log that has no
    * majority without this node.
    */
-  public void run(Duration timeout) throws InterruptedException {
+  void run(Duration timeout) throws InterruptedException {
     self.announceStop();
     long deadline = System.nanoTime() + timeout.toNanos();
     for (List<SupervisedGroup> open = open(); !open.isEmpty(); open = open()) {

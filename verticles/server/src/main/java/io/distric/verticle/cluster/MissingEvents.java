@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Copies events and finished instances from other coordinators if this node does not have them,
  * because it was restored from a snapshot or its journal was damaged. Confined to its job.
  */
-public final class MissingEvents {
+final class MissingEvents {
 
   private static final Logger LOG = LoggerFactory.getLogger(MissingEvents.class);
   private static final Duration PAUSE = Duration.ofSeconds(3);
@@ -46,7 +46,7 @@ public final class MissingEvents {
   private List<List<EventJournal.Gap>> checkedGaps = List.of();
 
   /** Where the events come from. */
-  public interface Source {
+  interface Source {
     /** The other coordinators that answer. */
     List<String> nodes();
 
@@ -59,13 +59,13 @@ public final class MissingEvents {
    *
    * @param paused returns true while nothing should be copied, for example because the disk is full
    */
-  public MissingEvents(Source source, BooleanSupplier paused) {
+  MissingEvents(Source source, BooleanSupplier paused) {
     this.source = source;
     this.paused = paused;
   }
 
   /** Begins to look for gaps regularly. */
-  public void start(Partitions partitions, Jobs jobs) {
+  void start(Partitions partitions, Jobs jobs) {
     jobs.every("missing-events", RunsOn.PLATFORM_THREAD, PAUSE, () -> check(partitions));
   }
 
@@ -77,14 +77,14 @@ public final class MissingEvents {
    *     pauses
    * @param reached returns whether the coordinators that answer have all events that still exist
    */
-  public void follow(BooleanSupplier started, BooleanSupplier awaited, BooleanSupplier reached) {
+  void follow(BooleanSupplier started, BooleanSupplier awaited, BooleanSupplier reached) {
     covered = reached;
     caughtUp = started;
     urgent = awaited;
   }
 
   /** Whether the last check found no events that only other coordinators have. Any thread. */
-  public boolean isComplete() {
+  boolean isComplete() {
     return complete;
   }
 

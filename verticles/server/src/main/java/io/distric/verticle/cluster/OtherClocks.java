@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Compares the wall clock of this node with those of the other coordinators. */
-public final class OtherClocks {
+final class OtherClocks {
 
   private static final Logger LOG = LoggerFactory.getLogger(OtherClocks.class);
 
@@ -40,7 +40,7 @@ public final class OtherClocks {
    * Whether the clock differs so much from those of the other coordinators that this node should
    * not lead. Any thread.
    */
-  public boolean differTooMuch() {
+  boolean differTooMuch() {
     return farAway;
   }
 

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * node. The others still list it and connect to it, but would never get the messages that it
  * accepts. Thread-safe.
  */
-public final class OtherCluster {
+final class OtherCluster {
 
   private static final Logger LOG = LoggerFactory.getLogger(OtherCluster.class);
 
@@ -27,13 +27,13 @@ public final class OtherCluster {
    *
    * @param link connections of a node whose configuration lists no other coordinators
    */
-  public OtherCluster(DataFolder folder, LinkVerticle link) {
+  OtherCluster(DataFolder folder, LinkVerticle link) {
     this.folder = folder;
     this.link = link;
   }
 
   /** Returns why this node must not accept anything; empty if it may. */
-  public String conflict() {
+  String conflict() {
     for (PeerStatus peer : link.peers()) {
       String own = folder.identity().clusterId();
       if (!peer.cluster().isEmpty() && !peer.cluster().equals(own)) {
@@ -53,7 +53,7 @@ public final class OtherCluster {
     return "";
   }
 
-  public Health.Result health() {
+  Health.Result health() {
     String conflict = conflict();
     return conflict.isEmpty() ? Health.Result.ok() : Health.Result.down(conflict);
   }

@@ -8,15 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The event journals of the other coordinators of this cluster. Thread-safe. */
-public final class OtherJournals implements MissingEvents.Source {
-
-  private final LinkVerticle link;
-  private final DataFolder folder;
-
-  public OtherJournals(LinkVerticle link, DataFolder folder) {
-    this.link = link;
-    this.folder = folder;
-  }
+record OtherJournals(LinkVerticle link, DataFolder folder) implements MissingEvents.Source {
 
   @Override
   public List<String> nodes() {

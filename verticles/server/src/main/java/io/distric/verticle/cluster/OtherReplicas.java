@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What the other coordinators that answer report about their replicas. Thread-safe. */
-public final class OtherReplicas implements Peers {
+final class OtherReplicas implements Peers {
 
   private final DataFolder folder;
   private final Supplier<List<PeerStatus>> peers;
@@ -33,7 +33,7 @@ public final class OtherReplicas implements Peers {
 
   private volatile @Nullable Path oldCopy;
 
-  public OtherReplicas(DataFolder folder, Supplier<List<PeerStatus>> peers, Relay relay) {
+  OtherReplicas(DataFolder folder, Supplier<List<PeerStatus>> peers, Relay relay) {
     this.folder = folder;
     this.peers = peers;
     this.relay = relay;

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * report the results, and {@code distric doctor} prints their details. One thread calls {@link
  * #check}.
  */
-public final class ReplicaComparison {
+final class ReplicaComparison {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaComparison.class);
   private static final String WRITES = "log-writes";
@@ -59,7 +59,7 @@ public final class ReplicaComparison {
   }
 
   /** Adds the health check of a node without other coordinators. */
-  public static void registerAlone(Health health, String node, Supplier<ReplicaReport> own) {
+  static void registerAlone(Health health, String node, Supplier<ReplicaReport> own) {
     health.register(
         WRITES,
         () -> {

@@ -1,42 +1,36 @@
 package io.distric.verticle.doctor;
 
 import io.distric.access.Token;
-import io.distric.catalog.CatalogReference;
 import io.distric.catalog.keys.NamespaceAccess;
-import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Endpoint;
 import io.distric.dsl.expand.EndpointSettings;
 import io.distric.verticle.diagnosis.Checklist;
 import io.distric.verticle.diagnosis.Finding;
-import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.Routes;
+import io.distric.verticle.running.RunningNamespace;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The route with the open points of the checklist for production, for this coordinator. */
-public record ChecklistRoute(
-    String nodeId,
-    NodeConfig config,
-    NamespaceAccess access,
-    CatalogReference catalogs,
-    BlockingReads reads,
-    InstantSource clock)
-    implements Routes {
+record ChecklistRoute(RunningNamespace namespace) implements Routes {
 
   @Override
   public void bind(Handlers handlers) {
-    handlers.on("getChecklist", call -> reads.json(call, () -> DoctorRoute.json(openPoints())));
+    handlers.on(
+        "getChecklist", call -> namespace.reads.json(call, () -> DoctorRoute.json(openPoints())));
   }
 
   private List<Finding> openPoints() {
-    long now = clock.millis();
+    long now = InstantSource.system().millis();
+    String nodeId = namespace.identity.nodeId();
+    NamespaceAccess access = namespace.access();
     List<Token> keys = access.keys().stream().filter(key -> !key.expired(now)).toList();
-    List<Finding> open = new ArrayList<>(Checklist.ofSettings(nodeId, config));
+    List<Finding> open = new ArrayList<>(Checklist.ofSettings(nodeId, namespace.config));
     List<Endpoint> endpoints =
-        catalogs.get().model().endpoints().stream().map(EndpointSettings::of).toList();
-    open.addAll(Checklist.ofEndpoints(nodeId, config, endpoints));
+        namespace.model().endpoints().stream().map(EndpointSettings::of).toList();
+    open.addAll(Checklist.ofEndpoints(nodeId, namespace.config, endpoints));
     open.addAll(Checklist.ofKeys(keys));
     open.addAll(Checklist.ofApproval(access.own().state().approvals().required()));
     return open;

@@ -33,7 +33,7 @@ import java.util.List;
  * The route with the findings of {@code distric doctor}. It takes the same answers as the command
  * from the other routes, and asks each coordinator for its own.
  */
-public record DoctorRoute(
+record DoctorRoute(
     RunningNamespace namespace,
     MonitoringRoutes monitoring,
     MemberSubject members,

@@ -8,7 +8,6 @@ import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
 import io.distric.verticle.secrets.SecretSubject;
 import io.distric.verticle.workers.WorkerSubject;
-import java.time.InstantSource;
 import java.util.List;
 
 /** Examines the answers that other subjects give about a namespace. */
@@ -24,13 +23,7 @@ public record DoctorSubject(
   @Override
   public List<Routes> routes() {
     return List.of(
-        new ChecklistRoute(
-            namespace.identity.nodeId(),
-            namespace.config,
-            namespace.access(),
-            namespace.catalog.reference(),
-            namespace.reads,
-            InstantSource.system()),
+        new ChecklistRoute(namespace),
         new DoctorRoute(namespace, monitoring.own(), members, secrets, workers, pauses));
   }
 }

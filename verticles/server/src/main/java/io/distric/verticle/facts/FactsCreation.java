@@ -11,9 +11,9 @@ import io.distric.facts.FactsMachine;
 import io.distric.replica.GroupSpec;
 import io.distric.replica.Member;
 import io.distric.replica.Replicas;
-import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.gateway.ClusterTable;
+import io.distric.verticle.running.RunningNamespace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * log with exactly these members, so that there is only one such log, and a majority can run it.
  * Confined to one thread, except for the result of {@link #log}.
  */
-public final class FactsCreation {
+final class FactsCreation {
 
   private static final Logger LOG = LoggerFactory.getLogger(FactsCreation.class);
 
@@ -52,25 +52,19 @@ public final class FactsCreation {
    *
    * @param upgraded whether all coordinators know the log
    */
-  public FactsCreation(
-      Partitions partitions,
-      Replicas replicas,
-      ClusterTable table,
-      CatalogReference catalogs,
-      DataFolder.Identity identity,
-      BooleanSupplier upgraded) {
-    this.machine = partitions.facts();
-    this.spec = partitions.factsLog();
-    this.replicas = replicas;
-    this.table = table;
-    this.catalogs = catalogs;
+  FactsCreation(RunningNamespace namespace, BooleanSupplier upgraded) {
+    this.machine = namespace.partitions.facts();
+    this.spec = namespace.partitions.factsLog();
+    this.replicas = namespace.replicas;
+    this.table = namespace.table;
+    this.catalogs = namespace.catalog.reference();
     this.upgraded = upgraded;
-    this.node = identity.nodeId();
-    this.key = "facts/" + identity.clusterId();
+    this.node = namespace.identity.nodeId();
+    this.key = "facts/" + namespace.identity.clusterId();
   }
 
   /** Does the next step, unless this node has the log. Call it several times a second. */
-  public void check() throws IOException, InterruptedException {
+  void check() throws IOException, InterruptedException {
     if (replicas.find(FactsMachine.LOG).isPresent()) {
       return;
     }
@@ -91,7 +85,7 @@ public final class FactsCreation {
   }
 
   /** Returns the access to the log, which need not exist yet. */
-  public FactsLog log() {
+  FactsLog log() {
     return new FactsLog(machine, () -> replicas.find(FactsMachine.LOG), this::isAnnounced);
   }
 

@@ -26,13 +26,7 @@ public final class FactsSubject implements Subject {
     CatalogReference catalogs = namespace.catalog.reference();
     IntSupplier level = () -> namespace.partitions.machine(ClusterTable.PARTITION).gauges().level();
     FactsCreation creation =
-        new FactsCreation(
-            namespace.partitions,
-            namespace.replicas,
-            namespace.table,
-            catalogs,
-            namespace.identity,
-            () -> EngineFeature.FACTS_LOG.isIn(level.getAsInt()));
+        new FactsCreation(namespace, () -> EngineFeature.FACTS_LOG.isIn(level.getAsInt()));
     log = creation.log();
     tables = new Tables(log, catalogs, namespace.shared.disk());
     FactsUpkeep upkeep =

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * The regular work of the leader of the log {@code facts}: it sets the key for hashes, the level
  * and the limits, and frees removed windows and expired data. Confined to one thread.
  */
-public final class FactsUpkeep {
+final class FactsUpkeep {
 
   private static final Logger LOG = LoggerFactory.getLogger(FactsUpkeep.class);
   private static final int SECRET_BYTES = 16;
@@ -56,7 +56,7 @@ public final class FactsUpkeep {
    * @param clusterLevel returns the engine level of the first partition
    * @param clockIsWrong whether the clock differs too much from those of other coordinators
    */
-  public FactsUpkeep(
+  FactsUpkeep(
       FactsLog log,
       CatalogReference catalogs,
       Supplier<FactsLimits> limits,
@@ -70,7 +70,7 @@ public final class FactsUpkeep {
   }
 
   /** Sends a command if one is due, and waits for it. Call it several times a second. */
-  public void check() throws InterruptedException {
+  void check() throws InterruptedException {
     long now = clock.now(log.machine().time());
     boolean leads = log.group().get().filter(group -> group.status().leads()).isPresent();
     responsible = leads && catalogs.isLoaded() && !clockIsWrong.getAsBoolean();
@@ -110,7 +110,7 @@ public final class FactsUpkeep {
   }
 
   /** Whether the last check has left work for the next one. */
-  public boolean isUnfinished() {
+  boolean isUnfinished() {
     return responsible && !complete;
   }
 

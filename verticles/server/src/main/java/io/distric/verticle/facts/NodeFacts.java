@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 
 /** Creates and maintains the log {@code facts}, and reports its state. */
-public final class NodeFacts {
+final class NodeFacts {
 
   private static final NextRound BUSY = NextRound.after(Duration.ofMillis(50));
   private static final NextRound IDLE = new NextRound(BUSY.min(), Duration.ofSeconds(1));
@@ -34,7 +34,7 @@ public final class NodeFacts {
   private final boolean existedAtStart;
   private boolean reported;
 
-  public NodeFacts(
+  NodeFacts(
       FactsLog log,
       FactsCreation creation,
       FactsUpkeep upkeep,
@@ -48,7 +48,7 @@ public final class NodeFacts {
     this.existedAtStart = log.exists();
   }
 
-  public void start(Jobs jobs) {
+  void start(Jobs jobs) {
     FactsMachine machine = log.machine();
 
     registry.gauge(Metrics.WINDOW_KEYS, machine, it -> it.gauges().keys());

@@ -25,20 +25,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Routes that read and change the rows of live tables. Thread-safe. */
-public final class TableRoutes implements Routes {
+record TableRoutes(Tables tables, BlockingReads threads) implements Routes {
 
   private static final int ROW_BYTES_MAX = 64 << 10;
   private static final int PART_BYTES_MAX = 1 << 20;
   private static final Pattern LOAD = Pattern.compile("[A-Za-z0-9_-]{1,64}");
   private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}");
-
-  private final Tables tables;
-  private final BlockingReads threads;
-
-  public TableRoutes(Tables tables, BlockingReads threads) {
-    this.tables = tables;
-    this.threads = threads;
-  }
 
   @Override
   public void bind(Handlers handlers) {

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** The tasks {@code table.put} and {@code table.delete}. They run on coordinators. Thread-safe. */
-public final class TableTask implements HideableTask {
+final class TableTask implements HideableTask {
 
   private static final String PUT = "table.put";
   private static final long RETRY_MILLIS = 250;
@@ -33,7 +33,7 @@ public final class TableTask implements HideableTask {
     this.tables = tables;
   }
 
-  public static List<HideableTask> all(Tables tables) {
+  static List<HideableTask> all(Tables tables) {
     return List.of(new TableTask(PUT, tables), new TableTask("table.delete", tables));
   }
 

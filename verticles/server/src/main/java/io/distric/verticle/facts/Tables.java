@@ -47,7 +47,7 @@ import java.util.regex.Pattern;
  * A node therefore has one instance of this class, which then holds back its other changes between
  * the check of a {@link RowCondition} and the change.
  */
-public final class Tables {
+final class Tables {
 
   /** A number with an exponent, as a whole key or as one of its columns. */
   private static final Pattern ROUNDED =
@@ -70,7 +70,7 @@ public final class Tables {
    *
    * @param key its key columns; none if the table has rows, but the catalog does not declare it
    */
-  public record Summary(String name, List<String> key, KeyMatch by, int rows, long bytes) {}
+  record Summary(String name, List<String> key, KeyMatch by, int rows, long bytes) {}
 
   /** A change of rows, which blocks. */
   @FunctionalInterface
@@ -83,14 +83,14 @@ public final class Tables {
    *
    * @param diskIsFull whether this node has to refuse new rows
    */
-  public Tables(FactsLog log, CatalogReference catalogs, BooleanSupplier diskIsFull) {
+  Tables(FactsLog log, CatalogReference catalogs, BooleanSupplier diskIsFull) {
     this.log = log;
     this.catalogs = catalogs;
     this.diskIsFull = diskIsFull;
   }
 
   /** Lists the tables that are declared or have rows, sorted by their names. */
-  public List<Summary> list() {
+  List<Summary> list() {
     LiveTables tables = current();
     Map<String, Summary> all = new TreeMap<>();
     tables
@@ -109,14 +109,14 @@ public final class Tables {
   }
 
   /** Returns the rows with greater keys than a text, in their order. */
-  public List<LiveRow> rows(String table, String after, int limit) {
+  List<LiveRow> rows(String table, String after, int limit) {
     LiveTables tables = current();
     requireKnown(table, tables);
     long now = CLOCK.millis();
     return tables.rows(table).after(after).filter(it -> it.isAliveAt(now)).limit(limit).toList();
   }
 
-  public LiveRow row(String table, Value key) {
+  LiveRow row(String table, Value key) {
     Optional<LiveRow> row = find(table, format(table).key(key));
     if (row.isEmpty()) {
       throw new RefusedException(
@@ -190,7 +190,7 @@ public final class Tables {
   }
 
   /** Adds or replaces a row. */
-  public LiveRow put(
+  LiveRow put(
       String table, Value key, Value.Fields cells, Optional<Duration> ttl, RowCondition condition)
       throws InterruptedException {
     if (cells.fields().containsKey(LiveRow.EXPIRY_FIELD)) {
@@ -208,18 +208,18 @@ public final class Tables {
   }
 
   /** Deletes a row if it exists. Returns the number of rows in the table. */
-  public int delete(String table, Value key, RowCondition condition) throws InterruptedException {
+  int delete(String table, Value key, RowCondition condition) throws InterruptedException {
     return changeIf(condition, new TableCommand.Delete(table, format(table).key(key)));
   }
 
   /** Deletes all rows, also of a table that the catalog does not declare. */
-  public void clear(String table) throws InterruptedException {
+  void clear(String table) throws InterruptedException {
     requireKnown(table, current());
     var _ = submit(new TableCommand.FinishLoad(table, UUID.randomUUID().toString(), 0));
   }
 
   /** Adds rows to a load. Returns the number of its rows. */
-  public int loadPart(String table, String load, List<Value> rows, Optional<Duration> ttl)
+  int loadPart(String table, String load, List<Value> rows, Optional<Duration> ttl)
       throws InterruptedException {
     RowFormat format = format(table);
     long expiresAt = expiry(ttl);
@@ -263,7 +263,7 @@ public final class Tables {
   }
 
   /** Replaces the rows of a table by those of a load, if it has the expected number of them. */
-  public int finishLoad(String table, String load, int rows) throws InterruptedException {
+  int finishLoad(String table, String load, int rows) throws InterruptedException {
     return submit(new TableCommand.FinishLoad(format(table).table(), load, rows));
   }
 

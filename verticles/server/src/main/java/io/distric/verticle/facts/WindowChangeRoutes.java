@@ -16,20 +16,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Routes that fill time windows, and reset their keys. Thread-safe. */
-public final class WindowChangeRoutes implements Routes {
+record WindowChangeRoutes(WindowCorrections windows, BlockingReads threads) implements Routes {
 
   private static final int KEY_BYTES_MAX = 64 << 10;
   private static final int PART_BYTES_MAX = 2 << 20;
   private static final Pattern FILL = Pattern.compile("[A-Za-z0-9_-]{1,64}");
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
-
-  private final WindowCorrections windows;
-  private final BlockingReads threads;
-
-  public WindowChangeRoutes(WindowCorrections windows, BlockingReads threads) {
-    this.windows = windows;
-    this.threads = threads;
-  }
 
   @Override
   public void bind(Handlers handlers) {

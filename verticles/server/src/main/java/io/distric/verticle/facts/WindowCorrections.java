@@ -31,7 +31,7 @@ import java.util.function.BooleanSupplier;
  * @param diskIsFull whether this node has to refuse new data
  * @param strict whether the node refuses messages that violate their schema
  */
-public record WindowCorrections(
+record WindowCorrections(
     FactsLog log,
     CatalogReference catalogs,
     BooleanSupplier upgraded,
@@ -42,7 +42,7 @@ public record WindowCorrections(
   private static final long RETRY_MILLIS = 20;
 
   /** Returns the access of a node. */
-  public static WindowCorrections of(
+  static WindowCorrections of(
       NodeConfig config,
       FactsLog log,
       CatalogReference catalogs,
@@ -58,7 +58,7 @@ public record WindowCorrections(
    *
    * @return the count of the key just before
    */
-  public long reset(String name, List<String> key) throws InterruptedException {
+  long reset(String name, List<String> key) throws InterruptedException {
     ActiveCatalog catalog = catalogs.get();
     var _ = await(catalog, name);
     FactsReads reads = new FactsReads(log);
@@ -70,7 +70,7 @@ public record WindowCorrections(
   }
 
   /** Adds a part to a fill. */
-  public FactsOutcome.Filled fillPart(String name, String fill, int number, List<Value> messages)
+  FactsOutcome.Filled fillPart(String name, String fill, int number, List<Value> messages)
       throws InterruptedException {
     ActiveCatalog catalog = catalogs.get();
     WindowShape window = await(catalog, name);
@@ -88,7 +88,7 @@ public record WindowCorrections(
    *
    * @param since the time from which the fill has all messages
    */
-  public FactsOutcome.Filled finishFill(String name, String fill, int parts, String since)
+  FactsOutcome.Filled finishFill(String name, String fill, int parts, String since)
       throws InterruptedException {
     long start =
         FillMessages.millis(since)

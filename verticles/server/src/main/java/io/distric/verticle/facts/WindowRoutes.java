@@ -14,14 +14,14 @@ import java.time.InstantSource;
 import java.util.List;
 
 /** Routes that list time windows, and show the values of a key. Thread-safe. */
-public final class WindowRoutes implements Routes {
+final class WindowRoutes implements Routes {
 
   private final FactsReads facts;
   private final CatalogReference catalogs;
   private final BlockingReads reads;
   private final InstantSource clock = InstantSource.system();
 
-  public WindowRoutes(FactsReads facts, CatalogReference catalogs, BlockingReads reads) {
+  WindowRoutes(FactsReads facts, CatalogReference catalogs, BlockingReads reads) {
     this.facts = facts;
     this.catalogs = catalogs;
     this.reads = reads;

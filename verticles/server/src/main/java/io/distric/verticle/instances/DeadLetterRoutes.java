@@ -35,7 +35,7 @@ public final class DeadLetterRoutes implements Routes {
   private final DeadLetters deadLetters;
   private final BlockingReads threads;
 
-  public DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads) {
+  DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads) {
     this.deadLetters = deadLetters;
     this.threads = threads;
   }

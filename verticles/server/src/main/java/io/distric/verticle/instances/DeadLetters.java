@@ -38,7 +38,7 @@ public final class DeadLetters {
   private final InstanceQueries queries;
 
   /** Creates the service. */
-  public DeadLetters(PartitionGateway gateway, InstanceQueries queries) {
+  DeadLetters(PartitionGateway gateway, InstanceQueries queries) {
     this.gateway = gateway;
     this.queries = queries;
   }

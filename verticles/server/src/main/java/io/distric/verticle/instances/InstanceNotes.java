@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Adds to an instance what its record lacks: its reason, and facts of the catalog. Thread-safe. */
-public final class InstanceNotes {
+final class InstanceNotes {
   private final InstanceQueries queries;
   private final Function<String, Optional<WorkflowHeading>> catalog;
 
@@ -19,8 +19,7 @@ public final class InstanceNotes {
    *
    * @param catalog returns the latest version of a workflow, if the catalog has it
    */
-  public InstanceNotes(
-      InstanceQueries queries, Function<String, Optional<WorkflowHeading>> catalog) {
+  InstanceNotes(InstanceQueries queries, Function<String, Optional<WorkflowHeading>> catalog) {
     this.queries = queries;
     this.catalog = catalog;
   }

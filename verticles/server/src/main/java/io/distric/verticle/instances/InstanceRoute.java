@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.UUID;
 
 /** The route that shows one instance, at once or when it has ended. Thread-safe. */
-public final class InstanceRoute implements Routes {
+final class InstanceRoute implements Routes {
 
   /** Maximum number of waiting requests on one event loop. */
   private static final int WAITS_MAX = 10_000;
@@ -31,7 +31,7 @@ public final class InstanceRoute implements Routes {
    * @param answers writes instances as JSON
    * @param config has the limits for waiting requests
    */
-  public InstanceRoute(
+  InstanceRoute(
       Instances instances, InstanceRoutes answers, BlockingReads reads, IngestConfig config) {
     this.instances = instances;
     this.answers = answers;

@@ -50,7 +50,7 @@ public final class InstanceRoutes implements Routes {
    *
    * @param cluster returns the state of the cluster
    */
-  public InstanceRoutes(
+  InstanceRoutes(
       InstanceQueries queries,
       Instances instances,
       BlockingReads reads,

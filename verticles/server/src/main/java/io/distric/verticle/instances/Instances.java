@@ -60,7 +60,7 @@ public final class Instances {
    * @param workflows returns the current definitions of a workflow and its child workflows; an
    *     empty list if there is no such workflow
    */
-  public Instances(
+  Instances(
       PartitionGateway gateway,
       InstanceQueries queries,
       Function<String, List<Entry.Definition>> workflows) {

@@ -20,16 +20,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** The route that moves the open instances of a workflow to another version. Thread-safe. */
-public final class MoveAllRoute implements Routes {
-
-  private final WorkflowMoves moves;
-  private final BlockingReads threads;
-
-  /** Creates the route. */
-  public MoveAllRoute(WorkflowMoves moves, BlockingReads threads) {
-    this.moves = moves;
-    this.threads = threads;
-  }
+record MoveAllRoute(WorkflowMoves moves, BlockingReads threads) implements Routes {
 
   @Override
   public void bind(Handlers handlers) {

@@ -50,7 +50,7 @@ public final class OperatorRoutes implements Routes {
    *
    * @param answers writes instances as JSON
    */
-  public OperatorRoutes(
+  OperatorRoutes(
       Instances instances, InstanceRoutes answers, RepairWarnings warnings, BlockingReads threads) {
     this.instances = instances;
     this.answers = answers;

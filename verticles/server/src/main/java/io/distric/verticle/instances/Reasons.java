@@ -40,7 +40,7 @@ public final class Reasons {
   }
 
   /** Creates the reasons for one request. */
-  public Reasons(InstanceQueries queries, Workers known) {
+  Reasons(InstanceQueries queries, Workers known) {
     this.queries = queries;
     this.known = known;
   }

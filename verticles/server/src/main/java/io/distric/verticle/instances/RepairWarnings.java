@@ -16,10 +16,10 @@ import java.util.stream.Stream;
  *
  * @param catalog returns the current workflows
  */
-public record RepairWarnings(Supplier<List<Workflow>> catalog) {
+record RepairWarnings(Supplier<List<Workflow>> catalog) {
 
   /** Warns if expressions read parts of a result that a repaired step does not have. */
-  public Optional<String> ofRepair(InstanceRecord instance, Repair repair) {
+  Optional<String> ofRepair(InstanceRecord instance, Repair repair) {
     // A place such as each[3].hotel.charge leads through loops and child workflows.
     List<String> ids = List.of(repair.step().replaceAll("\\[\\w+]", "").split("\\.", -1));
     Optional<Workflow> named = workflow(instance.workflow());
@@ -49,7 +49,7 @@ public record RepairWarnings(Supplier<List<Workflow>> catalog) {
   }
 
   /** Warns if signals have completed waits of an instance that starts again. */
-  public Optional<String> ofRestart(InstanceRecord ended) {
+  Optional<String> ofRestart(InstanceRecord ended) {
     List<String> signals =
         ended.tasks().stream()
             .filter(task -> task.type().equals("wait") && task.status() == Status.COMPLETED)

@@ -52,7 +52,7 @@ public final class SignalRoutes implements Routes {
    * @param signalNames returns the names of the signals for which a workflow waits
    * @param rates counts signals for the rates of keys
    */
-  public SignalRoutes(
+  SignalRoutes(
       Signals signals,
       InstanceRoutes answers,
       Function<String, Set<String>> signalNames,

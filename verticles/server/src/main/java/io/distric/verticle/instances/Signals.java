@@ -49,7 +49,7 @@ public final class Signals {
       Function<String, SentSignal.Key> identity) {}
 
   /** Creates the service. */
-  public Signals(PartitionGateway gateway, InstanceQueries queries, Instances instances) {
+  Signals(PartitionGateway gateway, InstanceQueries queries, Instances instances) {
     this.gateway = gateway;
     this.queries = queries;
     this.instances = instances;

@@ -11,14 +11,14 @@ import java.util.OptionalInt;
 import java.util.UUID;
 
 /** Says what tasks wait for, from the workers and the state of the cluster at one moment. */
-public final class WorkerSupply implements Reasons.Workers {
+final class WorkerSupply implements Reasons.Workers {
   private final ConnectedWorkers workers;
   private final ClusterStatus status;
   private final InstanceQueries queries;
   private final long now = System.nanoTime();
 
   /** Creates the view. */
-  public WorkerSupply(ConnectedWorkers workers, ClusterStatus status, InstanceQueries queries) {
+  WorkerSupply(ConnectedWorkers workers, ClusterStatus status, InstanceQueries queries) {
     this.workers = workers;
     this.status = status;
     this.queries = queries;

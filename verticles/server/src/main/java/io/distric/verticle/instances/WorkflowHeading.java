@@ -11,9 +11,9 @@ import java.util.stream.Stream;
  *
  * @param title for people; can be empty
  */
-public record WorkflowHeading(String id, String title, long version) {
+record WorkflowHeading(String id, String title, long version) {
   /** Returns the heading of a workflow, if the catalog has it. */
-  public static Optional<WorkflowHeading> find(ActiveCatalog catalog, String id) {
+  static Optional<WorkflowHeading> find(ActiveCatalog catalog, String id) {
     return catalog.model().workflows().stream()
         .filter(workflow -> workflow.id().equals(id))
         .flatMap(workflow -> of(catalog, workflow))

@@ -53,7 +53,7 @@ public final class WorkflowMoves {
    * @param workflows returns the current definitions of a workflow and its child workflows; an
    *     empty list if there is no such workflow
    */
-  public WorkflowMoves(
+  WorkflowMoves(
       PartitionGateway gateway,
       InstanceQueries queries,
       Function<String, List<Entry.Definition>> workflows) {

@@ -21,18 +21,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Routes that show workflows to operators: their counts, graphs and inputs. Thread-safe. */
-public final class WorkflowOverviewRoutes implements Routes {
-  private final CatalogReference catalog;
-  private final InstanceQueries queries;
-  private final BlockingReads reads;
-
-  /** Creates the routes. */
-  public WorkflowOverviewRoutes(
-      CatalogReference catalog, InstanceQueries queries, BlockingReads reads) {
-    this.catalog = catalog;
-    this.queries = queries;
-    this.reads = reads;
-  }
+record WorkflowOverviewRoutes(
+    CatalogReference catalog, InstanceQueries queries, BlockingReads reads) implements Routes {
 
   @Override
   public void bind(Handlers handlers) {

@@ -163,6 +163,7 @@ final class Subjects {
    */
   void startLeaderWork(BooleanSupplier handsOver) {
     namespace.handOverAtClose(handsOver);
-    members.publishEvents(webhooks.sender());
+    members.publishEvents();
+    webhooks.send();
   }
 }

@@ -8,13 +8,13 @@ import io.distric.command.Command.Notice;
 import io.distric.command.Command.SetValue;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.gateway.ClusterTable;
+import io.distric.verticle.running.RunningNamespace;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -26,19 +26,16 @@ import org.jspecify.annotations.Nullable;
  * partition compares it with the present state. So a new leader repeats no event, and also
  * publishes those that the former one has missed. Confined to one thread.
  */
-public final class ClusterNews {
+final class ClusterNews {
 
   private static final String CATALOG = "news/catalog";
   private static final String LEADER = "news/leader/";
   private static final String NODE = "news/node/";
   private static final String PROPOSAL = "news/proposal";
 
+  private final RunningNamespace namespace;
   private final ClusterTable table;
   private final NodeNews nodes;
-  private final Supplier<ClusterStatus> cluster;
-  private final Supplier<List<String>> connected;
-  private final Supplier<List<CatalogVersion>> versions;
-  private final Supplier<List<Proposal>> proposals;
 
   /**
    * Term and leader of each log at the last check. Both may not match during an election, so they
@@ -46,40 +43,23 @@ public final class ClusterNews {
    */
   private Map<String, String> lastLeaders = Map.of();
 
-  /**
-   * Creates a publisher.
-   *
-   * @param cluster returns the state of the cluster
-   * @param connected returns the coordinators with a connection to this one
-   * @param versions returns the stored versions of the catalog, oldest first
-   * @param proposals returns the proposed changes of the catalog, oldest first
-   */
-  public ClusterNews(
-      ClusterTable table,
-      NodeNews nodes,
-      Supplier<ClusterStatus> cluster,
-      Supplier<List<String>> connected,
-      Supplier<List<CatalogVersion>> versions,
-      Supplier<List<Proposal>> proposals) {
-    this.table = table;
+  ClusterNews(RunningNamespace namespace, NodeNews nodes) {
+    this.namespace = namespace;
+    this.table = namespace.table;
     this.nodes = nodes;
-    this.cluster = cluster;
-    this.connected = connected;
-    this.versions = versions;
-    this.proposals = proposals;
   }
 
   /** Publishes the changes that were not published yet, if this node leads the first partition. */
   void check() throws InterruptedException {
     boolean leads = table.leads();
     SortedMap<String, byte[]> known = table.values();
-    ClusterStatus now = cluster.get();
+    ClusterStatus now = namespace.status.get();
     // Other coordinators look at the nodes too, because they can become the leader.
     List<SetValue> changes =
         new ArrayList<>(
             nodes.changes(
                 now.nodes(),
-                connected.get(),
+                namespace.cluster.connected(),
                 leader(now),
                 known.tailMap(NODE).keySet().stream()
                     .takeWhile(key -> key.startsWith(NODE))
@@ -107,7 +87,7 @@ public final class ClusterNews {
   }
 
   private void addVersions(@Nullable String known, List<SetValue> changes) {
-    List<CatalogVersion> all = versions.get();
+    List<CatalogVersion> all = namespace.catalog.queries().versions();
     for (CatalogVersion version : all) {
       // Without a stored number, only the newest version is news.
       boolean isNew =
@@ -123,7 +103,7 @@ public final class ClusterNews {
 
   private void addProposals(@Nullable String known, List<SetValue> changes) {
     long last = known == null ? 0 : Long.parseLong(known);
-    for (Proposal proposal : proposals.get()) {
+    for (Proposal proposal : namespace.catalog.access().state().approvals().proposals()) {
       if (proposal.isOpen() && proposal.id() > last) {
         String number = Long.toString(proposal.id());
         Notice notice = new Notice("proposal.created", number, data(proposal));

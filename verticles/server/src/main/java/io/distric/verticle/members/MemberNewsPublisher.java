@@ -26,7 +26,7 @@ public final class MemberNewsPublisher implements Consumer<MemberNews> {
   private final BooleanSupplier storesEvents;
   private final MemberLog log = new MemberLog();
 
-  public MemberNewsPublisher(EventBus bus, NodeNews nodes, BooleanSupplier storesEvents) {
+  MemberNewsPublisher(EventBus bus, NodeNews nodes, BooleanSupplier storesEvents) {
     this.bus = bus;
     this.nodes = nodes;
     this.storesEvents = storesEvents;

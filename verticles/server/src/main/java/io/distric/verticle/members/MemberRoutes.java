@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Routes that change the members of a cluster. They answer with its new state. */
-public final class MemberRoutes implements Routes {
+final class MemberRoutes implements Routes {
 
   private static final int INFLIGHT_MAX = 8;
 
@@ -32,7 +32,7 @@ public final class MemberRoutes implements Routes {
    *
    * @param cluster returns the state of the cluster
    */
-  public MemberRoutes(MemberCommands commands, Upgrade upgrade, Supplier<ClusterStatus> cluster) {
+  MemberRoutes(MemberCommands commands, Upgrade upgrade, Supplier<ClusterStatus> cluster) {
     this.commands = commands;
     this.upgrade = upgrade;
     this.cluster = cluster;

@@ -1,6 +1,5 @@
 package io.distric.verticle.members;
 
-import io.distric.catalog.CatalogService;
 import io.distric.codec.JsonText;
 import io.distric.config.NodeConfig;
 import io.distric.protocol.Addresses;
@@ -10,10 +9,13 @@ import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.running.Subject;
 import io.distric.verticle.workers.ConnectedWorkers;
+import java.time.Duration;
 import java.util.List;
 
 /** Shows and changes the members of a cluster, and publishes its changes as events. */
 public final class MemberSubject implements Subject {
+
+  private static final Duration PAUSE = Duration.ofMillis(500);
 
   private final RunningNamespace namespace;
   private final NodeRoutes nodes;
@@ -49,22 +51,13 @@ public final class MemberSubject implements Subject {
   }
 
   /** Begins to publish the events of the cluster, while this node leads the first partition. */
-  public void publishEvents(io.distric.webhook.Webhooks webhooks) {
+  public void publishEvents() {
     namespace
         .loops
         .vertx()
         .eventBus()
         .<WorkerHello>localConsumer(
             Addresses.WORKERS, hello -> nodeNews.onHeartbeat(hello.body(), System.nanoTime()));
-    CatalogService catalog = namespace.catalog;
-    ClusterNews news =
-        new ClusterNews(
-            namespace.table,
-            nodeNews,
-            namespace.status,
-            namespace.cluster::connected,
-            () -> catalog.queries().versions(),
-            () -> catalog.access().state().approvals().proposals());
-    LeaderWork.start(news, webhooks, namespace.jobs);
+    namespace.jobs.every("cluster-news", PAUSE, new ClusterNews(namespace, nodeNews)::check);
   }
 }

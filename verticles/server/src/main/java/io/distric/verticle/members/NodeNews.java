@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #onMemberEvent} and {@link #onHeartbeat} are thread-safe, {@link #changes} belongs to
  * one thread.
  */
-public final class NodeNews {
+final class NodeNews {
 
   static final String JOINED = "node.joined";
   static final String LEFT = "node.left";
@@ -61,7 +61,7 @@ public final class NodeNews {
    * @param silence after this time without a sign of life, a node has failed
    * @param failedSilence the same for a worker that has failed or left according to gossip
    */
-  public NodeNews(Duration silence, Duration failedSilence) {
+  NodeNews(Duration silence, Duration failedSilence) {
     this.silenceNanos = silence.toNanos();
     this.failedSilenceNanos = failedSilence.toNanos();
   }
@@ -95,7 +95,7 @@ public final class NodeNews {
   }
 
   /** A worker has sent a heartbeat. */
-  public void onHeartbeat(WorkerHello hello, long nanos) {
+  void onHeartbeat(WorkerHello hello, long nanos) {
     heartbeats.put(hello.worker(), new Timed<>(hello, nanos));
   }
 

@@ -12,18 +12,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Routes for the state of the cluster. */
-public final class NodeRoutes implements Routes {
-
-  private final Supplier<ClusterStatus> cluster;
-  private final BlockingReads reads;
-  private final ConnectedWorkers workers;
-
-  public NodeRoutes(
-      Supplier<ClusterStatus> cluster, BlockingReads reads, ConnectedWorkers workers) {
-    this.cluster = cluster;
-    this.reads = reads;
-    this.workers = workers;
-  }
+record NodeRoutes(Supplier<ClusterStatus> cluster, BlockingReads reads, ConnectedWorkers workers)
+    implements Routes {
 
   @Override
   public void bind(Handlers handlers) {
@@ -33,14 +23,14 @@ public final class NodeRoutes implements Routes {
     handlers.on("listNodes", call -> reads.json(call, this::members));
   }
 
-  public JsonText status(boolean withNamespaces) {
+  JsonText status(boolean withNamespaces) {
     ClusterStatus status = cluster.get();
     JsonText out = new JsonText(1024);
     ClusterJson.status(out, withNamespaces ? status : status.withNamespaces(List.of()));
     return out;
   }
 
-  public JsonText members() {
+  JsonText members() {
     ClusterStatus status = cluster.get();
     JsonText out = new JsonText(1024);
     ClusterJson.nodes(out, allNodes(status), status.pausedWorkers());

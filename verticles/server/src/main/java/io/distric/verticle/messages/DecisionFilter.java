@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param reply a part of the JSON of the reply, in upper or lower case
  * @param text a part of the JSON of the message, in upper or lower case
  */
-public record DecisionFilter(
-    long since, long before, String rule, String id, String reply, String text) {
+record DecisionFilter(long since, long before, String rule, String id, String reply, String text) {
 
   /** Tests everything but the time. */
   boolean selects(String messageId, List<String> matched, byte @Nullable [] answer, byte[] json) {

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * HTTP route that explains why rules match a stored message or not. Each event loop adds it to its
  * router.
  */
-public final class MessageRoutes implements Routes {
+final class MessageRoutes implements Routes {
 
   private static final int NEAR_MISSES_MAX = 20;
 
@@ -62,7 +62,7 @@ public final class MessageRoutes implements Routes {
    * @param explainer explains messages with the rules of the catalog
    * @param config configuration of the node
    */
-  public MessageRoutes(
+  MessageRoutes(
       PartitionGateway gateway,
       HistoryStore history,
       UnmatchedMessages unmatched,

@@ -19,8 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** The routes that show which past decisions some rules or a proposal would have changed. */
-public record ReplayRoute(Replays replays, CatalogService catalog, BlockingReads reads)
-    implements Routes {
+record ReplayRoute(Replays replays, CatalogService catalog, BlockingReads reads) implements Routes {
 
   private static final int BODY_BYTES_MAX = 2 << 20;
   private static final Set<String> KEYS = Set.of("rules", "format", "since");

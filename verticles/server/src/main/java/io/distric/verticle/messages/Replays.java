@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Evaluates stored messages with the active catalog and with changed rules, without any effect.
  * Thread-safe. A replay blocks, and a node runs only one at a time.
  */
-public final class Replays {
+final class Replays {
 
   private static final long BYTES_MAX = 64L << 20;
 
@@ -40,7 +40,7 @@ public final class Replays {
   private final FactsReads facts;
   private final Semaphore room = new Semaphore(1);
 
-  public Replays(
+  Replays(
       CatalogReference catalogs, CatalogDrafts drafts, StoredMessages messages, FactsReads facts) {
     this.catalogs = catalogs;
     this.drafts = drafts;
@@ -53,12 +53,12 @@ public final class Replays {
    *
    * @param rules are added to the active catalog, and replace items with the same id
    */
-  public ReplayReport run(SourceText rules, Instant since) {
+  ReplayReport run(SourceText rules, Instant since) {
     return run(active -> drafts.over(active, rules), since, List.of());
   }
 
   /** Does the same with the catalog that a proposal would make. */
-  public ReplayReport run(ProposalDifference proposal, Instant since) {
+  ReplayReport run(ProposalDifference proposal, Instant since) {
     List<String> notes = new ArrayList<>();
     if (!proposal.descriptors().isEmpty()) {
       notes.add(

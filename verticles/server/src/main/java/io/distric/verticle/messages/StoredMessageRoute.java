@@ -13,17 +13,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** HTTP routes that list stored messages and decisions. Each event loop adds them to its router. */
-public final class StoredMessageRoute implements Routes {
+record StoredMessageRoute(StoredMessages messages, BlockingReads reads) implements Routes {
 
   private static final int FILTER_CHARS_MAX = 1000;
-
-  private final StoredMessages messages;
-  private final BlockingReads reads;
-
-  public StoredMessageRoute(StoredMessages messages, BlockingReads reads) {
-    this.messages = messages;
-    this.reads = reads;
-  }
 
   @Override
   public void bind(Handlers handlers) {

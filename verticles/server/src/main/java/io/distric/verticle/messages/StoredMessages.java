@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the stored messages of a period in pages: first the journal of each partition, then the
  * kept messages of the log {@code facts}. Thread-safe; the methods block.
  */
-public final class StoredMessages {
+final class StoredMessages {
 
   private static final int PAGE_BYTES = 4 << 20;
   private static final int EVENTS_AT_ONCE = 100;
@@ -58,7 +58,7 @@ public final class StoredMessages {
   private final InstantSource clock = InstantSource.system();
   private final SearchLimit searches = new SearchLimit();
 
-  public StoredMessages(
+  StoredMessages(
       PartitionGateway gateway, List<EventJournal> journals, FactsReads facts, NodeConfig config) {
     this.gateway = gateway;
     this.journals = journals;
@@ -91,7 +91,7 @@ public final class StoredMessages {
   }
 
   /** Returns a page of the messages that were received at or after a time. */
-  public JsonText page(long since, @Nullable String cursor) throws IOException {
+  JsonText page(long since, @Nullable String cursor) throws IOException {
     Page page =
         new Page(since, cursor == null ? new Cursor(clock.millis(), 0, 0) : Cursor.parse(cursor));
     catchUp();
@@ -106,8 +106,7 @@ public final class StoredMessages {
   }
 
   /** Returns a page of the decisions that a filter selects, each once and the newest first. */
-  public JsonText decisions(DecisionFilter filter, @Nullable String cursor, int limit)
-      throws IOException {
+  JsonText decisions(DecisionFilter filter, @Nullable String cursor, int limit) throws IOException {
     catchUp();
     return searches.run(() -> search(filter, cursor, limit));
   }

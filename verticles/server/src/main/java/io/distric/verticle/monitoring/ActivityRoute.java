@@ -5,11 +5,10 @@ import io.distric.protocol.Addresses;
 import io.distric.protocol.Question;
 import io.distric.telemetry.Metrics;
 import io.distric.verticle.cluster.Coordinators;
-import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.Routes;
+import io.distric.verticle.running.RunningNamespace;
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.distribution.CountAtBucket;
 import java.time.InstantSource;
@@ -17,26 +16,15 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /** The route with the counts of all coordinators, from which clients compute rates. Thread-safe. */
-public final class ActivityRoute implements Routes {
+final class ActivityRoute implements Routes {
 
-  private final String node;
-  private final MeterRegistry registry;
-  private final Coordinators coordinators;
-  private final BlockingReads reads;
+  private final RunningNamespace namespace;
+
   private final InstantSource clock = InstantSource.system();
   private final long startedAt = clock.millis();
 
-  /**
-   * Creates the route.
-   *
-   * @param node id of this coordinator
-   */
-  public ActivityRoute(
-      String node, MeterRegistry registry, Coordinators coordinators, BlockingReads reads) {
-    this.node = node;
-    this.registry = registry;
-    this.coordinators = coordinators;
-    this.reads = reads;
+  ActivityRoute(RunningNamespace namespace) {
+    this.namespace = namespace;
   }
 
   @Override
@@ -45,25 +33,25 @@ public final class ActivityRoute implements Routes {
         .vertx()
         .eventBus()
         .localConsumer(Addresses.question(Question.ACTIVITY), it -> it.reply(own().toBytes()));
-    handlers.on("getActivity", call -> reads.json(call, this::all));
+    handlers.on("getActivity", call -> namespace.reads.json(call, this::all));
   }
 
   private JsonText all() throws InterruptedException {
-    Coordinators.Answers answers = coordinators.ask(new Question(Question.ACTIVITY));
+    Coordinators.Answers answers = namespace.coordinators().ask(new Question(Question.ACTIVITY));
     JsonText out = new JsonText(4096).object().name("coordinators").list();
     answers.byNode().values().forEach(out::raw);
     return out.endList().name("missing_coordinators").texts(answers.missing()).endObject();
   }
 
   private JsonText own() {
-    JsonText out = new JsonText(4096).object().name("node_id").text(node);
+    JsonText out = new JsonText(4096).object().name("node_id").text(namespace.identity.nodeId());
     out.name("started_at").time(startedAt).name("time").time(clock.millis());
     countsByStatus(out.name("messages"), Metrics.MESSAGES_ANSWERED);
     countsByStatus(out.name("instances"), Metrics.INSTANCES_ENDED);
-    Timer durations = registry.timer(Metrics.INSTANCE_DURATION);
+    Timer durations = namespace.registry.timer(Metrics.INSTANCE_DURATION);
     out.name("instance_millis").number((long) durations.totalTime(TimeUnit.MILLISECONDS));
     out.name("receipts").list();
-    for (Timer receipts : registry.find(Metrics.RECEIPT_LATENCY).timers()) {
+    for (Timer receipts : namespace.registry.find(Metrics.RECEIPT_LATENCY).timers()) {
       for (CountAtBucket bucket : receipts.takeSnapshot().histogramCounts()) {
         out.object().name("within_micros").number((long) bucket.bucket(TimeUnit.MICROSECONDS));
         out.name("count").number((long) bucket.count()).endObject();
@@ -74,7 +62,7 @@ public final class ActivityRoute implements Routes {
 
   private void countsByStatus(JsonText out, String metric) {
     out.object();
-    for (Counter counter : registry.find(metric).counters()) {
+    for (Counter counter : namespace.registry.find(metric).counters()) {
       out.name(Objects.requireNonNull(counter.getId().getTag(Metrics.STATUS)));
       out.number((long) counter.count());
     }

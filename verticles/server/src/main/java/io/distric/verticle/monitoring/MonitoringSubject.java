@@ -32,12 +32,7 @@ public final class MonitoringSubject implements Subject {
   @Override
   public List<Routes> routes() {
     return List.of(
-        own.forClients(namespace.clients.gate()::identify),
-        new ActivityRoute(
-            namespace.identity.nodeId(),
-            namespace.registry,
-            namespace.coordinators(),
-            namespace.reads));
+        own.forClients(namespace.clients.gate()::identify), new ActivityRoute(namespace));
   }
 
   /** Returns the health checks and metrics of this node. */

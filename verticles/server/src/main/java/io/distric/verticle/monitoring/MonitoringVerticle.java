@@ -43,7 +43,7 @@ public final class MonitoringVerticle extends VerticleBase {
    *
    * @param tls certificates of the worker; null: it has none
    */
-  public MonitoringVerticle(
+  MonitoringVerticle(
       NodeConfig config, @Nullable NodeTls tls, Health health, PrometheusMeterRegistry registry) {
     this(config, config.http().port(), false, tls, health, registry);
   }

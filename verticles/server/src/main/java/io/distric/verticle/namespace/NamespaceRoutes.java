@@ -21,7 +21,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /** Routes that list and change the namespaces of a cluster. */
-public final class NamespaceRoutes implements Routes {
+final class NamespaceRoutes implements Routes {
 
   private static final int BODY_BYTES_MAX = 16 << 10;
   private static final int INFLIGHT_MAX = 32;
@@ -35,7 +35,7 @@ public final class NamespaceRoutes implements Routes {
   private final NamespaceCommands commands;
   private final BlockingReads threads = new BlockingReads(INFLIGHT_MAX);
 
-  public NamespaceRoutes(NamespaceCommands commands) {
+  NamespaceRoutes(NamespaceCommands commands) {
     this.commands = commands;
   }
 

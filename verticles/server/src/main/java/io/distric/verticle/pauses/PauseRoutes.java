@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Routes that pause and resume work, and list the pauses. Thread-safe. */
-public record PauseRoutes(
+record PauseRoutes(
     PausedWork work, Instances instances, InstanceRoutes answers, BlockingReads threads)
     implements Routes {
 
@@ -133,7 +133,7 @@ public record PauseRoutes(
   }
 
   /** Returns a page of the list. */
-  public static JsonText page(
+  static JsonText page(
       PausedWork work, Pause.@Nullable Kind kind, Pause.@Nullable Target after, int limit) {
     JsonText out = new JsonText(1024).object();
     out.name("waiting_instances").number(work.waitingInstances());

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Pauses, resumes and lists task types, connections, schedules and workflows. Thread-safe. */
-public final class PausedWork {
+final class PausedWork {
 
   private final PartitionGateway gateway;
   private final InstanceQueries queries;
@@ -40,7 +40,7 @@ public final class PausedWork {
    *
    * @param catalog returns the items of the active catalog
    */
-  public PausedWork(
+  PausedWork(
       PartitionGateway gateway,
       InstanceQueries queries,
       Supplier<Model> catalog,
@@ -57,8 +57,7 @@ public final class PausedWork {
    *
    * @param warnings gets a warning about an unknown task type
    */
-  public Changed<Pause> pause(
-      Pause.Target target, String reason, String who, Consumer<String> warnings) {
+  Changed<Pause> pause(Pause.Target target, String reason, String who, Consumer<String> warnings) {
     Set<String> known = names(target.kind());
     if (!known.contains(target.name())) {
       String hint =
@@ -106,7 +105,7 @@ public final class PausedWork {
   }
 
   /** Ends a pause in all partitions, and returns it. */
-  public Changed<Pause> resume(Pause.Target target) throws IOException {
+  Changed<Pause> resume(Pause.Target target) throws IOException {
     Pause pause = gateway.confirmed(() -> find(target).orElseThrow(() -> notPaused(target)));
     return new Changed<>(pause, gateway.submitToAll(new Command.ResumeWork(target)));
   }
@@ -118,14 +117,14 @@ public final class PausedWork {
   }
 
   /** Returns a pause that at least one partition has. */
-  public Optional<Pause> find(Pause.Target target) {
+  Optional<Pause> find(Pause.Target target) {
     return queries.pauses().stream()
         .flatMap(it -> Stream.ofNullable(it.named().get(target)))
         .findFirst();
   }
 
   /** Returns false if a pause or resume has reached only some partitions. */
-  public boolean isComplete(Pause.Target target) {
+  boolean isComplete(Pause.Target target) {
     return target.kind() == Pause.Kind.INSTANCE
         || queries.pauses().stream().allMatch(it -> it.named().containsKey(target));
   }
@@ -136,7 +135,7 @@ public final class PausedWork {
    * @param kind null: all kinds
    * @param after the last target of the previous page, or null
    */
-  public List<Pause> list(Pause.@Nullable Kind kind, Pause.@Nullable Target after, int limit) {
+  List<Pause> list(Pause.@Nullable Kind kind, Pause.@Nullable Target after, int limit) {
     TreeMap<Pause.Target, Pause> found = new TreeMap<>();
     String lastId = after != null && after.kind() == Pause.Kind.INSTANCE ? after.name() : "";
     for (Pauses partition : queries.pauses()) {
@@ -153,7 +152,7 @@ public final class PausedWork {
   }
 
   /** Returns the number of open instances that wait for the end of a pause. */
-  public long waitingInstances() {
+  long waitingInstances() {
     return queries.pauses().stream().mapToLong(Pauses::waitingInstances).sum();
   }
 }

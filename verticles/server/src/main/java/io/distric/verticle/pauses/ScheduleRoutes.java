@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** Runs a schedule at once, and adds its state to the routes of the catalog. Thread-safe. */
-public record ScheduleRoutes(Schedules schedules, PausedWork pauses, BlockingReads threads)
+record ScheduleRoutes(Schedules schedules, PausedWork pauses, BlockingReads threads)
     implements Routes {
 
   private static final int ACCEPTED = 202;
@@ -43,7 +43,7 @@ public record ScheduleRoutes(Schedules schedules, PausedWork pauses, BlockingRea
   }
 
   /** Writes the fields with the state of a schedule into its open object. */
-  public void writeState(JsonText out, String id) {
+  void writeState(JsonText out, String id) {
     out.name("last_run").timeOrNothing(schedules.lastRun(id));
     Pause.Target target = new Pause.Target(Pause.Kind.SCHEDULE, id);
     Optional<Pause> pause = pauses.find(target);

@@ -16,7 +16,7 @@ import java.time.InstantSource;
 import java.util.function.Supplier;
 
 /** Runs schedules outside of their planned times, and knows their last runs. Thread-safe. */
-public final class Schedules {
+final class Schedules {
 
   private final PartitionGateway gateway;
   private final InstanceQueries queries;
@@ -24,15 +24,14 @@ public final class Schedules {
   private final InstantSource clock = InstantSource.system();
 
   /** Creates the service. */
-  public Schedules(
-      PartitionGateway gateway, InstanceQueries queries, Supplier<ActiveCatalog> catalog) {
+  Schedules(PartitionGateway gateway, InstanceQueries queries, Supplier<ActiveCatalog> catalog) {
     this.gateway = gateway;
     this.queries = queries;
     this.catalog = catalog;
   }
 
   /** Returns the last planned time at which a schedule started its workflow; 0: never. */
-  public long lastRun(String schedule) {
+  long lastRun(String schedule) {
     return queries.plannedTimes().getOrDefault(schedule, 0L);
   }
 
@@ -41,7 +40,7 @@ public final class Schedules {
    *
    * @param messageId a repetition with this id starts nothing, and gets the first receipt
    */
-  public Receipt run(String id, Client client, String messageId) {
+  Receipt run(String id, Client client, String messageId) {
     ActiveCatalog active = catalog.get();
     Schedule schedule =
         active.model().schedules().stream()

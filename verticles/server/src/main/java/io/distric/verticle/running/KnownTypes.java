@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * workers that have left, so that checks and editors keep them while a worker restarts. Confined to
  * the context that receives the heartbeats.
  */
-public final class KnownTypes {
+final class KnownTypes {
 
   static final Duration REMEMBERED = Duration.ofHours(1);
   static final int REMEMBERED_MAX = 1000;
@@ -60,13 +60,13 @@ public final class KnownTypes {
    * @param lease how long a worker counts as connected after its last heartbeat
    * @param nanos a clock like {@link System#nanoTime}
    */
-  public KnownTypes(TaskRegistry plugins, Duration lease, LongSupplier nanos) {
+  KnownTypes(TaskRegistry plugins, Duration lease, LongSupplier nanos) {
     this.plugins = plugins;
     this.leaseNanos = lease.toNanos();
     this.nanos = nanos;
   }
 
-  public void onHeartbeat(WorkerHello hello) {
+  void onHeartbeat(WorkerHello hello) {
     List<Offer> offers =
         hello.tasks().stream()
             .map(it -> new Offer(it.type(), !it.hideable(), it.signature()))
@@ -80,7 +80,7 @@ public final class KnownTypes {
   }
 
   /** Removes silent workers, and types that were remembered long enough. Call it every second. */
-  public void removeSilent() {
+  void removeSilent() {
     long now = nanos.getAsLong();
     boolean changed = false;
     while (!workers.isEmpty() && now - workers.firstEntry().getValue().heardAt > leaseNanos) {

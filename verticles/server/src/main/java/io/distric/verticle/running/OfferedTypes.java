@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The task types of this node's plugins and of the connected workers. Thread-safe. */
-public final class OfferedTypes implements TaskTypes {
+final class OfferedTypes implements TaskTypes {
 
   private record Heartbeat(WorkerHello hello, long nanos) {}
 
@@ -27,14 +27,14 @@ public final class OfferedTypes implements TaskTypes {
    *
    * @param lease how long a worker counts as connected after its last heartbeat
    */
-  public OfferedTypes(TaskRegistry plugins, Duration lease, KnownTypes known) {
+  OfferedTypes(TaskRegistry plugins, Duration lease, KnownTypes known) {
     this.plugins = plugins;
     this.known = known;
     this.leaseNanos = lease.toNanos();
   }
 
   /** Stores a heartbeat. A new worker removes the silent ones, which limits the table. */
-  public void onHeartbeat(WorkerHello hello) {
+  void onHeartbeat(WorkerHello hello) {
 
     if (workers.put(hello.worker(), new Heartbeat(hello, System.nanoTime())) == null) {
       removeSilent();

@@ -26,8 +26,7 @@ public final class Readiness {
   private final List<ReplicaGroup> groups;
   private final DataFolder folder;
 
-  public Readiness(
-      Health health, DiskWatch disk, List<? extends ReplicaGroup> groups, DataFolder folder) {
+  Readiness(Health health, DiskWatch disk, List<? extends ReplicaGroup> groups, DataFolder folder) {
     this.health = health;
     this.disk = disk;
     this.groups = List.copyOf(groups);

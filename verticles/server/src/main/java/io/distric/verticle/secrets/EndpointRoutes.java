@@ -18,17 +18,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Route that lists the endpoints, and whether this node has their secrets. */
-public final class EndpointRoutes implements Routes {
-
-  private final CatalogReference catalogs;
-  private final Secrets secrets;
-  private final String namespace;
-
-  public EndpointRoutes(CatalogReference catalogs, Secrets secrets, String namespace) {
-    this.namespace = namespace;
-    this.catalogs = catalogs;
-    this.secrets = secrets;
-  }
+record EndpointRoutes(CatalogReference catalogs, Secrets secrets, String namespace)
+    implements Routes {
 
   @Override
   public void bind(Handlers handlers) {
@@ -43,7 +34,7 @@ public final class EndpointRoutes implements Routes {
         .onFailure(call::fail);
   }
 
-  public Future<JsonText> report(Vertx vertx) {
+  Future<JsonText> report(Vertx vertx) {
     Context context = vertx.getOrCreateContext();
     List<Endpoint> endpoints =
         catalogs.get().model().endpoints().stream()

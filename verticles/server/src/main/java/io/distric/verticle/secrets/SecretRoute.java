@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The route that lists the secrets of the catalog, and asks the nodes whether they have them. */
-public final class SecretRoute implements Routes {
+final class SecretRoute implements Routes {
 
   /** A worker waits 10 seconds for its store. */
   private static final long ANSWER_MILLIS = 11_000;
@@ -45,8 +45,7 @@ public final class SecretRoute implements Routes {
    * @param node id of this coordinator
    * @param secrets those of this coordinator, for endpoints
    */
-  public SecretRoute(
-      String node, Secrets secrets, Supplier<Model> catalog, ConnectedWorkers workers) {
+  SecretRoute(String node, Secrets secrets, Supplier<Model> catalog, ConnectedWorkers workers) {
     this.node = node;
     this.secrets = secrets;
     this.catalog = catalog;
@@ -67,7 +66,7 @@ public final class SecretRoute implements Routes {
         .onFailure(call::fail);
   }
 
-  public Future<JsonText> report(Vertx vertx) {
+  Future<JsonText> report(Vertx vertx) {
     Model model = catalog.get();
     List<SecretUses.Use> uses = SecretUses.of(model);
     List<WorkerHello> connected = workers.all(System.nanoTime());

@@ -2,18 +2,16 @@ package io.distric.verticle.sources;
 
 import io.distric.api.Problem;
 import io.distric.api.Reply;
-import io.distric.catalog.CatalogReference;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.RefusedRecord;
 import io.distric.protocol.CommandResult;
-import io.distric.replica.Replicas;
 import io.distric.source.SourceNode;
 import io.distric.source.SourceRecord;
 import io.distric.verticle.data.Partitions;
-import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.ingest.source.SourceIngest;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.running.RunningNamespace;
 import io.micrometer.core.instrument.Counter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,22 +22,17 @@ import java.util.stream.IntStream;
  * cluster, whose leader reads it. The state of this partition contains the position and the refused
  * records. Thread-safe.
  */
-record SourceHome(
-    SourceIngest ingest,
-    Partitions partitions,
-    Replicas replicas,
-    CatalogReference catalogs,
-    PartitionGateway gateway,
-    Counter refusals)
+record SourceHome(RunningNamespace namespace, SourceIngest ingest, Counter refusals)
     implements SourceNode {
 
   @Override
   public String missing() {
-    if (!catalogs.isLoaded() || catalogs.get().matcher().size() == 0) {
+    if (!namespace.catalog.reference().isLoaded()
+        || namespace.activeCatalog().matcher().size() == 0) {
       return "waits for rules; add them with 'distric apply'";
     }
-    for (int p = 0; p < partitions.size(); p++) {
-      if (!EngineFeature.SOURCE_POSITIONS.isIn(partitions.machine(p).gauges().level())) {
+    for (int p = 0; p < namespace.partitions.size(); p++) {
+      if (!EngineFeature.SOURCE_POSITIONS.isIn(namespace.partitions.machine(p).gauges().level())) {
         return "waits for the end of the upgrade; see 'distric cluster finish-upgrade'";
       }
     }
@@ -48,25 +41,25 @@ record SourceHome(
 
   @Override
   public boolean reads(String part) {
-    return replicas.group(Partitions.group(home(part))).status().leads();
+    return namespace.replicas.group(Partitions.group(home(part))).status().leads();
   }
 
   @Override
   public long position(String part) {
-    return partitions.machine(home(part)).engine().sourcePosition(part);
+    return namespace.partitions.machine(home(part)).engine().sourcePosition(part);
   }
 
   @Override
   public long takenEnd(String part) {
-    return IntStream.range(0, partitions.size())
-        .mapToLong(p -> partitions.machine(p).engine().sourceEnd(part))
+    return IntStream.range(0, namespace.partitions.size())
+        .mapToLong(p -> namespace.partitions.machine(p).engine().sourceEnd(part))
         .max()
         .orElse(-1);
   }
 
   @Override
   public long mark(String part, String name) {
-    return partitions.machine(home(part)).engine().sourcePosition(markName(part, name));
+    return namespace.partitions.machine(home(part)).engine().sourcePosition(markName(part, name));
   }
 
   @Override
@@ -81,8 +74,10 @@ record SourceHome(
 
   @Override
   public boolean storesEpochs() {
-    return IntStream.range(0, partitions.size())
-        .allMatch(p -> EngineFeature.SOURCE_EPOCHS.isIn(partitions.machine(p).gauges().level()));
+    return IntStream.range(0, namespace.partitions.size())
+        .allMatch(
+            p ->
+                EngineFeature.SOURCE_EPOCHS.isIn(namespace.partitions.machine(p).gauges().level()));
   }
 
   @Override
@@ -97,7 +92,8 @@ record SourceHome(
   }
 
   private CompletableFuture<Void> store(int home, Command command) {
-    return gateway
+    return namespace
+        .gateway
         .send(home, List.of(command))
         .thenAccept(
             result -> {
@@ -108,6 +104,6 @@ record SourceHome(
   }
 
   private int home(String part) {
-    return Math.floorMod(part.hashCode(), partitions.size());
+    return Math.floorMod(part.hashCode(), namespace.partitions.size());
   }
 }

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /** Route that lists the sources of the node, and the records that were refused. */
-public final class SourceRoutes implements Routes {
+final class SourceRoutes implements Routes {
 
   private final Map<String, Source> sources;
   private final Supplier<List<RefusedRecord>> refused;
@@ -24,7 +24,7 @@ public final class SourceRoutes implements Routes {
    * @param sources the sources by their names; can change
    * @param refused returns the refused records of all coordinators
    */
-  public SourceRoutes(Map<String, Source> sources, Supplier<List<RefusedRecord>> refused) {
+  SourceRoutes(Map<String, Source> sources, Supplier<List<RefusedRecord>> refused) {
     this.sources = sources;
     this.refused = refused;
   }

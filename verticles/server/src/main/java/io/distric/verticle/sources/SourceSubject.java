@@ -80,12 +80,7 @@ public final class SourceSubject implements Subject {
       resources.add("ingest of " + name, namespace.loops.deploy(ingest));
       SourceHome home =
           new SourceHome(
-              ingest,
-              partitions,
-              namespace.replicas,
-              namespace.catalog.reference(),
-              namespace.gateway,
-              registry.counter(Metrics.SOURCE_REFUSED, Metrics.SOURCE, name));
+              namespace, ingest, registry.counter(Metrics.SOURCE_REFUSED, Metrics.SOURCE, name));
       Source source = SourcePackage.open(name, section.packageDir(), config, home);
       resources.add(name, source);
       open.put(name, source);

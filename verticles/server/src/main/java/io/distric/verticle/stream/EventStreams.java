@@ -17,12 +17,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The event streams of a node, over HTTP and gRPC. They share one limit. Thread-safe. */
-public final class EventStreams implements Routes {
+final class EventStreams implements Routes {
 
   private final StreamParts parts;
   private final AtomicInteger open = new AtomicInteger();
 
-  public EventStreams(StreamParts parts) {
+  EventStreams(StreamParts parts) {
     this.parts = parts;
     parts.registry().gauge(Metrics.STREAMS_OPEN, open);
   }
@@ -39,7 +39,7 @@ public final class EventStreams implements Routes {
    *
    * @param clients returns the client of a call, or null if its key is invalid
    */
-  public void mount(
+  void mount(
       Vertx vertx, GrpcServer server, Function<GrpcServerRequest<?, ?>, @Nullable Client> clients) {
     StreamHub hub = new StreamHub(vertx, parts, open);
     server.callHandler(

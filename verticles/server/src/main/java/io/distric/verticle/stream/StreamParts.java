@@ -20,7 +20,7 @@ import java.util.List;
  * @param gateway confirms the end of the log of a partition
  * @param registry metrics of the node
  */
-public record StreamParts(
+record StreamParts(
     NodeConfig config,
     Clients streamClients,
     InstanceQueries queries,
@@ -29,7 +29,7 @@ public record StreamParts(
     PartitionGateway gateway,
     PrometheusMeterRegistry registry) {
 
-  public StreamParts {
+  StreamParts {
     journals = List.copyOf(journals);
   }
 }

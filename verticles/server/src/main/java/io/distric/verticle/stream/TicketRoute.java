@@ -26,7 +26,7 @@ import java.util.function.Function;
  * Handles {@code POST /api/v1/tickets}. Browsers open streams with a ticket in the URL, because
  * they cannot send a key, see {@link Tickets}.
  */
-public final class TicketRoute implements Routes {
+final class TicketRoute implements Routes {
 
   private static final int BODY_BYTES_MAX = 4 << 10;
   private static final Set<String> BODY_KEYS = Set.of("path", "filter");
@@ -42,7 +42,7 @@ public final class TicketRoute implements Routes {
    *
    * @param keys returns the valid key of a request; empty if its client has a certificate instead
    */
-  public TicketRoute(Tickets tickets, Function<HttpServerRequest, Optional<String>> keys) {
+  TicketRoute(Tickets tickets, Function<HttpServerRequest, Optional<String>> keys) {
     this.tickets = tickets;
     this.keys = keys;
   }

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Routes for webhooks. */
-public final class WebhookRoutes implements Routes {
+final class WebhookRoutes implements Routes {
 
   private static final int BODY_BYTES_MAX = 8 << 10;
   private static final Set<String> BODY_KEYS = Set.of("url", "types", "from");
@@ -28,7 +28,7 @@ public final class WebhookRoutes implements Routes {
   private final Webhooks webhooks;
   private final BlockingReads threads = new BlockingReads(INFLIGHT_MAX);
 
-  public WebhookRoutes(Webhooks webhooks) {
+  WebhookRoutes(Webhooks webhooks) {
     this.webhooks = webhooks;
   }
 

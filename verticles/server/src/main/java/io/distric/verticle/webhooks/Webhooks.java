@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Lists, creates and deletes webhooks. Thread-safe. */
-public final class Webhooks {
+final class Webhooks {
 
   private static final int ID_BYTES = 4;
 
@@ -46,7 +46,7 @@ public final class Webhooks {
    *
    * @param cursor the cursor of the status, as clients get it
    */
-  public record State(Webhook webhook, WebhookStatus status, String cursor) {}
+  record State(Webhook webhook, WebhookStatus status, String cursor) {}
 
   /**
    * The request for a new webhook.
@@ -54,7 +54,7 @@ public final class Webhooks {
    * @param from {@code now}, {@code start} or the cursor of an event
    * @param author name of the client
    */
-  public record Request(String url, EventTypes types, String from, String author) {}
+  record Request(String url, EventTypes types, String from, String author) {}
 
   /**
    * Creates the service.
@@ -64,7 +64,7 @@ public final class Webhooks {
    * @param cursors writes cursors for clients
    * @param http the task for HTTP requests, which checks URLs
    */
-  public Webhooks(
+  Webhooks(
       PartitionGateway gateway,
       WebhookConfig config,
       Supplier<SortedMap<String, byte[]>> values,
@@ -80,7 +80,7 @@ public final class Webhooks {
   }
 
   /** Returns all webhooks. */
-  public List<State> all() {
+  List<State> all() {
     SortedMap<String, byte[]> all = values.get();
     return Webhook.all(all).values().stream().map(webhook -> state(webhook, all)).toList();
   }
@@ -91,7 +91,7 @@ public final class Webhooks {
   }
 
   /** Creates a webhook with a new id and secret. */
-  public Changed<State> create(Request request) throws IOException {
+  Changed<State> create(Request request) throws IOException {
     return gateway.confirmed(() -> store(request));
   }
 
@@ -159,7 +159,7 @@ public final class Webhooks {
   }
 
   /** Deletes a webhook, and returns its last state. */
-  public Changed<State> delete(String id) throws IOException {
+  Changed<State> delete(String id) throws IOException {
     return gateway.confirmed(
         () -> {
           SortedMap<String, byte[]> before = values.get();

@@ -12,34 +12,25 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /** Limits how often the tasks of a type start, and how many run at once. Thread-safe. */
-public final class Limits {
-
-  private final PartitionGateway gateway;
-  private final InstanceQueries queries;
-
-  /** Creates the service. */
-  public Limits(PartitionGateway gateway, InstanceQueries queries) {
-    this.gateway = gateway;
-    this.queries = queries;
-  }
+record Limits(PartitionGateway gateway, InstanceQueries queries) {
 
   /** Returns the number of partitions. Each gets an equal part of a limit. */
-  public int shares() {
+  int shares() {
     return gateway.partitions();
   }
 
   /** Returns the limits by task type. */
-  public SortedMap<String, TaskLimit> all() {
+  SortedMap<String, TaskLimit> all() {
     return queries.taskLimits();
   }
 
   /** Sets or replaces the limit of a task type. */
-  public Changed<TaskLimit> set(String type, TaskLimit limit) {
+  Changed<TaskLimit> set(String type, TaskLimit limit) {
     return new Changed<>(limit, gateway.submitToAll(new Command.LimitTasks(type, limit, shares())));
   }
 
   /** Removes the limit of a task type, which must have one. */
-  public Changed<TaskLimit> remove(String type) throws IOException {
+  Changed<TaskLimit> remove(String type) throws IOException {
     return gateway.confirmed(
         () -> {
           Set<String> limited = all().keySet();

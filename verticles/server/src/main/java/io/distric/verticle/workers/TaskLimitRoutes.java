@@ -16,21 +16,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Routes that limit how often the tasks of a type start, and how many run at once. Thread-safe. */
-public final class TaskLimitRoutes implements Routes {
+record TaskLimitRoutes(Limits limits, BlockingReads threads) implements Routes {
 
   private static final int TYPE_LENGTH_MAX = 200;
   private static final Pattern RATE = Pattern.compile("(\\d{1,6})/(\\S+)");
   private static final Pattern NUMBER = Pattern.compile("\\d{1,6}");
   private static final Duration PERIOD_MIN = Duration.ofSeconds(1);
   private static final Duration PERIOD_MAX = Duration.ofDays(1);
-
-  private final Limits limits;
-  private final BlockingReads threads;
-
-  public TaskLimitRoutes(Limits limits, BlockingReads threads) {
-    this.limits = limits;
-    this.threads = threads;
-  }
 
   @Override
   public void bind(Handlers handlers) {

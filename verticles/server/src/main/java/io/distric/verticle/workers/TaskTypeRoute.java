@@ -10,15 +10,7 @@ import io.distric.verticle.route.Routes;
 import java.util.Locale;
 
 /** The route that lists the task types of workers with their parameters. */
-public final class TaskTypeRoute implements Routes {
-
-  private final TaskTypes types;
-  private final BlockingReads reads;
-
-  public TaskTypeRoute(TaskTypes types, BlockingReads reads) {
-    this.types = types;
-    this.reads = reads;
-  }
+record TaskTypeRoute(TaskTypes types, BlockingReads reads) implements Routes {
 
   @Override
   public void bind(Handlers handlers) {

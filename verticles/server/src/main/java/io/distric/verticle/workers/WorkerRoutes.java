@@ -22,16 +22,10 @@ import org.jspecify.annotations.Nullable;
  * Routes that list the connected workers, and change how many tasks they run at once: a worker
  * multiplies its configured task slots by its number of {@code instances}.
  */
-public final class WorkerRoutes implements Routes {
+record WorkerRoutes(ConnectedWorkers workers) implements Routes {
 
   private static final long CHECK_MILLIS = 20;
   private static final long CONFIRM_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-  private final ConnectedWorkers workers;
-
-  public WorkerRoutes(ConnectedWorkers workers) {
-    this.workers = workers;
-  }
 
   @Override
   public void bind(Handlers handlers) {
