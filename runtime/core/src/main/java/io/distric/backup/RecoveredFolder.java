@@ -1,5 +1,6 @@
 package io.distric.backup;
 
+import io.distric.replica.IdentityFile;
 import io.distric.replica.LocalMember;
 import io.distric.replica.Replicas;
 import io.distric.replica.SoleMember;
@@ -45,18 +46,18 @@ public final class RecoveredFolder {
    */
   public static RecoveredFolder of(Path folder) throws IOException {
     Path data = folder.toAbsolutePath().normalize();
-    Path identity = data.resolve("identity");
-    List<String> lines = Files.exists(identity) ? Files.readAllLines(identity) : List.of();
-    if (lines.size() < 2 || !Replicas.exist(data.resolve("raft"))) {
+    IdentityFile identity =
+        Files.exists(data.resolve(IdentityFile.NAME)) ? IdentityFile.read(data) : null;
+    if (identity == null || !identity.hasIds() || !Replicas.exist(data.resolve("raft"))) {
       throw new IOException("'" + data + "' is not the data folder of a coordinator");
     }
-    if (lines.size() > 2 && lines.get(2).equals(JOINING)) {
+    if (identity.membership().equals(JOINING)) {
       throw new IOException(
           ("node '%s' had not received all data of its cluster. Use the data folder of another"
                   + " coordinator, or restore a backup")
-              .formatted(lines.get(0)));
+              .formatted(identity.nodeId()));
     }
-    return new RecoveredFolder(data, lines.get(0), lines.get(1));
+    return new RecoveredFolder(data, identity.nodeId(), identity.clusterId());
   }
 
   /** Id of the coordinator. */
@@ -123,7 +124,7 @@ public final class RecoveredFolder {
       }
       SoleMember.adopt(member(next));
       SoleMember.removeOthers(member(next));
-      for (String changed : List.of("raft", "identity", "lock")) {
+      for (String changed : List.of("raft", IdentityFile.NAME, "lock")) {
         RestoredFolder.copyOwner(data, data.resolve(changed));
       }
       return next;
@@ -162,9 +163,9 @@ public final class RecoveredFolder {
     return new LocalMember(data.resolve("raft"), clusterId, node, LocalMember.Start.ALONE, null);
   }
 
-  /** The third line says that the node is the first member of the cluster. */
   private void writeIdentity(String clusterId) throws IOException {
-    DurableFile.replace(data.resolve("identity"), node + "\n" + clusterId + "\nFOUNDER\n");
+    DurableFile.replace(
+        data.resolve(IdentityFile.NAME), IdentityFile.founder(node, clusterId).text());
     // With the old identity, the next attempt would give the logs their old ids again.
     DurableFile.force(data);
   }

@@ -1,5 +1,6 @@
 package io.distric.backup;
 
+import io.distric.replica.IdentityFile;
 import io.distric.replica.LocalMember;
 import io.distric.replica.LogMachine;
 import io.distric.replica.RestoredLogs;
@@ -96,9 +97,8 @@ final class RestoredData {
         JournalCopy.complete(journal, partition(log.getKey()), log.getValue().index());
       }
     }
-    // The third line says that this node is the first member of the cluster.
-    Files.writeString(
-        folder.resolve("identity"), member.nodeId() + "\n" + member.clusterId() + "\nFOUNDER\n");
+    IdentityFile identity = IdentityFile.founder(member.nodeId(), member.clusterId());
+    Files.writeString(folder.resolve(IdentityFile.NAME), identity.text());
     DurableFile.forceAll(folder);
     return info;
   }

@@ -1,6 +1,7 @@
 package io.distric.backup;
 
 import io.distric.access.NamespaceInfo;
+import io.distric.replica.IdentityFile;
 import io.distric.replica.Replicas;
 import io.distric.replica.StoredLogs;
 import io.distric.storage.DurableFile;
@@ -52,7 +53,7 @@ public record RestoredNamespace(Path folder, String id, String replaces, String 
     RestoredFolder.copyOwnerOnly(data, all);
     Path part = Files.createTempDirectory(all, "part-");
     try {
-      String node = Files.readAllLines(data.resolve("identity")).getFirst();
+      String node = IdentityFile.read(data).nodeId();
       BackupInfo info = fill(backup, namespace, new RestoredData(part, node, hold));
       requireSamePartitions(info, data);
       DurableFile.replace(part.resolve(MARK), ADDS + name + "\n");
@@ -72,7 +73,7 @@ public record RestoredNamespace(Path folder, String id, String replaces, String 
           "a restored namespace cannot have the name '%s': %s, and is not 'default'"
               .formatted(name, NamespaceInfo.NAME_FORM));
     }
-    if (!Files.exists(data.resolve("identity")) || !Replicas.exist(data.resolve("raft"))) {
+    if (!Files.exists(data.resolve(IdentityFile.NAME)) || !Replicas.exist(data.resolve("raft"))) {
       throw new IOException(
           "'%s' is not the data folder of a coordinator; name one with --data".formatted(data));
     }
@@ -148,13 +149,14 @@ public record RestoredNamespace(Path folder, String id, String replaces, String 
 
   private static RestoredNamespace read(Path folder) throws IOException {
     String mark = Files.readString(folder.resolve(MARK)).strip();
-    List<String> identity = Files.readAllLines(folder.resolve("identity"));
-    if (identity.size() < 2 || !(mark.startsWith(ADDS) || mark.startsWith(REPLACES))) {
+    IdentityFile identity = IdentityFile.read(folder);
+    if (!identity.hasIds() || !(mark.startsWith(ADDS) || mark.startsWith(REPLACES))) {
       throw new IOException("'" + folder + "' is damaged; delete it, and restore it again");
     }
     return mark.startsWith(ADDS)
-        ? new RestoredNamespace(folder, identity.get(1), "", mark.substring(ADDS.length()))
-        : new RestoredNamespace(folder, identity.get(1), mark.substring(REPLACES.length()), "");
+        ? new RestoredNamespace(folder, identity.clusterId(), "", mark.substring(ADDS.length()))
+        : new RestoredNamespace(
+            folder, identity.clusterId(), mark.substring(REPLACES.length()), "");
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.distric.verticle.data;
 
 import io.distric.config.NodeConfig;
+import io.distric.replica.IdentityFile;
 import io.distric.replica.LocalMember;
 import io.distric.replica.Replicas;
 import java.io.IOException;
@@ -127,7 +128,7 @@ public final class DataFolder implements AutoCloseable {
    * {@code sudo}.
    */
   static Optional<String> foreignOwner(Path dir, String user) throws IOException {
-    Path identity = dir.resolve("identity");
+    Path identity = dir.resolve(IdentityFile.NAME);
     if (!user.equals("root") || !Files.exists(identity)) {
       return Optional.empty();
     }
@@ -198,26 +199,26 @@ public final class DataFolder implements AutoCloseable {
    * ones. Later starts fail if the configuration has other ids.
    */
   public Identity identity(NodeConfig.Identity configured) throws IOException {
-    Path file = dir.resolve("identity");
+    Path file = dir.resolve(IdentityFile.NAME);
     configuredCluster = configured.clusterId();
     if (!Files.exists(file)) {
       String nodeId = or(configured.id(), UUID.randomUUID().toString());
       String clusterId = or(configured.clusterId(), UUID.randomUUID().toString());
       store(new Identity(nodeId, clusterId, Membership.FOUNDER));
     }
-    String[] lines = Files.readString(file).split("\n", -1);
-    if (lines.length < 2 || lines[0].isBlank() || lines[1].isBlank()) {
+    IdentityFile stored = IdentityFile.read(dir);
+    if (!stored.hasIds()) {
       throw new IOException(
           file
               + " is damaged: it must have two lines, the node id and the cluster id;"
               + " correct it, or choose another folder with --data");
     }
-    requireSame("node.id", configured.id(), lines[0]);
-    requireSame("node.clusterId", configured.clusterId(), lines[1]);
+    requireSame("node.id", configured.id(), stored.nodeId());
+    requireSame("node.clusterId", configured.clusterId(), stored.clusterId());
     // The first release did not write the third line.
-    boolean founder = lines.length < 3 || lines[2].isBlank();
-    Membership membership = founder ? Membership.FOUNDER : Membership.valueOf(lines[2]);
-    identity = new Identity(lines[0], lines[1], membership);
+    boolean founder = stored.membership().isBlank();
+    Membership membership = founder ? Membership.FOUNDER : Membership.valueOf(stored.membership());
+    identity = new Identity(stored.nodeId(), stored.clusterId(), membership);
     return identity;
   }
 
@@ -234,7 +235,7 @@ public final class DataFolder implements AutoCloseable {
   public void join(String clusterId, String coordinator) throws IOException {
     if (!configuredCluster.isEmpty() && !configuredCluster.equals(clusterId)) {
       // The file has the configured id, so that a start with a corrected one would fail.
-      Files.delete(dir.resolve("identity"));
+      Files.delete(dir.resolve(IdentityFile.NAME));
       throw new IOException(
           ("node.clusterId is '%s', but coordinator '%s' belongs to cluster '%s', so this node does"
                   + " not join it; correct or remove node.clusterId, or correct"
@@ -271,8 +272,9 @@ public final class DataFolder implements AutoCloseable {
 
   private void store(Identity changed) throws IOException {
     write(
-        dir.resolve("identity"),
-        changed.nodeId() + "\n" + changed.clusterId() + "\n" + changed.membership() + "\n");
+        dir.resolve(IdentityFile.NAME),
+        new IdentityFile(changed.nodeId(), changed.clusterId(), changed.membership().name())
+            .text());
     identity = changed;
   }
 
