@@ -42,11 +42,6 @@ public record Workspace(
     tasks = List.copyOf(tasks);
   }
 
-  /** Creates a workspace that knows only the built-in task types. */
-  public Workspace(Map<String, Document> documents, Map<String, StructuredFile> others) {
-    this(documents, others, List.of());
-  }
-
   /** Returns the description of a task type of users, or else of a built-in one. */
   Optional<TaskDescription> task(String type) {
     return tasks.stream()

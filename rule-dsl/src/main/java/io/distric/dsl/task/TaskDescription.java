@@ -87,13 +87,7 @@ public record TaskDescription(
    * @param shape the kind of its value
    * @param content what it contains
    */
-  public record Result(String name, Shape shape, String content) {
-
-    /** Creates a field that can have every value. */
-    public Result(String name, String content) {
-      this(name, Shape.ANY, content);
-    }
-  }
+  public record Result(String name, Shape shape, String content) {}
 
   public TaskDescription {
     parameters = List.copyOf(parameters);

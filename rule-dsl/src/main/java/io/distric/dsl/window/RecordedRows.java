@@ -27,13 +27,7 @@ public final class RecordedRows implements LiveRows {
    * @param key the value for which the rule has asked
    * @param row missing if the table had no row for the key
    */
-  public record Read(String table, KeyMatch match, String key, Value row) {
-
-    /** A lookup of an exact key. */
-    public Read(String table, String key, Value row) {
-      this(table, KeyMatch.EXACT, key, row);
-    }
-  }
+  public record Read(String table, KeyMatch match, String key, Value row) {}
 
   public RecordedRows(LiveRows source) {
     this.source = source;

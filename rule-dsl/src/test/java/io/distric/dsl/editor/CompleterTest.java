@@ -141,7 +141,7 @@ final class CompleterTest {
     String whole = BEFORE + text;
     int offset = whole.indexOf('|');
     Document document = new Document(whole.replace("|", ""));
-    Workspace workspace = new Workspace(Map.of("file:///a", document), Map.of());
+    Workspace workspace = new Workspace(Map.of("file:///a", document), Map.of(), List.of());
     return Completer.complete(workspace, "file:///a", offset, Set.of("core.noop"));
   }
 }

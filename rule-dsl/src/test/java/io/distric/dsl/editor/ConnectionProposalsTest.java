@@ -79,6 +79,6 @@ final class ConnectionProposalsTest {
   }
 
   private static Workspace workspace(String text) {
-    return new Workspace(Map.of(URI, new Document(text)), Map.of());
+    return new Workspace(Map.of(URI, new Document(text)), Map.of(), List.of());
   }
 }

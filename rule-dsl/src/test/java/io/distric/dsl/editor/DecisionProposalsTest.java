@@ -2,6 +2,7 @@ package io.distric.dsl.editor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -62,6 +63,6 @@ final class DecisionProposalsTest {
   }
 
   private static Workspace workspace(String text) {
-    return new Workspace(Map.of(URI, new Document(text)), Map.of());
+    return new Workspace(Map.of(URI, new Document(text)), Map.of(), List.of());
   }
 }

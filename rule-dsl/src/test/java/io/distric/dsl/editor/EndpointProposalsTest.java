@@ -3,6 +3,7 @@ package io.distric.dsl.editor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -58,6 +59,6 @@ final class EndpointProposalsTest {
   }
 
   private static Workspace workspace(String text) {
-    return new Workspace(Map.of(URI, new Document(text)), Map.of());
+    return new Workspace(Map.of(URI, new Document(text)), Map.of(), List.of());
   }
 }

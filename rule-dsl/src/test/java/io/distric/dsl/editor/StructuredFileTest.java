@@ -160,7 +160,8 @@ final class StructuredFileTest {
   }
 
   private static Workspace workspace(String document, String uri, String other) {
-    return new Workspace(Map.of(A, new Document(document)), Map.of(uri, other(uri, other)));
+    return new Workspace(
+        Map.of(A, new Document(document)), Map.of(uri, other(uri, other)), List.of());
   }
 
   private static StructuredFile other(String uri, String text) {

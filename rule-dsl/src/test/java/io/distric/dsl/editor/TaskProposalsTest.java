@@ -42,7 +42,7 @@ final class TaskProposalsTest {
   private static List<String> labels(String steps) {
     String text = "workflow f {\n" + steps + "\n}";
     Document document = new Document(text.replace("|", ""));
-    Workspace workspace = new Workspace(Map.of("file:///a", document), Map.of());
+    Workspace workspace = new Workspace(Map.of("file:///a", document), Map.of(), List.of());
     return Completer.complete(workspace, "file:///a", text.indexOf('|'), Set.of())
         .proposals()
         .stream()

@@ -74,6 +74,6 @@ final class TestWordsTest {
   }
 
   private static Workspace workspace(String text) {
-    return new Workspace(Map.of(URI, new Document(text)), Map.of());
+    return new Workspace(Map.of(URI, new Document(text)), Map.of(), List.of());
   }
 }

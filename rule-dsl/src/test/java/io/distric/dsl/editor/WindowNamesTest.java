@@ -64,6 +64,6 @@ final class WindowNamesTest {
   }
 
   private static Workspace workspace(String text) {
-    return new Workspace(Map.of(URI, new Document(text)), Map.of());
+    return new Workspace(Map.of(URI, new Document(text)), Map.of(), List.of());
   }
 }

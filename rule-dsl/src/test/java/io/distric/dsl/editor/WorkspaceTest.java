@@ -24,7 +24,7 @@ final class WorkspaceTest {
     // given
     String text = Files.readString(Path.of("../grammar/vscode/test/example.distric"));
     Document document = new Document(text);
-    Workspace workspace = new Workspace(Map.of(A, document), Map.of());
+    Workspace workspace = new Workspace(Map.of(A, document), Map.of(), List.of());
 
     // when
     List<String> unresolved =
@@ -96,7 +96,7 @@ final class WorkspaceTest {
         test "u" { given Payment { amount: 2 } expect match r }
         """;
     Workspace workspace =
-        new Workspace(Map.of(A, new Document(schema), B, new Document(test)), Map.of());
+        new Workspace(Map.of(A, new Document(schema), B, new Document(test)), Map.of(), List.of());
 
     // when
     Renames.Rename rename = Renames.rename(workspace, A, 8, "Order");
@@ -257,7 +257,7 @@ final class WorkspaceTest {
   }
 
   private static Workspace workspace(String a, String b) {
-    return new Workspace(Map.of(A, new Document(a), B, new Document(b)), Map.of());
+    return new Workspace(Map.of(A, new Document(a), B, new Document(b)), Map.of(), List.of());
   }
 
   private static String applied(Workspace workspace, Renames.Rename rename, String uri) {

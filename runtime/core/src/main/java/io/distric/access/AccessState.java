@@ -35,21 +35,17 @@ public record AccessState(
 
   /** No keys and no records. */
   public static final AccessState EMPTY =
-      new AccessState(Map.of(), List.of(), Approvals.NONE, Logins.NONE, AuditArchive.CLOSED);
+      new AccessState(
+          Map.of(),
+          List.of(),
+          Approvals.NONE,
+          Logins.NONE,
+          AuditArchive.CLOSED,
+          NamespaceList.NONE);
 
   public AccessState {
     tokens = Collections.unmodifiableMap(new LinkedHashMap<>(tokens));
     audit = List.copyOf(audit);
-  }
-
-  /** A state without namespaces. */
-  public AccessState(
-      Map<String, Token> tokens,
-      List<AuditRecord> audit,
-      Approvals approvals,
-      Logins logins,
-      AuditArchive archive) {
-    this(tokens, audit, approvals, logins, archive, NamespaceList.NONE);
   }
 
   /** Returns the namespaces other than {@code default}, sorted by their names. */

@@ -29,13 +29,8 @@ public record AuditArchive(boolean open, List<AuditRecord> records) {
     records = List.copyOf(records);
   }
 
-  /** Adds a record that leaves the newest ones, unless it is an action. */
-  AuditArchive with(AuditRecord record) {
-    return with(record, false);
-  }
-
   /**
-   * Adds a record that leaves the newest ones.
+   * Adds a record that leaves the newest ones, unless it is an action.
    *
    * @param shared whether namespaces write to the log; then it also keeps the cluster's own
    *     actions, which a busy namespace would push out

@@ -50,7 +50,7 @@ public record Client(
 
   /** The same for an access token of single sign-on. */
   public static final Client UNCHECKED_TOKEN =
-      new Client("", Set.of(), Map.of(), Set.of(), "token", "");
+      new Client("", Set.of(), Map.of(), Set.of(), "token", "", KeyScope.NONE, Membership.DEFAULT);
 
   /** Name of clients with the key in the data folder of a node. */
   public static final String WITH_NODE_KEY = "dev";
@@ -64,28 +64,9 @@ public record Client(
     namedRoles = Set.copyOf(namedRoles);
   }
 
-  /** A client without a scope. */
-  public Client(
-      String name,
-      Set<Role> roles,
-      Map<String, String> events,
-      Set<String> namedRoles,
-      String displayName,
-      String groupsNote) {
-    this(
-        name,
-        roles,
-        events,
-        namedRoles,
-        displayName,
-        groupsNote,
-        KeyScope.NONE,
-        Membership.DEFAULT);
-  }
-
   /** A client that is not a person. */
   public Client(String name, Set<Role> roles, Map<String, String> events, Set<String> namedRoles) {
-    this(name, roles, events, namedRoles, name, "");
+    this(name, roles, events, namedRoles, name, "", KeyScope.NONE, Membership.DEFAULT);
   }
 
   /** A client without named roles. */
@@ -125,7 +106,8 @@ public record Client(
       all.computeIfAbsent(granted.namespace(), _ -> new ArrayList<>()).add(granted.role());
     }
     List<String> here = Objects.requireNonNullElse(all.remove(NamespaceInfo.DEFAULT), List.of());
-    return new Client(id, Set.of(), Map.of(), Set.of(), name, groupsNote)
+    return new Client(
+            id, Set.of(), Map.of(), Set.of(), name, groupsNote, KeyScope.NONE, Membership.DEFAULT)
         .with(here, new Membership(NamespaceInfo.DEFAULT, all, null));
   }
 

@@ -92,16 +92,22 @@ public final class Tickets {
       BooleanSupplier current,
       InstantSource clock) {
     this.sharedKey = key;
-    this.sharedToken = new Token("", holder.name(), holder.roles(), Sha256.hex(key), 0, "", 0, 0);
+    this.sharedToken =
+        new Token(
+            "",
+            holder.name(),
+            holder.roles(),
+            Sha256.hex(key),
+            0,
+            "",
+            0,
+            0,
+            Set.of(),
+            KeyScope.NONE,
+            "");
     this.access = access;
     this.current = current;
     this.clock = clock;
-  }
-
-  /** Creates a ticket for the namespace {@code default}. */
-  public Optional<String> create(
-      String key, Stream stream, Map<String, String> events, long expiresAt) {
-    return create(key, NamespaceInfo.DEFAULT, stream, events, expiresAt);
   }
 
   /**

@@ -36,34 +36,6 @@ public record Token(
     namedRoles = Set.copyOf(namedRoles);
   }
 
-  /** A key of the namespace {@code default}. */
-  public Token(
-      String id,
-      String client,
-      Set<Role> roles,
-      String hash,
-      long createdAt,
-      String createdBy,
-      long expiresAt,
-      long usedAt,
-      Set<String> namedRoles,
-      KeyScope scope) {
-    this(id, client, roles, hash, createdAt, createdBy, expiresAt, usedAt, namedRoles, scope, "");
-  }
-
-  /** A key without named roles and without a scope. */
-  public Token(
-      String id,
-      String client,
-      Set<Role> roles,
-      String hash,
-      long createdAt,
-      String createdBy,
-      long expiresAt,
-      long usedAt) {
-    this(id, client, roles, hash, createdAt, createdBy, expiresAt, usedAt, Set.of(), KeyScope.NONE);
-  }
-
   /** Returns its built-in and named roles as users write them. */
   public List<String> roleWords() {
     return Role.words(roles, namedRoles);

@@ -33,39 +33,6 @@ public record ClusterStatus(
     boolean held,
     List<Namespace> namespaces) {
 
-  /** Creates a state without namespaces. */
-  public ClusterStatus(
-      String clusterId,
-      long catalogVersion,
-      List<Group> groups,
-      List<Node> nodes,
-      EngineLevel engineLevel,
-      Map<String, String> pausedWorkers,
-      List<Coordinator> coordinators,
-      boolean held) {
-    this(
-        clusterId,
-        catalogVersion,
-        groups,
-        nodes,
-        engineLevel,
-        pausedWorkers,
-        coordinators,
-        held,
-        List.of());
-  }
-
-  /** Creates a state without reports of coordinators. */
-  public ClusterStatus(
-      String clusterId,
-      long catalogVersion,
-      List<Group> groups,
-      List<Node> nodes,
-      EngineLevel engineLevel,
-      Map<String, String> pausedWorkers) {
-    this(clusterId, catalogVersion, groups, nodes, engineLevel, pausedWorkers, List.of(), false);
-  }
-
   /** Returns the same state with the data that the coordinators report to each other. */
   public ClusterStatus withReports(Map<String, String> paused, List<Coordinator> connected) {
     return new ClusterStatus(
@@ -207,34 +174,6 @@ public record ClusterStatus(
 
     public Node {
       labels = Collections.unmodifiableMap(new TreeMap<>(labels));
-    }
-
-    /** Creates a node whose CPU and memory are unknown. */
-    public Node(
-        String id,
-        String type,
-        String address,
-        String status,
-        long lastSeen,
-        int capacity,
-        int load,
-        String zone,
-        String version,
-        long incarnation,
-        Map<String, String> labels) {
-      this(
-          id,
-          type,
-          address,
-          status,
-          lastSeen,
-          capacity,
-          load,
-          zone,
-          version,
-          incarnation,
-          labels,
-          null);
     }
 
     /** Returns the same node with the load, labels and resources in a heartbeat of its worker. */

@@ -102,32 +102,7 @@ public sealed interface Event {
       byte @Nullable [] output,
       @Nullable Failure error,
       TaggedFields fields)
-      implements Event {
-
-    /** Creates the event as the journal stores it. */
-    public InstanceChanged(
-        long time,
-        UUID instance,
-        String workflow,
-        long version,
-        String messageId,
-        String ruleId,
-        Status status,
-        byte @Nullable [] output,
-        @Nullable Failure error) {
-      this(
-          time,
-          instance,
-          workflow,
-          version,
-          messageId,
-          ruleId,
-          status,
-          output,
-          error,
-          TaggedFields.NONE);
-    }
-  }
+      implements Event {}
 
   /**
    * The event {@code wait.timed_out}: the signal of an optional wait has not arrived in time.
@@ -176,36 +151,7 @@ public sealed interface Event {
       byte @Nullable [] result,
       @Nullable Failure error,
       TaggedFields fields)
-      implements Event {
-
-    /** Creates the event as the journal stores it. */
-    public TaskChanged(
-        long time,
-        UUID instance,
-        String workflow,
-        String messageId,
-        UUID task,
-        String step,
-        Status status,
-        int attempt,
-        @Nullable String worker,
-        byte @Nullable [] result,
-        @Nullable Failure error) {
-      this(
-          time,
-          instance,
-          workflow,
-          messageId,
-          task,
-          step,
-          status,
-          attempt,
-          worker,
-          result,
-          error,
-          TaggedFields.NONE);
-    }
-  }
+      implements Event {}
 
   /**
    * A change of the cluster, such as {@code catalog.changed} or {@code node.failed}.

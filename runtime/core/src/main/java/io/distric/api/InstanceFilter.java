@@ -58,36 +58,6 @@ public record InstanceFilter(
     taskStatuses = copy(taskStatuses);
   }
 
-  /** Creates a filter without labels. */
-  public InstanceFilter(
-      Set<Status> statuses,
-      @Nullable String workflow,
-      @Nullable String ruleId,
-      @Nullable String messageId,
-      @Nullable String errorCode,
-      long createdFrom,
-      long createdBefore,
-      Set<Status> taskStatuses,
-      @Nullable UUID parent,
-      @Nullable String businessKey,
-      @Nullable String waitingFor) {
-    this(
-        statuses,
-        workflow,
-        ruleId,
-        messageId,
-        errorCode,
-        createdFrom,
-        createdBefore,
-        taskStatuses,
-        parent,
-        businessKey,
-        waitingFor,
-        Labels.NONE,
-        null,
-        false);
-  }
-
   /** Creates a filter without a condition for signals. */
   public InstanceFilter(
       Set<Status> statuses,
@@ -111,7 +81,10 @@ public record InstanceFilter(
         taskStatuses,
         parent,
         businessKey,
-        null);
+        null,
+        Labels.NONE,
+        null,
+        false);
   }
 
   /** Returns the filter that selects the open instances of a workflow. */

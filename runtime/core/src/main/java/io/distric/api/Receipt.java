@@ -39,33 +39,6 @@ public record Receipt(
     List<StartReceipt> starts)
     implements Reply {
 
-  /** Creates the receipt of a message without signals and reply. */
-  public Receipt(
-      String messageId,
-      boolean accepted,
-      boolean duplicate,
-      long catalogVersion,
-      List<String> matched,
-      List<UUID> instances,
-      int partition,
-      String position,
-      List<Violation> violations) {
-    this(
-        messageId,
-        accepted,
-        duplicate,
-        catalogVersion,
-        matched,
-        instances,
-        partition,
-        position,
-        violations,
-        List.of(),
-        null,
-        List.of(),
-        List.of());
-  }
-
   /** Returns {@code accepted}, {@code replied} or {@code unmatched}. */
   public String status() {
     if (accepted) {

@@ -44,16 +44,6 @@ public record SignalReceipt(
     return counts != null && counts.cancels;
   }
 
-  /** Creates the receipt of a signal with a key. */
-  public SignalReceipt(
-      String workflow,
-      String name,
-      SignalStatus status,
-      @Nullable UUID instance,
-      @Nullable String reason) {
-    this(workflow, name, status, instance, reason, null);
-  }
-
   /** Writes the signals of a receipt. Writes nothing if there are none. */
   @SuppressWarnings("EnumOrdinal") // It is part of the stored format, see SignalStatus.
   public static void write(WireWriter out, List<SignalReceipt> signals) {
@@ -99,7 +89,7 @@ public record SignalReceipt(
           workflow, name, STATUSES[stored - COUNTED], instance, in.textOrNull(), counts);
     }
     return stored == WITH_REASON
-        ? new SignalReceipt(workflow, name, SignalStatus.REFUSED, instance, in.text())
-        : new SignalReceipt(workflow, name, STATUSES[stored], instance, null);
+        ? new SignalReceipt(workflow, name, SignalStatus.REFUSED, instance, in.text(), null)
+        : new SignalReceipt(workflow, name, STATUSES[stored], instance, null, null);
   }
 }

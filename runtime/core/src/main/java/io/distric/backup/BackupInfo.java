@@ -48,17 +48,6 @@ public record BackupInfo(
     namespaces = Collections.unmodifiableMap(new TreeMap<>(namespaces));
   }
 
-  /** Describes the backup of a cluster without namespaces. */
-  public BackupInfo(
-      String release,
-      Instant created,
-      String cluster,
-      String node,
-      boolean history,
-      Map<String, Position> logs) {
-    this(release, created, cluster, node, history, logs, "", Map.of());
-  }
-
   /**
    * A position in a replicated log.
    *

@@ -188,21 +188,9 @@ public sealed interface Command {
           LogLines.NONE);
     }
 
-    /** Reports a failure without more fields. */
-    public FailTask(
-        UUID task,
-        int attempt,
-        String code,
-        String exactCode,
-        String message,
-        boolean retryable,
-        long retryAfterMillis) {
-      this(task, attempt, code, exactCode, message, retryable, retryAfterMillis, "");
-    }
-
     /** Reports a failure without a detailed error code. */
     public FailTask(UUID task, int attempt, String code, String message, boolean retryable) {
-      this(task, attempt, code, code, message, retryable, 0);
+      this(task, attempt, code, code, message, retryable, 0, "");
     }
 
     /** Returns the same failure with other details. */
@@ -247,14 +235,9 @@ public sealed interface Command {
   record CancelInstance(UUID instance, String reason, boolean now, Requester requester)
       implements Command {
 
-    /** Creates the command without its requester. */
-    public CancelInstance(UUID instance, String reason, boolean now) {
-      this(instance, reason, now, Requester.UNKNOWN);
-    }
-
     /** Creates the command for an instance whose tasks have to be undone. */
     public CancelInstance(UUID instance, String reason) {
-      this(instance, reason, false);
+      this(instance, reason, false, Requester.UNKNOWN);
     }
   }
 
@@ -282,20 +265,9 @@ public sealed interface Command {
       roles = List.copyOf(roles);
     }
 
-    /** Creates the command for a sender without roles. */
-    public SendSignal(
-        UUID instance,
-        String name,
-        byte[] payload,
-        String sender,
-        @Nullable String key,
-        @Nullable String businessKey) {
-      this(instance, name, payload, sender, key, businessKey, List.of());
-    }
-
     /** Creates the command for a signal without an idempotency key. */
     public SendSignal(UUID instance, String name, byte[] payload, String sender) {
-      this(instance, name, payload, sender, null, null);
+      this(instance, name, payload, sender, null, null, List.of());
     }
   }
 
@@ -340,15 +312,9 @@ public sealed interface Command {
       definitions = List.copyOf(definitions);
     }
 
-    /** Creates the command without options. */
-    public MoveInstance(
-        UUID instance, long version, List<Entry.Definition> definitions, Requester requester) {
-      this(instance, version, definitions, requester, MoveOptions.NONE);
-    }
-
     /** Creates the command without its requester. */
     public MoveInstance(UUID instance, long version, List<Entry.Definition> definitions) {
-      this(instance, version, definitions, Requester.UNKNOWN);
+      this(instance, version, definitions, Requester.UNKNOWN, MoveOptions.NONE);
     }
   }
 

@@ -64,10 +64,10 @@ final class CommandReader {
       case CommandWriter.FAIL ->
           new Command.FailTask(in.uuid(), number(), word(), in.text(), in.flag());
       case CommandWriter.FAIL_EXACTLY ->
-          new Command.FailTask(in.uuid(), number(), word(), word(), in.text(), in.flag(), 0);
+          new Command.FailTask(in.uuid(), number(), word(), word(), in.text(), in.flag(), 0, "");
       case CommandWriter.FAIL_RETRY_AFTER ->
           new Command.FailTask(
-              in.uuid(), number(), word(), word(), in.text(), in.flag(), in.varint());
+              in.uuid(), number(), word(), word(), in.text(), in.flag(), in.varint(), "");
       case CommandWriter.RELEASE -> new Command.ReleaseTask(in.uuid(), number());
       case CommandWriter.ADVANCE -> new Command.Advance();
       case CommandWriter.DISCARD ->

@@ -41,17 +41,6 @@ public record MessageSignals(List<RuleSignal> signals, List<String> roles, long 
       long keepMillis,
       Reach reach) {
 
-    /** Creates a signal to one instance. */
-    public RuleSignal(
-        String ruleId,
-        String workflow,
-        String name,
-        @Nullable String key,
-        byte[] payload,
-        long keepMillis) {
-      this(ruleId, workflow, name, key, payload, keepMillis, Reach.ONE);
-    }
-
     private RuleSignal with(Reach other) {
       return new RuleSignal(ruleId, workflow, name, key, payload, keepMillis, other);
     }
@@ -75,7 +64,7 @@ public record MessageSignals(List<RuleSignal> signals, List<String> roles, long 
 
   private static RuleSignal read(WireReader in) {
     return new RuleSignal(
-        in.text(), in.text(), in.text(), in.textOrNull(), in.bytes(), in.varint());
+        in.text(), in.text(), in.text(), in.textOrNull(), in.bytes(), in.varint(), Reach.ONE);
   }
 
   public boolean isEmpty() {

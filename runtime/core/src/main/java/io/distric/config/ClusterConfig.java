@@ -43,11 +43,6 @@ public record ClusterConfig(
         .verify();
   }
 
-  /** Creates the settings of a node that chooses no namespace. */
-  public ClusterConfig(String coordinators, String host, boolean insecure, Duration balanceDelay) {
-    this(coordinators, host, insecure, balanceDelay, "");
-  }
-
   /** Returns whether a text has the form {@code host:port}. */
   public static boolean isAddress(String text) {
     return ADDRESS.matcher(text).matches();

@@ -62,63 +62,6 @@ public record NodeConfig(
     NamespacesConfig namespaces,
     Scope scope) {
 
-  /** Creates the configuration of a node without files for namespaces. */
-  public NodeConfig(
-      Identity node,
-      ServerConfig http,
-      PortsConfig ports,
-      IngestConfig ingest,
-      EvaluateConfig evaluate,
-      FactsConfig facts,
-      CoordinateConfig coordinate,
-      ExecuteConfig execute,
-      SecretsConfig secrets,
-      ReplicaConfig replica,
-      JournalConfig journal,
-      HistoryConfig history,
-      KafkaConfig kafka,
-      MqttConfig mqtt,
-      StreamConfig stream,
-      WebhookConfig webhook,
-      CatalogConfig catalog,
-      GossipConfig gossip,
-      ClusterConfig cluster,
-      TlsConfig tls,
-      ConsoleConfig console,
-      OidcConfig oidc,
-      BusConfig bus,
-      TelemetryConfig telemetry,
-      TracingConfig tracing) {
-    this(
-        node,
-        http,
-        ports,
-        ingest,
-        evaluate,
-        facts,
-        coordinate,
-        execute,
-        secrets,
-        replica,
-        journal,
-        history,
-        kafka,
-        mqtt,
-        stream,
-        webhook,
-        catalog,
-        gossip,
-        cluster,
-        tls,
-        console,
-        oidc,
-        bus,
-        telemetry,
-        tracing,
-        new NamespacesConfig("", ""),
-        Scope.NODE);
-  }
-
   /** Returns the default configuration. */
   public static NodeConfig defaults() {
     return ConfigLoader.with(Map.of());

@@ -35,12 +35,7 @@ public final class FactsCodec {
 
   private FactsCodec() {}
 
-  /** Returns an entry with commands. */
-  static byte[] encode(List<FactsCommand> commands) {
-    return encode(commands, new WireWriter(1024));
-  }
-
-  /** Like {@link #encode(List)}, with working memory that is used again. */
+  /** Returns an entry with commands. The writer is working memory that is used again. */
   static byte[] encode(List<FactsCommand> commands, WireWriter out) {
     out.clear();
     out.varint(commands.size());
@@ -150,12 +145,7 @@ public final class FactsCodec {
     return one.id() == other.id() && Objects.equals(one, other);
   }
 
-  /** Reads the commands of an entry. */
-  static List<FactsCommand> decode(byte[] entry) {
-    return decode(new WireReader(entry));
-  }
-
-  /** The commands share no bytes with the entry. */
+  /** Reads the commands of an entry. They share no bytes with it. */
   static List<FactsCommand> decode(WireReader in) {
     List<FactsCommand> commands = in.list(1, () -> command(in));
     in.expectEnd();

@@ -236,12 +236,10 @@ public final class WorkerLoads {
     }
   }
 
-  /** An attempt was started at a session. It replaces an earlier attempt of the task. */
-  public void started(UUID task, int attempt, String session, String type) {
-    started(task, attempt, session, type, false);
-  }
-
-  /** Registers an attempt like the other method. An isolated one also takes a slot for those. */
+  /**
+   * An attempt was started at a session. It replaces an earlier attempt of the task. An isolated
+   * one also takes a slot for those.
+   */
   public void started(UUID task, int attempt, String session, String type, boolean isolated) {
     if (!sessions.containsKey(session)) {
       return;

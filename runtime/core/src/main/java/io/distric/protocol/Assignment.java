@@ -43,41 +43,6 @@ public record Assignment(
     TaskReferences references,
     @Nullable Isolation isolation) {
 
-  /** Creates the assignment of a task without secrets, connection and isolation. */
-  public Assignment(
-      int partition,
-      UUID task,
-      UUID instance,
-      String step,
-      String type,
-      int attempt,
-      String worker,
-      String session,
-      long deadline,
-      String idempotencyKey,
-      byte[] input,
-      boolean exclusive,
-      boolean atMostOnce,
-      @Nullable String trace) {
-    this(
-        partition,
-        task,
-        instance,
-        step,
-        type,
-        attempt,
-        worker,
-        session,
-        deadline,
-        idempotencyKey,
-        input,
-        exclusive,
-        atMostOnce,
-        trace,
-        TaskReferences.NONE,
-        null);
-  }
-
   /** Returns a copy with another deadline, input and references. */
   public Assignment with(long newDeadline, byte[] newInput, TaskReferences newReferences) {
     return new Assignment(

@@ -51,42 +51,6 @@ public record InboundMessage(
     @Nullable Client identity,
     boolean generatedId) {
 
-  /** Creates a message that has no time of its own. */
-  public InboundMessage(
-      long correlation,
-      String client,
-      @Nullable String idempotencyKey,
-      @Nullable String type,
-      @Nullable String key,
-      @Nullable String sender,
-      byte[] bytes,
-      int offset,
-      int length,
-      @Nullable String workflow,
-      TaggedFields start,
-      Format format,
-      @Nullable MessageContext context,
-      boolean fixedId) {
-    this(
-        correlation,
-        client,
-        idempotencyKey,
-        type,
-        key,
-        sender,
-        bytes,
-        offset,
-        length,
-        workflow,
-        start,
-        format,
-        context,
-        fixedId,
-        null,
-        null,
-        false);
-  }
-
   /** Formats of payloads. */
   public enum Format {
     JSON,

@@ -41,18 +41,6 @@ public record WorkerHello(
     labels = Collections.unmodifiableMap(new TreeMap<>(labels));
   }
 
-  /** Creates the heartbeat of a worker that does not report its CPU and memory. */
-  public WorkerHello(
-      String worker,
-      String session,
-      String address,
-      List<Slots> tasks,
-      int capacity,
-      @Nullable Integer instances,
-      Map<String, String> labels) {
-    this(worker, session, address, tasks, capacity, instances, labels, null);
-  }
-
   /** Adds the zone to the labels of a worker, unless it is empty. */
   public static Map<String, String> withZone(Map<String, String> labels, String zone) {
     Map<String, String> all = new TreeMap<>(labels);
@@ -89,32 +77,9 @@ public record WorkerHello(
       features = List.copyOf(features);
     }
 
-    /** Creates the slots of a worker that does not report stuck attempts. */
-    public Slots(
-        String type,
-        int capacity,
-        int running,
-        boolean hideable,
-        List<WorkerFeature> features,
-        int isolatedCapacity,
-        @Nullable TaskSignature signature) {
-      this(type, capacity, running, hideable, features, isolatedCapacity, signature, 0);
-    }
-
-    /** Creates the slots of a type whose parameters are unknown. */
-    public Slots(
-        String type,
-        int capacity,
-        int running,
-        boolean hideable,
-        List<WorkerFeature> features,
-        int isolatedCapacity) {
-      this(type, capacity, running, hideable, features, isolatedCapacity, null);
-    }
-
     /** Creates the slots of a type without optional features. */
     public Slots(String type, int capacity, int running, boolean hideable) {
-      this(type, capacity, running, hideable, List.of(), 0);
+      this(type, capacity, running, hideable, List.of(), 0, null, 0);
     }
 
     /** Creates the slots of a user's type, or of one with a reserved name. */

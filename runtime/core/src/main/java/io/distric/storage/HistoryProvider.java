@@ -41,11 +41,6 @@ public interface HistoryProvider {
   record NodeContext(
       Path folder, String cluster, int scanMax, Consumer<String> warnings, Scope scope) {
 
-    /** Creates a context for the namespace {@code default}. */
-    public NodeContext(Path folder, String cluster, int scanMax, Consumer<String> warnings) {
-      this(folder, cluster, scanMax, warnings, Scope.NODE);
-    }
-
     /** Returns this context for another namespace. */
     public NodeContext in(Scope namespace) {
       return new NodeContext(folder, cluster, scanMax, warnings, namespace);
@@ -53,7 +48,12 @@ public interface HistoryProvider {
 
     /** Creates a context that writes warnings to the log. */
     public NodeContext(Path folder, String cluster, int scanMax) {
-      this(folder, cluster, scanMax, LoggerFactory.getLogger(HistoryProvider.class)::warn);
+      this(
+          folder,
+          cluster,
+          scanMax,
+          LoggerFactory.getLogger(HistoryProvider.class)::warn,
+          Scope.NODE);
     }
   }
 }

@@ -144,7 +144,8 @@ final class RecordDecoder {
         in.readText(),
         status(in),
         in.readBytes(),
-        failure(in));
+        failure(in),
+        TaggedFields.NONE);
   }
 
   private static Event.TaskChanged taskChanged(RecordReader in, long time) {
@@ -160,7 +161,8 @@ final class RecordDecoder {
         in.readCount(),
         in.readTextOrNull(),
         in.readBytes(),
-        failure(in));
+        failure(in),
+        TaggedFields.NONE);
   }
 
   private static Event.@Nullable Failure failure(RecordReader in) {

@@ -9,6 +9,7 @@ import io.distric.dsl.value.Times;
 import io.distric.job.Jobs;
 import io.distric.job.NextRound;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.TaskReferences;
 import io.distric.task.run.TaskRunner;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -169,6 +170,8 @@ final class WebhookDelivery implements Jobs.Round, WebhookEvents.Receiver {
             input(id, event),
             false,
             false,
+            null,
+            TaskReferences.NONE,
             null);
     Future<Command> report = requests.threads.submit(() -> requests.tasks.deliver(request));
     try {

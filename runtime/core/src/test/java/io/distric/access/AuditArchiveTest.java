@@ -38,7 +38,9 @@ final class AuditArchiveTest {
 
     // when
     AuditArchive archive =
-        new AuditArchive(true, full).with(record(20_000, 0, "done: drain")).with(newest);
+        new AuditArchive(true, full)
+            .with(record(20_000, 0, "done: drain"), false)
+            .with(newest, false);
 
     // then
     assertEquals(full.size(), archive.records().size());

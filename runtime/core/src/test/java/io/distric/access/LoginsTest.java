@@ -96,7 +96,8 @@ final class LoginsTest {
   }
 
   private static Logins.Logout ofKey(String namespace, String client, String login, long beganAt) {
-    Token key = new Token("k", client, Set.of(Role.VIEWER), "", 0, "", 0, 0);
+    Token key =
+        new Token("k", client, Set.of(Role.VIEWER), "", 0, "", 0, 0, Set.of(), KeyScope.NONE, "");
     return Logins.Logout.of(Client.withKey(key, namespace), login, beganAt, 1_000);
   }
 }

@@ -30,7 +30,10 @@ final class TicketsTest {
                   0,
                   "",
                   0,
-                  0)));
+                  0,
+                  Set.of(),
+                  KeyScope.NONE,
+                  "")));
 
   @Test
   void shouldOpenStreamsAtEachCoordinator() {
@@ -103,7 +106,7 @@ final class TicketsTest {
   }
 
   private String ticket(String key, Stream stream) {
-    return node(NODE_KEY).create(key, stream, ORDER, LATER).orElseThrow();
+    return node(NODE_KEY).create(key, NamespaceInfo.DEFAULT, stream, ORDER, LATER).orElseThrow();
   }
 
   private Tickets node(String key) {

@@ -278,7 +278,8 @@ final class FactsMachineTest {
       }
       FactsCommand command = randomCommand(random, i);
       apply(command);
-      restored.apply(index, ByteBuffer.wrap(FactsCodec.encode(List.of(command))));
+      restored.apply(
+          index, ByteBuffer.wrap(FactsCodec.encode(List.of(command), new WireWriter(1024))));
       assertEquals(machine.gauges(), restored.gauges());
     }
 
@@ -320,7 +321,9 @@ final class FactsMachineTest {
   }
 
   private FactsOutcome apply(FactsCommand command) {
-    Object applied = machine.apply(++index, ByteBuffer.wrap(FactsCodec.encode(List.of(command))));
+    Object applied =
+        machine.apply(
+            ++index, ByteBuffer.wrap(FactsCodec.encode(List.of(command), new WireWriter(1024))));
     return ((FactsMachine.Applied) applied).outcomes().getFirst();
   }
 

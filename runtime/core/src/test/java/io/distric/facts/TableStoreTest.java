@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
 import io.distric.dsl.value.Value;
 import io.distric.facts.TableCommand.ChangeIf;
 import io.distric.facts.TableCommand.Delete;
@@ -156,8 +158,8 @@ final class TableStoreTest {
   }
 
   private FactsOutcome apply(TableCommand command) {
-    byte[] entry = FactsCodec.encode(List.of(command));
-    return store.apply((TableCommand) FactsCodec.decode(entry).getFirst(), ROOM, 7);
+    byte[] entry = FactsCodec.encode(List.of(command), new WireWriter(1024));
+    return store.apply((TableCommand) FactsCodec.decode(new WireReader(entry)).getFirst(), ROOM, 7);
   }
 
   private void restart() throws IOException {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.distric.codec.WireWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -45,6 +46,7 @@ final class TableVersionTest {
   }
 
   private void apply(FactsCommand command) {
-    machine.apply(++index, ByteBuffer.wrap(FactsCodec.encode(List.of(command))));
+    machine.apply(
+        ++index, ByteBuffer.wrap(FactsCodec.encode(List.of(command), new WireWriter(1024))));
   }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.distric.codec.WireWriter;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Aggregate;
 import io.distric.dsl.window.WindowAccess;
@@ -328,7 +329,7 @@ final class UncountTest {
   }
 
   private FactsOutcome apply(FactsCommand command) {
-    return apply(FactsCodec.encode(List.of(command)));
+    return apply(FactsCodec.encode(List.of(command), new WireWriter(1024)));
   }
 
   private FactsOutcome apply(byte[] entry) {

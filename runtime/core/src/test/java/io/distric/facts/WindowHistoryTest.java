@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.codec.WireWriter;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Aggregate;
 import io.distric.dsl.window.WindowAccess;
@@ -405,7 +406,7 @@ final class WindowHistoryTest {
   }
 
   private FactsOutcome apply(FactsCommand command) {
-    ByteBuffer entry = ByteBuffer.wrap(FactsCodec.encode(List.of(command)));
+    ByteBuffer entry = ByteBuffer.wrap(FactsCodec.encode(List.of(command), new WireWriter(1024)));
     return ((FactsMachine.Applied) machine.apply(++index, entry)).outcomes().getFirst();
   }
 }

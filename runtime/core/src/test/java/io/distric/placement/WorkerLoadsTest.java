@@ -33,7 +33,7 @@ final class WorkerLoadsTest {
     List<Entry.SlotReservation> first = loads.reserve(5);
     List<Entry.SlotReservation> second = loads.reserve(5);
     loads.release(first);
-    loads.started(TASK, 1, "s1", "a");
+    loads.started(TASK, 1, "s1", "a", false);
     int running = free();
     loads.ended(TASK, 2, false, 0);
     int stale = free();
@@ -74,7 +74,7 @@ final class WorkerLoadsTest {
     // given
     offer("1", 100, "http.post", "core.noop", "core.echo");
     for (int i = 0; i < 100; i++) {
-      loads.started(new UUID(7, i), 1, "s1", "http.post");
+      loads.started(new UUID(7, i), 1, "s1", "http.post", false);
     }
 
     // when
@@ -151,10 +151,10 @@ final class WorkerLoadsTest {
     // given
     offer("1", 5, "a");
     offer("2", 5, "a");
-    loads.started(TASK, 1, "s1", "a");
+    loads.started(TASK, 1, "s1", "a", false);
 
     // when
-    loads.started(TASK, 2, "s2", "a");
+    loads.started(TASK, 2, "s2", "a", false);
     loads.ended(TASK, 1, false, 0);
 
     // then
@@ -168,8 +168,8 @@ final class WorkerLoadsTest {
   void shouldForgetTheTasksOfASessionThatLeaves() {
     // given
     offer("1", 5, "a");
-    loads.started(TASK, 1, "s1", "a");
-    loads.started(new UUID(3, 4), 1, "unknown", "a");
+    loads.started(TASK, 1, "s1", "a", false);
+    loads.started(new UUID(3, 4), 1, "unknown", "a", false);
     List<Entry.SlotReservation> reservations = loads.reserve(2);
 
     // when
@@ -269,7 +269,7 @@ final class WorkerLoadsTest {
     TaskDemand demand = new TaskDemand("a", null, "w1", false);
     offer("1", 5, "a");
     offer("2", 1, "a");
-    loads.started(TASK, 1, "s2", "a");
+    loads.started(TASK, 1, "s2", "a", false);
     loads.checkPauses(1_000_000_000L);
 
     // when
@@ -292,7 +292,7 @@ final class WorkerLoadsTest {
     TaskDemand demand = new TaskDemand("a", null, "", false, List.of(), true);
     offer("1", 5, "a");
     boolean withoutIsolation = loads.hasRoom(List.of(demand));
-    loads.offer("w2", "s2", 5, labels, List.of(new Slots("a", 5, 0, false, List.of(), 2)));
+    loads.offer("w2", "s2", 5, labels, List.of(new Slots("a", 5, 0, false, List.of(), 2, null, 0)));
     loads.started(TASK, 1, "s2", "a", true);
     loads.started(new UUID(3, 4), 1, "s2", "a", false);
 

@@ -15,6 +15,7 @@ import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
 import io.distric.command.EntryEncoder;
 import io.distric.command.FieldChanges;
+import io.distric.command.Requester;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
@@ -236,13 +237,14 @@ final class EntryCodecTest {
             accept("m-2", "rule-1", OPTIONS),
             new Command.CompleteTask(TASK, 1, bytes("{\"a\":1}")),
             new Command.FailTask(TASK, 300, "http_5xx", "the answer was 503", true),
-            new Command.FailTask(TASK, 1, "http_5xx", "http_503", "the answer was 503", true, 0),
-            new Command.FailTask(TASK, 1, "http_5xx", "http_503", "busy", true, 70_000),
+            new Command.FailTask(
+                TASK, 1, "http_5xx", "http_503", "the answer was 503", true, 0, ""),
+            new Command.FailTask(TASK, 1, "http_5xx", "http_503", "busy", true, 70_000, ""),
             new Command.ReleaseTask(TASK, 2),
             new Command.LoseWorkers(List.of("s1", "s2", "s3"), 0),
             new Command.Advance(),
             new Command.CancelInstance(TASK, "by hand: ü"),
-            new Command.CancelInstance(TASK, "by hand", true),
+            new Command.CancelInstance(TASK, "by hand", true, Requester.UNKNOWN),
             new Command.Configure(EngineLimits.INITIAL),
             new Command.RaiseLevel(2)));
   }

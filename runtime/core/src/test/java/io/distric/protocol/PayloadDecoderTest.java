@@ -58,7 +58,10 @@ final class PayloadDecoderTest {
             TaggedFields.NONE,
             InboundMessage.Format.BYTES,
             new MessageContext(null, null, Map.of(), type),
-            true);
+            true,
+            null,
+            null,
+            false);
 
     // when
     InboundMessage read = decoder.read(message);

@@ -40,7 +40,19 @@ final class WireShapesTest {
     // given
     Receipt receipt =
         new Receipt(
-            "m1", true, false, 7, List.of("rule-001"), List.of(INSTANCE), 0, "AQ", List.of());
+            "m1",
+            true,
+            false,
+            7,
+            List.of("rule-001"),
+            List.of(INSTANCE),
+            0,
+            "AQ",
+            List.of(),
+            List.of(),
+            null,
+            List.of(),
+            List.of());
     JsonText out = new JsonText(64);
 
     // when
@@ -61,7 +73,10 @@ final class WireShapesTest {
     JsonText out = new JsonText(64);
 
     // when
-    Receipt receipt = new Receipt("m", false, false, 7, List.of(), List.of(), 0, "", List.of());
+    Receipt receipt =
+        new Receipt(
+            "m", false, false, 7, List.of(), List.of(), 0, "", List.of(), List.of(), null,
+            List.of(), List.of());
     ReceiptJson.itemFields(out.object(), 4, receipt, "/api/v1/messages");
     out.endObject();
 
@@ -190,7 +205,16 @@ final class WireShapesTest {
             + "\"status\":\"completed\",\"output\":{},\"error\":null}",
         event(
             new Event.InstanceChanged(
-                1, INSTANCE, "w", 1, "m", "r", Status.COMPLETED, json("{}"), null)));
+                1,
+                INSTANCE,
+                "w",
+                1,
+                "m",
+                "r",
+                Status.COMPLETED,
+                json("{}"),
+                null,
+                TaggedFields.NONE)));
     assertEquals(
         "task.retrying {\"task_instance_id\":"
             + TASK_TEXT
@@ -211,7 +235,8 @@ final class WireShapesTest {
                 2,
                 null,
                 null,
-                new Failure("c", "d"))));
+                new Failure("c", "d"),
+                TaggedFields.NONE)));
   }
 
   @Test
@@ -224,9 +249,12 @@ final class WireShapesTest {
             List.of(new ClusterStatus.Group("tasks-0", "", 1, 2, 3, List.of("n1"), "disk")),
             List.of(
                 new ClusterStatus.Node(
-                    "n1", "coordinator", "h:1", "active", 0, 4, 1, "", "2", 0, Map.of())),
+                    "n1", "coordinator", "h:1", "active", 0, 4, 1, "", "2", 0, Map.of(), null)),
             new ClusterStatus.EngineLevel(3, 4, List.of("n2"), List.of("n3")),
-            Map.of());
+            Map.of(),
+            List.of(),
+            false,
+            List.of());
     JsonText out = new JsonText(64);
 
     // when

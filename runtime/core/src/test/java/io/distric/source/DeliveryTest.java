@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 final class DeliveryTest {
 
   private static final Reply ACCEPTED =
-      new Receipt("", true, false, 1, List.of(), List.of(), 0, "", List.of());
+      new Receipt(
+          "", true, false, 1, List.of(), List.of(), 0, "", List.of(), List.of(), null, List.of(),
+          List.of());
   private static final Reply FULL = ProblemCode.OVERLOADED.retry("the node is full", 1);
   private static final Reply BROKEN = ProblemCode.MALFORMED_JSON.problem("not JSON");
 

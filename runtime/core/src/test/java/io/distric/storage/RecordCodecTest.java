@@ -108,7 +108,8 @@ class RecordCodecTest {
               word(),
               status(),
               maybe(this::bytes),
-              maybe(this::failure));
+              maybe(this::failure),
+              TaggedFields.NONE);
       case 3 -> new Event.ClusterChanged(time(), word(), word(), bytes());
       default -> random.nextInt(4) == 0 ? new Event.WaitTimedOut(taskChanged()) : taskChanged();
     };
@@ -137,7 +138,8 @@ class RecordCodecTest {
         random.nextInt(100),
         maybe(this::word),
         maybe(this::bytes),
-        maybe(this::failure));
+        maybe(this::failure),
+        TaggedFields.NONE);
   }
 
   private InstanceRecord instance() {

@@ -77,7 +77,8 @@ final class TestRecords {
         "rule-001",
         Status.COMPLETED,
         bytes("{\"score\":0.5}"),
-        null);
+        null,
+        TaggedFields.NONE);
   }
 
   static Event taskCompleted(long n) {
@@ -92,7 +93,8 @@ final class TestRecords {
         1,
         "worker-1",
         bytes("{\"ok\":true}"),
-        null);
+        null,
+        TaggedFields.NONE);
   }
 
   /** The events of a log entry in which some instances end. */

@@ -14,6 +14,7 @@ import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.Command;
+import io.distric.command.Labels;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.expand.WorkflowConstants;
@@ -274,7 +275,20 @@ final class ApprovalsTest {
   private static List<UUID> waitingFor(PartitionEngine engine, String signal) {
     InstanceFilter filter =
         new InstanceFilter(
-            Set.of(), null, null, null, null, 0, Long.MAX_VALUE, Set.of(), null, null, signal);
+            Set.of(),
+            null,
+            null,
+            null,
+            null,
+            0,
+            Long.MAX_VALUE,
+            Set.of(),
+            null,
+            null,
+            signal,
+            Labels.NONE,
+            null,
+            false);
     List<InstanceRecord> found =
         engine.lists().candidates(filter, new UUID(Long.MAX_VALUE, Long.MAX_VALUE), 9).toList();
     assertTrue(found.stream().allMatch(filter::matches), "the index alone finds them");

@@ -18,6 +18,7 @@ import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.command.KeyLimit;
 import io.distric.command.KeyLimit.OnRunning;
+import io.distric.command.Requester;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Expr;
@@ -161,7 +162,7 @@ final class BusinessKeyTest {
     Applied refused = rig.apply(retry);
     UUID running = rig.engine.withKey("ship", "k");
     InstanceRecord state = find(instance(second));
-    rig.apply(new Command.CancelInstance(instance(second), "stop", true));
+    rig.apply(new Command.CancelInstance(instance(second), "stop", true, Requester.UNKNOWN));
     Applied retried = rig.apply(retry);
 
     // then

@@ -12,6 +12,7 @@ import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
+import io.distric.command.Requester;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
@@ -149,7 +150,8 @@ final class ChildWorkflowTest {
   }
 
   private Applied endNow(Applied running) {
-    return rig.apply(new Command.CancelInstance(only(running).instance(), "stop", true));
+    return rig.apply(
+        new Command.CancelInstance(only(running).instance(), "stop", true, Requester.UNKNOWN));
   }
 
   private Applied start() {

@@ -8,6 +8,7 @@ import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.command.Command;
 import io.distric.command.Labels;
+import io.distric.command.Requester;
 import io.distric.command.TaggedFields;
 import io.distric.command.ViolationText;
 import io.distric.dsl.ast.Options;
@@ -57,7 +58,7 @@ final class LabelsTest {
     }
 
     // when
-    world.run(new Command.CancelInstance(world.instance(), "test", false));
+    world.run(new Command.CancelInstance(world.instance(), "test", false, Requester.UNKNOWN));
     world.rig.engine = world.rig.restored();
 
     // then

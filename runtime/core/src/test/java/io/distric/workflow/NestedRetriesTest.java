@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
+import io.distric.command.Requester;
 import io.distric.workflow.decide.Applied;
 import io.distric.workflow.state.Outcome;
 import java.util.List;
@@ -184,7 +185,7 @@ final class NestedRetriesTest {
     world.rig.apply(new Command.RetryInstance(world.instance(), null));
 
     // when
-    world.run(new Command.CancelInstance(world.instance(), "stop", true));
+    world.run(new Command.CancelInstance(world.instance(), "stop", true, Requester.UNKNOWN));
 
     // then
     assertEquals(0, world.rig.engine.gauges().openInstances());

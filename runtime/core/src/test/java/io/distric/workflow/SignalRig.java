@@ -4,6 +4,7 @@ import io.distric.command.Command;
 import io.distric.command.FieldChanges;
 import io.distric.command.MessageSignals;
 import io.distric.command.MessageSignals.RuleSignal;
+import io.distric.command.Reach;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Options;
@@ -26,7 +27,8 @@ public final class SignalRig {
 
   public static RuleSignal signal(
       String name, @Nullable String key, String payload, long keepMillis) {
-    return new RuleSignal("rule", "main", name, key, TestWorld.json(payload), keepMillis);
+    return new RuleSignal(
+        "rule", "main", name, key, TestWorld.json(payload), keepMillis, Reach.ONE);
   }
 
   public static Command.Run run(String key) {

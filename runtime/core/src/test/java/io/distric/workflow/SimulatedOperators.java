@@ -4,6 +4,7 @@ import io.distric.api.Event.InstanceChanged;
 import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.command.Entry;
+import io.distric.command.Requester;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -50,7 +51,8 @@ final class SimulatedOperators {
     UUID id = last.instance();
     if (last.status() != Status.FAILED) {
       return switch (random.nextInt(8)) {
-        case 0 -> new Command.CancelInstance(id, "by chance", random.nextInt(4) == 0);
+        case 0 ->
+            new Command.CancelInstance(id, "by chance", random.nextInt(4) == 0, Requester.UNKNOWN);
         case 1 -> move(last);
         case 2, 3, 4 ->
             new Command.SendSignal(id, RandomNesting.UNDO, EngineRig.bytes("{}"), "ann");

@@ -20,6 +20,7 @@ import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.FieldChanges;
+import io.distric.command.Requester;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.match.Violation;
@@ -97,7 +98,8 @@ final class StraightPathTest {
 
     // when
     Applied started = rig.apply(message);
-    Command cancel = new Command.CancelInstance(EngineRig.instance(started), "stop", true);
+    Command cancel =
+        new Command.CancelInstance(EngineRig.instance(started), "stop", true, Requester.UNKNOWN);
     TaggedFields stored = finished(rig.apply(cancel)).fields();
 
     // then

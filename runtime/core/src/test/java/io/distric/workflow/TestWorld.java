@@ -9,6 +9,7 @@ import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
+import io.distric.command.MoveOptions;
 import io.distric.command.Requester;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
@@ -147,7 +148,8 @@ public final class TestWorld {
       int position = id.equals("main") ? 0 : definitions.size();
       definitions.add(position, new Entry.Definition(id, version, EngineRig.bytes("{}")));
     }
-    return rig.apply(new Command.MoveInstance(instance(), version, definitions, requester))
+    return rig.apply(
+            new Command.MoveInstance(instance(), version, definitions, requester, MoveOptions.NONE))
         .outcomes()
         .getFirst();
   }

@@ -204,6 +204,6 @@ final class TypedExpressionsTest {
 
   private static Command signal(TestWorld world, String payload) {
     return new Command.SendSignal(
-        world.instance(), "go", TestWorld.json(payload), "ann", "k", null);
+        world.instance(), "go", TestWorld.json(payload), "ann", "k", null, List.of());
   }
 }

@@ -104,6 +104,6 @@ final class WaitInputsTest {
 
   private static Command signal(UUID instance, String sender, String payload, String businessKey) {
     return new Command.SendSignal(
-        instance, "approved", TestWorld.json(payload), sender, "k1", businessKey);
+        instance, "approved", TestWorld.json(payload), sender, "k1", businessKey, List.of());
   }
 }

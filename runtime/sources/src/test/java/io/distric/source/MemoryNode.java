@@ -19,7 +19,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class MemoryNode implements SourceNode {
 
   public static final Reply ACCEPTED =
-      new Receipt("", true, false, 1, List.of(), List.of(), 0, "", List.of());
+      new Receipt(
+          "", true, false, 1, List.of(), List.of(), 0, "", List.of(), List.of(), null, List.of(),
+          List.of());
   public static final Problem FULL = ProblemCode.OVERLOADED.retry("the node is full", 1);
 
   private final Map<String, Long> positions = new ConcurrentHashMap<>();

@@ -8,6 +8,7 @@ import io.distric.api.Problem;
 import io.distric.catalog.runs.RuleCounts;
 import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.config.ConfigLoader;
+import io.distric.config.Scope;
 import io.distric.facts.FactsLog;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.InboundMessage;
@@ -48,7 +49,7 @@ final class CatalogNotLoadedTest {
             ConfigLoader.with(Map.of()),
             0,
             EntriesTest.catalog(),
-            new UnmatchedMessages(0),
+            new UnmatchedMessages(0, Scope.NODE),
             (partition, client, messageId) -> false,
             new FactsAccess(
                 FactsLog.absent(),

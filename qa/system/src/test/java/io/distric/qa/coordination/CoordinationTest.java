@@ -325,7 +325,8 @@ final class CoordinationTest {
             List.of(new WorkerHello.Slots("core.noop", 10, 0)),
             10,
             1,
-            Map.of());
+            Map.of(),
+            null);
     vertx.eventBus().publish(Addresses.WORKERS, hello);
     if (name.equals("b")) {
       vertx.setPeriodic(50, timer -> vertx.eventBus().publish(Addresses.WORKERS, hello));

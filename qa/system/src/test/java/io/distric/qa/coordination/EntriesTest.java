@@ -175,7 +175,7 @@ final class EntriesTest {
     List<WorkerHello.Slots> slots = List.of(new WorkerHello.Slots("core.noop", 10, 0));
     vertx
         .eventBus()
-        .publish(Addresses.WORKERS, new WorkerHello("a", "a/1", "a", slots, 10, 1, Map.of()));
+        .publish(Addresses.WORKERS, new WorkerHello("a", "a/1", "a", slots, 10, 1, Map.of(), null));
     for (int i = 0; i < 10; i++) {
       long applied = machine.gauges().entries();
       send(batch("next-" + i, List.of()));

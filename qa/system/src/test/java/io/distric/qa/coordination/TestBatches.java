@@ -50,6 +50,9 @@ final class TestBatches {
         TaggedFields.NONE,
         InboundMessage.Format.JSON,
         null,
+        false,
+        null,
+        null,
         false);
   }
 }

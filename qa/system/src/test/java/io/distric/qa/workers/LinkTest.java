@@ -153,7 +153,7 @@ final class LinkTest {
     LinkVerticle link =
         new LinkVerticle(
             new ClusterConfig(
-                "127.0.0.1:" + ports.getLast(), "127.0.0.1", false, Duration.ofSeconds(30)),
+                "127.0.0.1:" + ports.getLast(), "127.0.0.1", false, Duration.ofSeconds(30), ""),
             0,
             Duration.ofSeconds(10),
             "w",
@@ -163,7 +163,7 @@ final class LinkTest {
             InstantSource.system(),
             null);
     vertx.deployVerticle(link).await();
-    WorkerHello hello = new WorkerHello("w", session, "address", List.of(), 1, 1, Map.of());
+    WorkerHello hello = new WorkerHello("w", session, "address", List.of(), 1, 1, Map.of(), null);
     vertx.setPeriodic(0, 100, timer -> vertx.eventBus().publish(Addresses.WORKERS, hello));
   }
 
@@ -184,7 +184,7 @@ final class LinkTest {
     String addresses = "127.0.0.1:%d,127.0.0.1:%d".formatted(ports.getFirst(), ports.getLast());
     LinkVerticle link =
         new LinkVerticle(
-            new ClusterConfig(addresses, "127.0.0.1", false, Duration.ofSeconds(30)),
+            new ClusterConfig(addresses, "127.0.0.1", false, Duration.ofSeconds(30), ""),
             port,
             Duration.ofSeconds(10),
             node,

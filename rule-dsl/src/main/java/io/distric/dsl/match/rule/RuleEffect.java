@@ -85,13 +85,7 @@ public sealed interface RuleEffect {
       Duration keep,
       int computedKeep,
       List<ComputedOption> labels)
-      implements RuleEffect {
-
-    /** A signal without labels. */
-    public Signal(String workflow, String name, Body payload, int key, Duration keep) {
-      this(workflow, name, payload, key, keep, Run.NO_KEY, List.of());
-    }
-  }
+      implements RuleEffect {}
 
   /**
    * Cancels instances.

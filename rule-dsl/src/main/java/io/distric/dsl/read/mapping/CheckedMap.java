@@ -126,10 +126,6 @@ public final class CheckedMap {
     return get(key).map(n -> context.bool(n, key)).orElse(false);
   }
 
-  public Optional<Duration> duration(String key) {
-    return get(key).map(n -> context.duration(n, key));
-  }
-
   /** The duration in an optional key; empty if the key is missing or {@link #computed}. */
   public Optional<Duration> literalDuration(String key) {
     return get(key).filter(n -> !isComputed(n)).map(n -> context.duration(n, key));

@@ -5,6 +5,7 @@ import io.distric.access.Approvals;
 import io.distric.access.AuditArchive;
 import io.distric.access.AuditRecord;
 import io.distric.access.Logins;
+import io.distric.access.NamespaceList;
 import io.distric.access.Role;
 import io.distric.access.Token;
 import io.distric.access.TokenChange;
@@ -61,7 +62,8 @@ final class AccessCodec {
         FieldCodec.readAll(in, AccessCodec::readRecord),
         Approvals.NONE,
         Logins.NONE,
-        AuditArchive.CLOSED);
+        AuditArchive.CLOSED,
+        NamespaceList.NONE);
   }
 
   /** Writes an open archive. */

@@ -28,15 +28,10 @@ public final class UnmatchedMessages {
   private int acceptedInSecond;
 
   /**
-   * Creates an empty store.
+   * Creates an empty store for a namespace, which has a part of the node's limit.
    *
    * @param bytesMax memory limit in bytes; 0 keeps no messages
    */
-  public UnmatchedMessages(long bytesMax) {
-    this(bytesMax, Scope.NODE);
-  }
-
-  /** Creates an empty store for a namespace, which has a part of the node's limit. */
   public UnmatchedMessages(long bytesMax, Scope scope) {
     this.bytesMax = bytesMax;
     this.scope = scope;

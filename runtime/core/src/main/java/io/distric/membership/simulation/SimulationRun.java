@@ -35,11 +35,6 @@ public final class SimulationRun {
     script = new ScenarioScript(plan, simulation, checker);
   }
 
-  /** Runs a plan once. */
-  public static SimulationResult of(SimulationPlan plan) {
-    return of(plan, 1);
-  }
-
   /** Runs a plan several times with successive seeds. */
   public static SimulationResult of(SimulationPlan plan, int runs) {
     SimulationResult outcome = new SimulationResult();

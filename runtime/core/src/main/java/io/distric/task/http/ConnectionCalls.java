@@ -178,7 +178,9 @@ public final class ConnectionCalls {
               PlainJson.write(request),
               false,
               false,
-              assignment.trace()),
+              assignment.trace(),
+              TaskReferences.NONE,
+              null),
           new HttpAccess(used.mask(), connection.tokenSecrets(), hosts, tls, Confined.REQUEST));
     }
 

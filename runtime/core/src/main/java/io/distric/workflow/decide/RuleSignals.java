@@ -284,6 +284,7 @@ final class RuleSignals {
         reason != null && decision.context.has(EngineFeature.GUARDS)
             ? Failures.shortened(reason, REASON_CHARS_MAX)
             : null;
-    return new SignalReceipt(routed.workflow(), routed.signal().name(), status, instance, stored);
+    return new SignalReceipt(
+        routed.workflow(), routed.signal().name(), status, instance, stored, null);
   }
 }

@@ -15,6 +15,7 @@ import io.distric.access.Client;
 import io.distric.access.KeyScope;
 import io.distric.access.Logins.Logout;
 import io.distric.access.NamePatterns;
+import io.distric.access.NamespaceList;
 import io.distric.access.People;
 import io.distric.access.Role;
 import io.distric.access.Sha256;
@@ -218,7 +219,13 @@ final class AccessServiceTest {
 
     // when
     AccessState later =
-        new AccessState(state.tokens(), full, state.approvals(), state.logins(), state.archive())
+        new AccessState(
+                state.tokens(),
+                full,
+                state.approvals(),
+                state.logins(),
+                state.archive(),
+                NamespaceList.NONE)
             .recorded(1, "anna", "requested: drain coordinator n1", "");
 
     // then
@@ -287,7 +294,8 @@ final class AccessServiceTest {
             0,
             0,
             Set.of("finance"),
-            KeyScope.NONE);
+            KeyScope.NONE,
+            "");
     Author author = new Author("test", "");
     AccessService access = harness.service.access();
     harness.level = 5;
@@ -313,7 +321,8 @@ final class AccessServiceTest {
             new NamePatterns(List.of("blocked")),
             new KeyScope.Rate(100, Duration.ofMinutes(1)));
     Token token =
-        new Token("id", "shop", Set.of(Role.CLIENT), Sha256.hex("k"), 1, "", 0, 0, Set.of(), scope);
+        new Token(
+            "id", "shop", Set.of(Role.CLIENT), Sha256.hex("k"), 1, "", 0, 0, Set.of(), scope, "");
     harness.level = 6;
 
     // when
@@ -333,7 +342,17 @@ final class AccessServiceTest {
       throws InterruptedException {
     Token token =
         new Token(
-            "id-" + key, client, Set.of(Role.CLIENT), Sha256.hex(key), 1, "test", expiresAt, 0);
+            "id-" + key,
+            client,
+            Set.of(Role.CLIENT),
+            Sha256.hex(key),
+            1,
+            "test",
+            expiresAt,
+            0,
+            Set.of(),
+            KeyScope.NONE,
+            "");
     return access.change(AUTHOR, "create " + key, new TokenChange.Create(token));
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.config.Scope;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +12,7 @@ final class UnmatchedMessagesTest {
 
   @Test
   void shouldAcceptOnlyAThousandMessagesASecond() {
-    UnmatchedMessages messages = new UnmatchedMessages(1 << 20);
+    UnmatchedMessages messages = new UnmatchedMessages(1 << 20, Scope.NODE);
 
     long accepted = IntStream.range(0, 50_000).filter(i -> messages.accepts(5_000)).count();
 
@@ -21,6 +22,6 @@ final class UnmatchedMessagesTest {
 
   @Test
   void shouldAcceptNothingWithoutMemory() {
-    assertFalse(new UnmatchedMessages(0).accepts(5_000));
+    assertFalse(new UnmatchedMessages(0, Scope.NODE).accepts(5_000));
   }
 }

@@ -41,7 +41,7 @@ final class DetectionTest {
   void shouldSendNewsToAllMembersWithinThreeRounds() {
     // when
     SimulationResult outcome =
-        SimulationRun.of(Plans.disturbing(0, 8_000, plan(Scenario.NEWS, members, 0.05)));
+        SimulationRun.of(Plans.disturbing(0, 8_000, plan(Scenario.NEWS, members, 0.05)), 1);
 
     // then
     assertSound(outcome);
@@ -54,7 +54,7 @@ final class DetectionTest {
   void shouldCauseLittleTrafficWhileNothingHappens() {
     // when
     SimulationResult outcome =
-        SimulationRun.of(Plans.disturbing(0, 10_000, plan(Scenario.IDLE, members, 0)));
+        SimulationRun.of(Plans.disturbing(0, 10_000, plan(Scenario.IDLE, members, 0)), 1);
 
     // then: including UDP and IP headers
     assertSound(outcome);

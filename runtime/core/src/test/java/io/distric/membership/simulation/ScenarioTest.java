@@ -50,7 +50,7 @@ final class ScenarioTest {
     // when
     SimulationResult outcome =
         SimulationRun.of(
-            Plans.disturbing(0, hours(0.5), plan(Scenario.IDLE, 60, Plans.losing(0.2))));
+            Plans.disturbing(0, hours(0.5), plan(Scenario.IDLE, 60, Plans.losing(0.2))), 1);
 
     // then
     assertTrue(outcome.memberHours >= 29);
@@ -61,7 +61,8 @@ final class ScenarioTest {
   @Tag("all")
   void shouldAgreeSoonAfterALargePartition() {
     // when
-    SimulationResult outcome = SimulationRun.of(plan(Scenario.PARTITION, 300, Plans.losing(0.05)));
+    SimulationResult outcome =
+        SimulationRun.of(plan(Scenario.PARTITION, 300, Plans.losing(0.05)), 1);
 
     // then
     assertEquals(List.of(), outcome.breaches());
@@ -76,7 +77,7 @@ final class ScenarioTest {
     for (Scenario scenario : List.of(Scenario.IDLE, Scenario.CRASH, Scenario.NEWS)) {
       // when
       SimulationPlan plan = Plans.disturbing(0, 20_000, plan(scenario, 10_000, Plans.losing(0.05)));
-      SimulationResult outcome = SimulationRun.of(plan);
+      SimulationResult outcome = SimulationRun.of(plan, 1);
 
       // then
       System.out.println(scenario.word() + " " + Measurement.of(outcome));
@@ -93,7 +94,7 @@ final class ScenarioTest {
   void shouldMeetTheDocumentedLimitsWithAThousandMembers() {
     for (Scenario scenario : Scenario.values()) {
       // when
-      SimulationResult outcome = SimulationRun.of(plan(scenario, 1_000, Plans.losing(0.05)));
+      SimulationResult outcome = SimulationRun.of(plan(scenario, 1_000, Plans.losing(0.05)), 1);
 
       // then
       System.out.println(scenario.word() + " " + Measurement.of(outcome));
@@ -121,7 +122,7 @@ final class ScenarioTest {
   @Test
   void shouldShowResultsAsAChartAndAsValues() {
     // given
-    SimulationResult outcome = SimulationRun.of(plan(Scenario.CRASH, 30, NetworkQuality.FAIR));
+    SimulationResult outcome = SimulationRun.of(plan(Scenario.CRASH, 30, NetworkQuality.FAIR), 1);
 
     // when
     String svg = new Chart("a < b").line("ours", outcome.detection()).svg();

@@ -20,6 +20,7 @@ import io.distric.dsl.ast.Options;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.Value;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.TaskReferences;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.TaskSketch;
 import io.distric.workflow.state.Outcome;
@@ -81,7 +82,7 @@ final class AttemptTest {
 
   private static Command retryAfter(Assignment task, long millis) {
     return new Command.FailTask(
-        task.task(), task.attempt(), "http_5xx", "http_503", "busy", true, millis);
+        task.task(), task.attempt(), "http_5xx", "http_503", "busy", true, millis, "");
   }
 
   @Test
@@ -123,7 +124,7 @@ final class AttemptTest {
   private static Applied notFound(EngineRig rig, Assignment task) {
     return rig.apply(
         new Command.FailTask(
-            task.task(), task.attempt(), "http_4xx", "http_404", "gone", false, 0));
+            task.task(), task.attempt(), "http_4xx", "http_404", "gone", false, 0, ""));
   }
 
   @Test
@@ -185,6 +186,8 @@ final class AttemptTest {
             EngineRig.bytes("{}"),
             false,
             false,
+            null,
+            TaskReferences.NONE,
             null);
 
     // when

@@ -11,6 +11,7 @@ import io.distric.command.KeyLimit;
 import io.distric.command.Labels;
 import io.distric.command.MessageSignals.RuleSignal;
 import io.distric.command.Reach;
+import io.distric.command.Requester;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Options;
@@ -282,7 +283,7 @@ final class BroadcastTest {
                 random.nextInt(1, 20),
                 random.nextBoolean() ? "{'customer':'b'}" : "{'customer':'a','plan':'pro'}");
         case 1 -> {
-          run(new Command.CancelInstance(victim, "test", false));
+          run(new Command.CancelInstance(victim, "test", false, Requester.UNKNOWN));
           ended.add(victim);
         }
         case 2 -> rig.world.rig.engine = rig.world.rig.restored();

@@ -14,6 +14,7 @@ import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.Command;
+import io.distric.command.Requester;
 import io.distric.protocol.Assignment;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.PartitionEngine;
@@ -112,7 +113,8 @@ final class CompensationTest {
 
     // when
     Applied failed =
-        rig.apply(new Command.FailTask(hotel.task(), hotel.attempt(), code, exact, "no", false, 0));
+        rig.apply(
+            new Command.FailTask(hotel.task(), hotel.attempt(), code, exact, "no", false, 0, ""));
 
     // then
     assertEquals(undone ? List.of("leave") : List.of(), steps(failed));
@@ -272,7 +274,8 @@ final class CompensationTest {
     }
 
     // when
-    Applied cancelled = rig.apply(new Command.CancelInstance(instance, "in a hurry", true));
+    Applied cancelled =
+        rig.apply(new Command.CancelInstance(instance, "in a hurry", true, Requester.UNKNOWN));
 
     // then
     assertEquals(Status.CANCELLED, finished(cancelled).status());

@@ -8,6 +8,7 @@ import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.FieldChanges;
+import io.distric.command.Labels;
 import io.distric.command.Requester;
 import io.distric.command.SenderRoles;
 import io.distric.command.Starter;
@@ -133,7 +134,20 @@ final class GuardRig {
   InstanceRecord waiting() {
     InstanceFilter filter =
         new InstanceFilter(
-            Set.of(), null, null, null, null, 0, Long.MAX_VALUE, Set.of(), null, null, "approved");
+            Set.of(),
+            null,
+            null,
+            null,
+            null,
+            0,
+            Long.MAX_VALUE,
+            Set.of(),
+            null,
+            null,
+            "approved",
+            Labels.NONE,
+            null,
+            false);
     UUID last = new UUID(Long.MAX_VALUE, Long.MAX_VALUE);
     return world.rig.engine.lists().candidates(filter, last, 1).findFirst().orElseThrow();
   }

@@ -19,6 +19,7 @@ import io.distric.api.InstanceRecord;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
+import io.distric.command.MoveOptions;
 import io.distric.command.PlannedTime;
 import io.distric.command.Requester;
 import io.distric.command.SenderRoles;
@@ -298,7 +299,7 @@ final class GuardsTest {
     UUID id = GuardRig.instance(rig.run(TOKEN));
     rig.world.rig.workflows.putAll(new GuardRig(TWO).world.rig.workflows);
     Entry.Definition next = new Entry.Definition("main", 2, EngineRig.bytes("{}"));
-    rig.world.run(new Command.MoveInstance(id, 2, List.of(next), OTTO));
+    rig.world.run(new Command.MoveInstance(id, 2, List.of(next), OTTO, MoveOptions.NONE));
 
     // when
     String byPerson =

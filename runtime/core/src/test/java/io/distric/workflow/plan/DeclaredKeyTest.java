@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.distric.command.Command;
 import io.distric.command.MessageSignals.RuleSignal;
+import io.distric.command.Reach;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.workflow.EngineRig;
@@ -103,6 +104,7 @@ final class DeclaredKeyTest {
   }
 
   private static RuleSignal shipped(String key, long keepMillis) {
-    return new RuleSignal("rule", "order", "shipped", key, TestWorld.json("{}"), keepMillis);
+    return new RuleSignal(
+        "rule", "order", "shipped", key, TestWorld.json("{}"), keepMillis, Reach.ONE);
   }
 }

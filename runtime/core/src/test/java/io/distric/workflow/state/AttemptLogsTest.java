@@ -12,6 +12,7 @@ import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.LogLines;
+import io.distric.command.Requester;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
@@ -100,7 +101,8 @@ final class AttemptLogsTest {
   void shouldKeepLateLinesOfACancelledInstanceUntilNewerOnesNeedTheMemory() {
     // given
     Assignment first = start(RETRIES);
-    InstanceRecord cancelled = finished(rig.apply(new Command.CancelInstance(instance, "", true)));
+    InstanceRecord cancelled =
+        finished(rig.apply(new Command.CancelInstance(instance, "", true, Requester.UNKNOWN)));
 
     // when
     rig.apply(failure(first, log("stopped")));

@@ -3,6 +3,7 @@ package io.distric.workflow.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.command.Command;
+import io.distric.command.Requester;
 import io.distric.workflow.TestWorld;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,7 @@ final class DroppedRunsTest {
     UUID element = world.rig.engine.view().inOrder().get(1).header.id();
 
     // when
-    world.run(new Command.CancelInstance(element, "stop", true));
+    world.run(new Command.CancelInstance(element, "stop", true, Requester.UNKNOWN));
 
     // then
     assertEquals(status + " declined", world.status());
@@ -112,7 +113,7 @@ final class DroppedRunsTest {
     world.start("{}");
     world.run(new Command.SendSignal(world.instance(), "paid", TestWorld.json("{}"), "ann"));
     UUID child = world.rig.engine.view().inOrder().get(1).header.id();
-    world.run(new Command.CancelInstance(child, "stop", false));
+    world.run(new Command.CancelInstance(child, "stop", false, Requester.UNKNOWN));
 
     // when
     world.retry(null);

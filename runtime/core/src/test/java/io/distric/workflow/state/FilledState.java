@@ -14,6 +14,7 @@ import io.distric.command.LogLines;
 import io.distric.command.MessageSignals;
 import io.distric.command.Pause;
 import io.distric.command.PlannedTime;
+import io.distric.command.Reach;
 import io.distric.command.RefusedRecord;
 import io.distric.command.SourceOffset;
 import io.distric.command.TaggedFields;
@@ -70,7 +71,8 @@ public final class FilledState {
       rig.apply(new Command.CompleteTask(new UUID(round, 1), 1, bytes("{}"), lines.build()));
     }
     if (EngineFeature.RULE_SIGNALS.isIn(rig.engine.gauges().level())) {
-      var early = new MessageSignals.RuleSignal("rule", "f", "go", "key", bytes("{}"), 1000);
+      var early =
+          new MessageSignals.RuleSignal("rule", "f", "go", "key", bytes("{}"), 1000, Reach.ONE);
       MessageSignals signals = new MessageSignals(List.of(early), List.of("finance"), 1 << 20);
       rig.apply(message("s" + round, signals.addTo(TaggedFields.NONE)));
     }

@@ -9,6 +9,7 @@ import io.distric.api.Status;
 import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.Entry;
+import io.distric.command.Requester;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Options;
@@ -168,7 +169,9 @@ final class InstanceListsTest {
 
     private Command command(List<Assignment> tasks) {
       return switch (random.nextInt(24)) {
-        case 0 -> new Command.CancelInstance(recentId(), "by chance", random.nextBoolean());
+        case 0 ->
+            new Command.CancelInstance(
+                recentId(), "by chance", random.nextBoolean(), Requester.UNKNOWN);
         case 1 -> new Command.RetryInstance(recentId(), null);
         case 2 -> new Command.DiscardDeadLetter(recentId());
         case 3 -> move();

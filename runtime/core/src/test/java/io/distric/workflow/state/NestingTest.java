@@ -12,6 +12,7 @@ import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
+import io.distric.command.Requester;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
@@ -289,7 +290,7 @@ final class NestingTest {
           // The manual names this limit: such a cancellation loses the record of running undos.
           undoneKeys.clear();
         }
-        return apply(new Command.CancelInstance(any, "by chance", now));
+        return apply(new Command.CancelInstance(any, "by chance", now, Requester.UNKNOWN));
       }
       if (chance < 6) {
         byte[] payload = EngineRig.bytes("{\"n\":" + random.nextInt(3) + "}");

@@ -43,10 +43,6 @@ final class Database implements AutoCloseable {
   private final String server;
   private final String prefix;
 
-  Database(PgConnectOptions address) {
-    this(address, Scope.NODE);
-  }
-
   Database(PgConnectOptions address, Scope scope) {
     prefix = HistoryTables.prefix(scope);
     server = "%s:%d".formatted(address.getHost(), address.getPort());

@@ -351,6 +351,8 @@ final class PostgresHistoryTest implements DatabaseContract {
 
   private HistoryBackend backend(String url) throws IOException {
     return new PostgresProvider()
-        .open(server.config("history.url", url), new NodeContext(dir, "c1", 100, warnings::add));
+        .open(
+            server.config("history.url", url),
+            new NodeContext(dir, "c1", 100, warnings::add, Scope.NODE));
   }
 }

@@ -2,6 +2,7 @@ package io.distric.storage.postgresql;
 
 import io.distric.config.ConfigLoader;
 import io.distric.config.HistoryConfig;
+import io.distric.config.Scope;
 import io.distric.qa.fixtures.FreePorts;
 import io.distric.qa.fixtures.TestCertificate;
 import io.distric.storage.contract.TestHistory;
@@ -152,7 +153,7 @@ public final class PostgresServer implements AutoCloseable {
 
   /** Opens connections of its own. */
   Database connect() throws IOException {
-    return new Database(DatabaseAddress.of(config(), Assertions::fail));
+    return new Database(DatabaseAddress.of(config(), Assertions::fail), Scope.NODE);
   }
 
   /** Opens a connection that can stay in a transaction. */

@@ -78,7 +78,10 @@ public final class NodeStatus implements Supplier<ClusterStatus> {
         groups,
         nodes(),
         upgrade.status(),
-        Map.of());
+        Map.of(),
+        List.of(),
+        false,
+        List.of());
   }
 
   private List<ClusterStatus.Node> nodes() {
@@ -107,7 +110,8 @@ public final class NodeStatus implements Supplier<ClusterStatus> {
         member.zone(),
         member.version(),
         row.incarnation(),
-        Map.of());
+        Map.of(),
+        null);
   }
 
   /** Describes this node. Without gossip, its load is unknown. */
@@ -123,6 +127,7 @@ public final class NodeStatus implements Supplier<ClusterStatus> {
         config.node().zone(),
         ProductVersion.text(),
         1,
-        Map.of());
+        Map.of(),
+        null);
   }
 }

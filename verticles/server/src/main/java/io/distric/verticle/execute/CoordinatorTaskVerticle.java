@@ -89,7 +89,8 @@ public final class CoordinatorTaskVerticle extends VerticleBase {
             .map(type -> new WorkerHello.Slots(type, SLOTS, attempts.size(type), true))
             .toList();
     WorkerHello hello =
-        new WorkerHello(worker, session, Addresses.worker(session), slots, SLOTS, null, Map.of());
+        new WorkerHello(
+            worker, session, Addresses.worker(session), slots, SLOTS, null, Map.of(), null);
     vertx.eventBus().publish(Addresses.COORDINATOR_TASKS, hello, Delivery.LOCAL);
   }
 

@@ -187,7 +187,8 @@ public final class ExecuteVerticle extends VerticleBase {
                             registry.isHideable(type),
                             registry.features(type),
                             registry.isolatedMax(type),
-                            registry.signature(type)))
+                            registry.signature(type),
+                            0))
                 .toList(),
             capacity(),
             instances,

@@ -27,6 +27,6 @@ final class ConnectedCoordinators {
   }
 
   private static Node withoutWorker(String id, long seen) {
-    return new Node(id, "coordinator", "", "active", seen, 0, -1, "", "", 0, Map.of());
+    return new Node(id, "coordinator", "", "active", seen, 0, -1, "", "", 0, Map.of(), null);
   }
 }

@@ -179,7 +179,7 @@ final class NodeNews {
 
   /** Describes a node without the data that only gossip has, such as its address and load. */
   private static Node node(String id, String type, int capacity, String zone) {
-    return new Node(id, type, "", "active", 0, capacity, -1, zone, "", 0, Map.of());
+    return new Node(id, type, "", "active", 0, capacity, -1, zone, "", 0, Map.of(), null);
   }
 
   /** Returns the event of a node that is not there; null while it can still come back. */

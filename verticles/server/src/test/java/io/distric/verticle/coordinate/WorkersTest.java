@@ -9,6 +9,7 @@ import io.distric.command.Command;
 import io.distric.command.Entry.SlotReservation;
 import io.distric.placement.StandardStrategies;
 import io.distric.protocol.Assignment;
+import io.distric.protocol.TaskReferences;
 import io.distric.protocol.WorkerHello;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -262,7 +263,7 @@ final class WorkersTest {
     assertEquals(2, free());
 
     // when
-    WorkerHello stuck = new WorkerHello("a", "a/1", "addr-a/1", slots(2, 1), 2, 1, Map.of());
+    WorkerHello stuck = new WorkerHello("a", "a/1", "addr-a/1", slots(2, 1), 2, 1, Map.of(), null);
     workers.heartbeat(stuck, 10);
 
     // then
@@ -289,7 +290,7 @@ final class WorkersTest {
     String session = WorkerHello.session(worker, boot);
     return workers.heartbeat(
         new WorkerHello(
-            worker, session, "addr-" + session, slots(capacity, 0), capacity, 1, Map.of()),
+            worker, session, "addr-" + session, slots(capacity, 0), capacity, 1, Map.of(), null),
         nanos);
   }
 
@@ -319,6 +320,8 @@ final class WorkersTest {
         new byte[0],
         false,
         false,
+        null,
+        TaskReferences.NONE,
         null);
   }
 }

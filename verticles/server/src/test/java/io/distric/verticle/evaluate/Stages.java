@@ -12,6 +12,7 @@ import io.distric.command.Entry;
 import io.distric.command.TaggedFields;
 import io.distric.config.ConfigLoader;
 import io.distric.config.NodeConfig;
+import io.distric.config.Scope;
 import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.read.ReadResult;
@@ -55,7 +56,7 @@ final class Stages implements AfterEachCallback, CountStage.Log {
   final EvaluationSettings settings =
       EvaluationSettings.of(
           config,
-          new UnmatchedMessages(0),
+          new UnmatchedMessages(0, Scope.NODE),
           (_, _, _) -> false,
           Tracing.OFF,
           new RuleCounts(registry, true));
@@ -190,6 +191,9 @@ final class Stages implements AfterEachCallback, CountStage.Log {
         workflow,
         TaggedFields.NONE,
         format,
+        null,
+        false,
+        null,
         null,
         false);
   }

@@ -135,6 +135,9 @@ final class UncountStageTest {
             TaggedFields.NONE,
             InboundMessage.Format.JSON,
             context,
+            false,
+            null,
+            null,
             false);
     Batch batch = stages.batch("server", List.of(message));
     batch.use(rules);

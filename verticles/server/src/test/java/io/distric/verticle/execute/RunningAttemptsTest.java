@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.protocol.Assignment;
+import io.distric.protocol.TaskReferences;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +62,8 @@ final class RunningAttemptsTest {
             new byte[0],
             false,
             false,
+            null,
+            TaskReferences.NONE,
             null);
     RunningAttempts.Attempt attempt = new RunningAttempts.Attempt(assignment, deadline);
     Thread thread = Thread.ofPlatform().unstarted(() -> {});

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.distric.access.AccessState;
 import io.distric.access.Client;
+import io.distric.access.KeyScope;
 import io.distric.access.NamespaceInfo;
 import io.distric.access.Role;
 import io.distric.access.Tickets;
@@ -110,7 +111,9 @@ final class KeyGateTest {
         new Keys() {
           @Override
           public @Nullable Client client(String key) {
-            Token token = new Token(key, "ci", Set.of(Role.ADMIN), "", 0, "", 0, 0);
+            Token token =
+                new Token(
+                    key, "ci", Set.of(Role.ADMIN), "", 0, "", 0, 0, Set.of(), KeyScope.NONE, "");
             return key.startsWith("pay") ? Client.withKey(token, key) : null;
           }
 

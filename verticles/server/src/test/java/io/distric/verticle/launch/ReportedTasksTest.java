@@ -8,6 +8,7 @@ import io.distric.protocol.Addresses;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AssignmentBatch;
 import io.distric.protocol.ReportBatch;
+import io.distric.protocol.TaskReferences;
 import io.distric.task.run.TaskRegistry;
 import io.distric.telemetry.Metrics;
 import io.distric.tracing.Tracing;
@@ -111,6 +112,8 @@ final class ReportedTasksTest {
         input.getBytes(StandardCharsets.UTF_8),
         false,
         false,
+        null,
+        TaskReferences.NONE,
         null);
   }
 }

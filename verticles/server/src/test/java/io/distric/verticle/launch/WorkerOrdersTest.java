@@ -11,6 +11,7 @@ import io.distric.protocol.Addresses;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AssignmentBatch;
 import io.distric.protocol.ReportBatch;
+import io.distric.protocol.TaskReferences;
 import io.distric.task.run.TaskRegistry;
 import io.distric.tracing.Tracing;
 import io.distric.verticle.execute.ExecuteVerticle;
@@ -196,6 +197,8 @@ final class WorkerOrdersTest {
         task.input(),
         exclusive,
         !exclusive,
+        null,
+        TaskReferences.NONE,
         null);
   }
 
@@ -237,6 +240,8 @@ final class WorkerOrdersTest {
         ("{\"duration\":\"" + duration + "\"}").getBytes(StandardCharsets.UTF_8),
         false,
         false,
+        null,
+        TaskReferences.NONE,
         null);
   }
 }

@@ -82,7 +82,7 @@ final class ClientConnectionsTest {
   private int serve(String setting, String value) throws Exception {
     LinkVerticle link =
         new LinkVerticle(
-            new ClusterConfig("", "127.0.0.1", false, Duration.ofSeconds(30)),
+            new ClusterConfig("", "127.0.0.1", false, Duration.ofSeconds(30), ""),
             0,
             Duration.ofSeconds(10),
             "a",

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 final class ClientStreamTest {
 
   private static final WorkerHello HELLO =
-      new WorkerHello("w", "w/1", "address", List.of(), 1, 1, Map.of());
+      new WorkerHello("w", "w/1", "address", List.of(), 1, 1, Map.of(), null);
 
   /** Longer than a coordinator may be silent. */
   private static final long PAUSE_MILLIS = 3500;

@@ -81,7 +81,7 @@ final class LinkVerticleTest {
   private LinkVerticle deploy() {
     LinkVerticle link =
         new LinkVerticle(
-            new ClusterConfig("", "127.0.0.1", false, Duration.ofSeconds(30)),
+            new ClusterConfig("", "127.0.0.1", false, Duration.ofSeconds(30), ""),
             0,
             Duration.ofSeconds(10),
             "a",

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 final class WorkerClientsTest {
 
   private static final WorkerHello HELLO =
-      new WorkerHello("w", "w/1", "address", List.of(), 1, 1, Map.of());
+      new WorkerHello("w", "w/1", "address", List.of(), 1, 1, Map.of(), null);
   private static final int UNUSED_PORT = 1;
 
   private final Vertx vertx = Vertx.vertx();

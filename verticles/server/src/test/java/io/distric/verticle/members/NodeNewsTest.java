@@ -71,7 +71,7 @@ final class NodeNewsTest {
     MemberProfile worker =
         new GossipParts.Who("w1", Set.of(MemberRole.WORKER), Map.of(), "", 4, "1")
             .profile(1, new Address("127.0.0.1", 1));
-    Node failed = new Node("w1", "worker", "", "failed", 0, 4, -1, "", "1", 1, Map.of());
+    Node failed = new Node("w1", "worker", "", "failed", 0, 4, -1, "", "1", 1, Map.of(), null);
     List<String> before = events(List.of(failed), Set.of("n1", "w1"), 3);
 
     // when
@@ -85,7 +85,7 @@ final class NodeNewsTest {
 
   private void heartbeat(int capacity, int seconds) {
     news.onHeartbeat(
-        new WorkerHello("w1", "w1/1", "address", List.of(), capacity, null, Map.of()),
+        new WorkerHello("w1", "w1/1", "address", List.of(), capacity, null, Map.of(), null),
         nanos(seconds));
   }
 

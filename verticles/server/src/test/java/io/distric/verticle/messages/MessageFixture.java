@@ -3,6 +3,7 @@ package io.distric.verticle.messages;
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.runs.UnmatchedMessages;
 import io.distric.config.NodeConfig;
+import io.distric.config.Scope;
 import io.distric.dsl.ast.Dialects;
 import io.distric.facts.FactsLog;
 import io.distric.storage.FileHistory;
@@ -26,7 +27,7 @@ public final class MessageFixture {
         new MessageRoutes(
             gateway,
             new FileHistory(List.of(), 1),
-            new UnmatchedMessages(0),
+            new UnmatchedMessages(0, Scope.NODE),
             facts,
             catalog.explainer(new Dialects(false)),
             config));

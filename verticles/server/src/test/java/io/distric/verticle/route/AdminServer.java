@@ -7,7 +7,9 @@ import io.distric.api.ClusterStatus;
 import io.distric.api.LiveEvent;
 import io.distric.api.ProblemCode;
 import io.distric.config.ConfigLoader;
+import io.distric.config.NamespacesConfig;
 import io.distric.config.NodeConfig;
+import io.distric.config.Scope;
 import io.distric.config.ServerConfig;
 import io.distric.config.StreamConfig;
 import io.distric.protocol.Addresses;
@@ -257,7 +259,9 @@ public final class AdminServer implements AutoCloseable {
         plain.oidc(),
         plain.bus(),
         plain.telemetry(),
-        plain.tracing());
+        plain.tracing(),
+        new NamespacesConfig("", ""),
+        Scope.NODE);
   }
 
   private ApiRouter api(NodeConfig config, List<Routes> others) {
@@ -288,7 +292,9 @@ public final class AdminServer implements AutoCloseable {
   private List<Routes> routes(NodeConfig config, Clients clients) {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     Supplier<ClusterStatus> status =
-        () -> new ClusterStatus("c1", 7, List.of(), List.of(), ENGINE_LEVEL, Map.of());
+        () ->
+            new ClusterStatus(
+                "c1", 7, List.of(), List.of(), ENGINE_LEVEL, Map.of(), List.of(), false, List.of());
     BlockingReads reads = new BlockingReads(config.http().readsInflightMax());
     ConnectedWorkers workers = new ConnectedWorkers(config.coordinate().leaseDuration());
     workers.register(registry);

@@ -88,7 +88,8 @@ public final class Samples {
         "r1",
         status,
         output.getBytes(StandardCharsets.UTF_8),
-        null);
+        null,
+        TaggedFields.NONE);
   }
 
   public static EventBatch batch(int partition, long index, Event... events) {

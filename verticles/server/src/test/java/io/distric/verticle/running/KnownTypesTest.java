@@ -84,7 +84,8 @@ final class KnownTypesTest {
   }
 
   private void offer(String worker, String type, TaskSignature signature) {
-    WorkerHello.Slots slots = new WorkerHello.Slots(type, 1, 0, false, List.of(), 0, signature);
-    types.onHeartbeat(new WorkerHello(worker, worker + "/1", "", List.of(slots), 1, 1, Map.of()));
+    WorkerHello.Slots slots = new WorkerHello.Slots(type, 1, 0, false, List.of(), 0, signature, 0);
+    types.onHeartbeat(
+        new WorkerHello(worker, worker + "/1", "", List.of(slots), 1, 1, Map.of(), null));
   }
 }

@@ -24,7 +24,7 @@ final class ConnectedWorkersTest {
     // given
     List<WorkerHello.Slots> slots =
         List.of(new WorkerHello.Slots("http.get", 4, 0), new WorkerHello.Slots("http.post", 4, 0));
-    workers.hello(new WorkerHello("w1", "w1/1", "address", slots, 4, 1, Map.of()), 0);
+    workers.hello(new WorkerHello("w1", "w1/1", "address", slots, 4, 1, Map.of(), null), 0);
 
     // when
     Optional<String> waits = workers.waitingFor(task("http.pst", Status.PENDING), Map.of(), 0);
@@ -42,10 +42,10 @@ final class ConnectedWorkersTest {
     // given
     List<WorkerHello.Slots> special = List.of(new WorkerHello.Slots("special", 4, 0));
     List<WorkerHello.Slots> usual = List.of(new WorkerHello.Slots("http.get", 4, 0));
-    workers.hello(new WorkerHello("w1", "w1/1", "address", special, 4, 1, Map.of()), 0);
+    workers.hello(new WorkerHello("w1", "w1/1", "address", special, 4, 1, Map.of(), null), 0);
 
     // when
-    workers.hello(new WorkerHello("w2", "w2/1", "address", usual, 4, 1, Map.of()), 100);
+    workers.hello(new WorkerHello("w2", "w2/1", "address", usual, 4, 1, Map.of(), null), 100);
     Optional<String> within = workers.waitingFor(task("special", Status.PENDING), Map.of(), 100);
     Optional<String> after = workers.waitingFor(task("special", Status.PENDING), Map.of(), 101);
 
@@ -67,7 +67,8 @@ final class ConnectedWorkersTest {
   void shouldReportLabelsThatNoWorkerHas() {
     // given
     List<WorkerHello.Slots> slots = List.of(new WorkerHello.Slots("http.get", 4, 0));
-    workers.hello(new WorkerHello("w1", "w1/1", "address", slots, 4, 1, Map.of("gpu", "no")), 0);
+    workers.hello(
+        new WorkerHello("w1", "w1/1", "address", slots, 4, 1, Map.of("gpu", "no"), null), 0);
     TaskRecord waits =
         new TaskRecord(
             new UUID(0, 1),
@@ -95,10 +96,12 @@ final class ConnectedWorkersTest {
   void shouldListWorkersThatAreNoMembersOfTheCluster() {
     // given
     ClusterStatus.Node member =
-        new ClusterStatus.Node("n1", "worker", "h:1", "active", 0, 4, 1, "", "2", 0, Map.of());
-    workers.hello(new WorkerHello("n1", "n1/1", "address", List.of(), 4, 1, Map.of("a", "b")), 0);
+        new ClusterStatus.Node(
+            "n1", "worker", "h:1", "active", 0, 4, 1, "", "2", 0, Map.of(), null);
     workers.hello(
-        new WorkerHello("js", "js/1", "address", List.of(), 3, 1, Map.of("zone", "eu")), 0);
+        new WorkerHello("n1", "n1/1", "address", List.of(), 4, 1, Map.of("a", "b"), null), 0);
+    workers.hello(
+        new WorkerHello("js", "js/1", "address", List.of(), 3, 1, Map.of("zone", "eu"), null), 0);
 
     // when
     List<ClusterStatus.Node> nodes = workers.addTo(List.of(member), 0, 7);
@@ -106,7 +109,7 @@ final class ConnectedWorkersTest {
     // then
     assertEquals(
         new ClusterStatus.Node(
-            "n1", "worker", "h:1", "active", 0, 4, 0, "", "2", 0, Map.of("a", "b")),
+            "n1", "worker", "h:1", "active", 0, 4, 0, "", "2", 0, Map.of("a", "b"), null),
         nodes.getFirst());
     assertEquals("js", nodes.get(1).id());
     assertEquals("eu", nodes.get(1).zone());

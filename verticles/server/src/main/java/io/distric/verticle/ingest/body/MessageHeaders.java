@@ -260,7 +260,10 @@ public record MessageHeaders(
         fields(),
         format,
         context,
-        fixedId());
+        fixedId(),
+        null,
+        null,
+        false);
   }
 
   /** Returns the error if a header is empty or too long. */

@@ -103,7 +103,10 @@ public final class MessageSendTask implements HideableTask {
                 fields,
                 InboundMessage.Format.JSON,
                 null,
-                true);
+                true,
+                null,
+                null,
+                false);
     // The time limit of the task ends this loop with an interrupt.
     for (long wait = WAIT_MILLIS_MIN; ; wait = Math.min(2 * wait, WAIT_MILLIS_MAX)) {
       switch (reply(json.length, message)) {

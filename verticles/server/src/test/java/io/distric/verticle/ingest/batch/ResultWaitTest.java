@@ -43,7 +43,20 @@ final class ResultWaitTest {
 
   private static boolean seesOutput(Client client, TaggedFields fields) {
     Receipt receipt =
-        new Receipt("m", true, false, 1, List.of("r"), List.of(INSTANCE), 0, "", List.of());
+        new Receipt(
+            "m",
+            true,
+            false,
+            1,
+            List.of("r"),
+            List.of(INSTANCE),
+            0,
+            "",
+            List.of(),
+            List.of(),
+            null,
+            List.of(),
+            List.of());
     ResultWait wait = new ResultWait(receipt, client, bytes -> true, () -> {});
     byte[] output = "{\"total\":17}".getBytes(UTF_8);
     wait.add(

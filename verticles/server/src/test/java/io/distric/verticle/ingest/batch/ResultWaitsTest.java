@@ -71,12 +71,24 @@ final class ResultWaitsTest {
   private static Receipt receipt() {
     String position = Cursor.after(0, ACCEPTED_AT, 0).text();
     return new Receipt(
-        "m", true, false, 1, List.of("r"), List.of(INSTANCE), 0, position, List.of());
+        "m",
+        true,
+        false,
+        1,
+        List.of("r"),
+        List.of(INSTANCE),
+        0,
+        position,
+        List.of(),
+        List.of(),
+        null,
+        List.of(),
+        List.of());
   }
 
   private static Event completed() {
     return new Event.InstanceChanged(
-        1, INSTANCE, "pay", 1, "m", "r", Status.COMPLETED, new byte[0], null);
+        1, INSTANCE, "pay", 1, "m", "r", Status.COMPLETED, new byte[0], null, TaggedFields.NONE);
   }
 
   /** Instances that have ended. */

@@ -19,7 +19,10 @@ final class ReceiptResponsesTest {
   @Test
   void shouldSendTheRateLimitOnTheFastPath() {
     // given
-    Receipt receipt = new Receipt("m1", false, false, 1, List.of(), List.of(), 0, "", List.of());
+    Receipt receipt =
+        new Receipt(
+            "m1", false, false, 1, List.of(), List.of(), 0, "", List.of(), List.of(), null,
+            List.of(), List.of());
     Reply refusal = ProblemCode.OVERLOADED.retry("too many", 3);
 
     // when
