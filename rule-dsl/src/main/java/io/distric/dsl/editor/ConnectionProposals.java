@@ -28,7 +28,7 @@ final class ConnectionProposals {
               "Sends a token for these client credentials. Options: `scope`, `audience`,"
                   + " `credentials_in` and `parameters`."));
 
-  private record Call(String name, String arguments, String doc) {
+  record Call(String name, String arguments, String doc) {
 
     void addTo(ProposalList proposals) {
       proposals.function(name, name + arguments, doc);

@@ -1,5 +1,6 @@
 package io.distric.dsl.editor;
 
+import io.distric.dsl.editor.ConnectionProposals.Call;
 import io.distric.dsl.editor.Proposal.Kind;
 import java.util.List;
 import java.util.Optional;
@@ -26,13 +27,6 @@ final class EndpointProposals {
               "Checks a signature of the body. Options: `header`, `prefix` and `encoding`."));
 
   private static final Call HEADER = new Call("header", "(\"$1\")", "A header of the request.");
-
-  private record Call(String name, String arguments, String doc) {
-
-    void addTo(ProposalList proposals) {
-      proposals.function(name, name + arguments, doc);
-    }
-  }
 
   private EndpointProposals() {}
 
@@ -62,9 +56,9 @@ final class EndpointProposals {
   /** Explains a function that begins at the cursor. */
   static Optional<String> doc(CursorContext context, String function) {
     return calls(context).stream()
-        .filter(call -> call.name.equals(function))
+        .filter(call -> call.name().equals(function))
         .findFirst()
-        .map(call -> "**" + call.name + "** — " + call.doc);
+        .map(call -> "**" + call.name() + "** — " + call.doc());
   }
 
   private static List<Call> calls(CursorContext context) {

@@ -184,7 +184,7 @@ public final class WindowState {
         .forEach(table -> table.reset(key));
   }
 
-  private Collection<KeyTable> tables() {
+  Collection<KeyTable> tables() {
     return fills.isEmpty()
         ? windows.values()
         : Stream.concat(windows.values().stream(), fills.values().stream()).toList();
@@ -273,27 +273,6 @@ public final class WindowState {
   /** Returns a checksum of all keys and their values. It takes no time for each key. */
   public long checksum() {
     return tables().stream().mapToLong(KeyTable::checksum).sum();
-  }
-
-  /**
-   * Returns the size of each window that has counted a message or has a fill. A key with counted
-   * and filled messages counts twice, as in {@link #keys}.
-   */
-  public List<Usage> usage() {
-    TreeMap<Long, Usage> sizes = new TreeMap<>();
-    for (KeyTable table : tables()) {
-      Usage usage = table.usage();
-      sizes.merge(usage.window().id(), usage, WindowState::sum);
-    }
-    return List.copyOf(sizes.values());
-  }
-
-  private static Usage sum(Usage counted, Usage filled) {
-    return new Usage(
-        counted.window(),
-        counted.keys() + filled.keys(),
-        counted.bytes() + filled.bytes(),
-        counted.evicted() + filled.evicted());
   }
 
   /** Returns a copy that shares the data of the keys. It takes eight bytes for each key. */

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.window.WindowState.Usage;
 import io.distric.qa.random.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -25,6 +26,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -235,8 +237,8 @@ class WindowStateTest {
     var _ = filled.apply(requireNonNull(other), START);
 
     // then
-    assertEquals(List.of(2L, 1L), filled.usage().stream().map(WindowState.Usage::keys).toList());
-    assertEquals(filled.bytes(), filled.usage().stream().mapToLong(WindowState.Usage::bytes).sum());
+    assertEquals(List.of(2L, 1L), usage(filled).stream().map(Usage::keys).toList());
+    assertEquals(filled.bytes(), usage(filled).stream().mapToLong(Usage::bytes).sum());
   }
 
   @Test
@@ -257,7 +259,7 @@ class WindowStateTest {
     assertEquals(1, number(apply(small, "quiet", START, null), "count"));
     assertEquals(500, number(apply(flooded, "busy", START, null), "count"));
     assertEquals(0, number(apply(flooded, "k1", START, null), "count"));
-    assertEquals(4501, state.usage().getLast().keys() + state.usage().getLast().evicted());
+    assertEquals(4501, usage(state).getLast().keys() + usage(state).getLast().evicted());
     state.retain(Set.of(1L));
     assertEquals(1, state.keys());
   }
@@ -385,5 +387,26 @@ class WindowStateTest {
 
   private static WindowState restored(byte[] bytes) throws IOException {
     return WindowState.readFrom(new DataInputStream(new ByteArrayInputStream(bytes)));
+  }
+
+  /**
+   * Returns the size of each window that has counted a message or has a fill. A key with counted
+   * and filled messages counts twice, as in {@link WindowState#keys}.
+   */
+  private static List<Usage> usage(WindowState state) {
+    TreeMap<Long, Usage> sizes = new TreeMap<>();
+    for (KeyTable table : state.tables()) {
+      Usage usage = table.usage();
+      sizes.merge(usage.window().id(), usage, WindowStateTest::sum);
+    }
+    return List.copyOf(sizes.values());
+  }
+
+  private static Usage sum(Usage counted, Usage filled) {
+    return new Usage(
+        counted.window(),
+        counted.keys() + filled.keys(),
+        counted.bytes() + filled.bytes(),
+        counted.evicted() + filled.evicted());
   }
 }

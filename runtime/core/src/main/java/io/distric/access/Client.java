@@ -234,11 +234,6 @@ public record Client(
     return rolesIn(other).stream().anyMatch(word -> Role.find(word).isPresent());
   }
 
-  /** Returns the same client with the scope of its key. */
-  public Client within(KeyScope ofKey) {
-    return new Client(name, roles, events, namedRoles, displayName, groupsNote, ofKey, membership);
-  }
-
   /** Returns whether this node could not check the key or the token of the client. */
   public boolean isUnchecked() {
     return equals(UNCHECKED) || equals(UNCHECKED_TOKEN);

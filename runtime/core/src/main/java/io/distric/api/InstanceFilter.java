@@ -94,25 +94,6 @@ public record InstanceFilter(
         open, workflow, null, null, null, 0, Long.MAX_VALUE, Set.of(), null, null);
   }
 
-  /** Returns a copy with other labels. */
-  public InstanceFilter with(Labels others) {
-    return new InstanceFilter(
-        statuses,
-        workflow,
-        ruleId,
-        messageId,
-        errorCode,
-        createdFrom,
-        createdBefore,
-        taskStatuses,
-        parent,
-        businessKey,
-        waitingFor,
-        others,
-        search,
-        paused);
-  }
-
   private static Set<Status> copy(Set<Status> statuses) {
     return statuses.isEmpty()
         ? Set.of()

@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 /** Writes workflow instances and tasks as JSON. Thread-safe. */
 public final class InstanceJson {
 
-  /** Knows no names of people. */
-  public static final InstanceJson WITHOUT_NAMES = new InstanceJson(client -> client);
-
   private final UnaryOperator<String> who;
 
   /**

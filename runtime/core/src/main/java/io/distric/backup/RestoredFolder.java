@@ -14,7 +14,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -75,7 +74,7 @@ public final class RestoredFolder {
       DurableFile.force(parent);
       return new Result(info, replaced);
     } finally {
-      delete(part);
+      DurableFile.deleteAll(part);
     }
   }
 
@@ -193,17 +192,6 @@ public final class RestoredFolder {
                   + " as root")
               .formatted(wanted.owner().getName(), model),
           refused);
-    }
-  }
-
-  static void delete(Path folder) throws IOException {
-    if (!Files.exists(folder)) {
-      return;
-    }
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
     }
   }
 }

@@ -63,7 +63,7 @@ public record RestoredNamespace(Path folder, String id, String replaces, String 
       DurableFile.force(all);
       return info;
     } finally {
-      RestoredFolder.delete(part);
+      DurableFile.deleteAll(part);
     }
   }
 

@@ -64,15 +64,11 @@ public final class KeptMessages {
   }
 
   /**
-   * Returns the latest message with an id. Of a repeated message, it returns the first copy.
+   * Returns the latest message with an id, among those that have a copy with a wanted time of
+   * receipt. Of a repeated message, it returns the first copy.
    *
    * @param client null: any client
    */
-  public Optional<KeptMessage> find(String id, @Nullable String client) {
-    return find(id, client, _ -> true);
-  }
-
-  /** Does the same among the messages that have a copy with a wanted time of receipt. */
   public Optional<KeptMessage> find(String id, @Nullable String client, LongPredicate received) {
     List<Place> copies = new ArrayList<>();
     forEach(

@@ -244,16 +244,9 @@ public final class PartitionMachine implements LogMachine {
   }
 
   /**
-   * The state for queries. After a fault, this is the state before the fault until the log has been
-   * replayed up to the same entry, or until the replay fails to write its waiting instances.
-   */
-  public synchronized StateView view() {
-    return viewBeforeReplay == null ? engine.view() : viewBeforeReplay;
-  }
-
-  /**
-   * Returns the open instance or dead letter with an id, if there is one. Reads the same state as
-   * {@link #view}, but does not copy it. Any thread.
+   * Returns the open instance or dead letter with an id, if there is one. After a fault, it reads
+   * the state before the fault until the log has been replayed up to the same entry, or until the
+   * replay fails to write its waiting instances. Any thread.
    */
   public synchronized Optional<InstanceRecord> find(UUID instance) {
     return viewBeforeReplay == null ? engine.find(instance) : viewBeforeReplay.find(instance);

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,6 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The folders of the replicated logs. Each group has one, named by its id.
@@ -88,7 +86,7 @@ final class GroupFolders {
     }
     // A crash has interrupted the creation of the group.
     if (!formatted && Files.exists(folder)) {
-      delete(folder);
+      DurableFile.deleteAll(folder);
     }
     if (formatted) {
       InstalledSnapshot.recover(folder);
@@ -212,13 +210,5 @@ final class GroupFolders {
       }
     }
     return found;
-  }
-
-  static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
   }
 }

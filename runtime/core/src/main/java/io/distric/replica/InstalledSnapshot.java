@@ -1,5 +1,6 @@
 package io.distric.replica;
 
+import io.distric.storage.DurableFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ final class InstalledSnapshot {
     old.sort(Comparator.reverseOrder());
     for (Path folder : old) {
       if (Files.exists(snapshots)) {
-        GroupFolders.delete(folder);
+        DurableFile.deleteAll(folder);
       } else {
         Files.move(folder, snapshots, StandardCopyOption.ATOMIC_MOVE);
         LOG.warn(

@@ -57,4 +57,16 @@ public final class DurableFile {
       channel.force(true);
     }
   }
+
+  /** Deletes a folder and everything in it, if it exists. */
+  public static void deleteAll(Path folder) throws IOException {
+    if (!Files.exists(folder)) {
+      return;
+    }
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    }
+  }
 }

@@ -192,7 +192,7 @@ final class FactsMachineTest {
     // then
     assertEquals(keys, machine.gauges().keys());
     assertEquals(stays, machine.gauges().idBytes() > idBytes);
-    assertEquals(stays, machine.kept().find("a", "shop").isPresent());
+    assertEquals(stays, machine.kept().find("a", "shop", _ -> true).isPresent());
   }
 
   @Test
@@ -261,8 +261,8 @@ final class FactsMachineTest {
     KeptMessages kept = machine.kept();
     assertEquals(List.of("a", "b", "c", "reply"), kept.since(NOW).map(KeptMessage::id).toList());
     assertEquals(0, kept.since(NOW + 1).count());
-    assertEquals(2, kept.find("b", "shop").orElseThrow().sequence());
-    assertFalse(kept.find("b", "other").isPresent());
+    assertEquals(2, kept.find("b", "shop", _ -> true).orElseThrow().sequence());
+    assertFalse(kept.find("b", "other", _ -> true).isPresent());
   }
 
   @Test

@@ -162,7 +162,7 @@ final class WireShapesTest {
     JsonText out = new JsonText(64);
 
     // when
-    InstanceJson.WITHOUT_NAMES.write(out, instance);
+    new InstanceJson(client -> client).write(out, instance);
 
     // then
     String error = "\"error\":{\"code\":\"timeout\",\"message\":\"too late\"}";

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.distric.storage.DurableFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -264,7 +265,7 @@ class GuestLogsTest {
     hosts.get(2).await("h");
     assertFalse(hosts.get(2).replicas().removed());
     close(guests.get(2));
-    GroupFolders.delete(dir.resolve("pay2"));
+    DurableFile.deleteAll(dir.resolve("pay2"));
     Logs again = guest(hosts.get(2), "pay");
     leader.log().setMembers(List.of(member(0), member(1), member(2))).join();
     again.await("a");

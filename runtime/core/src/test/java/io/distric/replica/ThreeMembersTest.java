@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.config.ReplicaConfig;
 import io.distric.replica.ReplicaGroup.NotLeadingException;
+import io.distric.storage.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -200,7 +201,7 @@ class ThreeMembersTest {
     submit(leader, 0, 20);
     replicas[lost].close();
     replicas[lost] = null;
-    GroupFolders.delete(dir.resolve("n" + lost));
+    DurableFile.deleteAll(dir.resolve("n" + lost));
 
     // when
     List<Member> members = replicas[leader].group("ledger").members();
@@ -289,7 +290,7 @@ class ThreeMembersTest {
     submit(2, 20, 21);
 
     // The next member must know the address of the first one, so that it can lead, too.
-    GroupFolders.delete(dir.resolve("n0"));
+    DurableFile.deleteAll(dir.resolve("n0"));
     start(0, LocalMember.Start.JOIN);
     SupervisedGroup log = replicas[2].group("ledger");
     log.setMembers(List.of(log.members().getFirst(), new Member("n0", "127.0.0.1:" + ports[0])))

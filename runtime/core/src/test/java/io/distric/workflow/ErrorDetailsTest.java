@@ -88,8 +88,8 @@ final class ErrorDetailsTest {
 
     // then
     JsonText json = new JsonText(256);
-    InstanceJson.WITHOUT_NAMES.write(
-        json, InstanceCodec.decode(new InstanceCodec().encode(EngineRig.finished(ended))));
+    new InstanceJson(client -> client)
+        .write(json, InstanceCodec.decode(new InstanceCodec().encode(EngineRig.finished(ended))));
     String text = json.toString().replace(body, "LONG");
     assertTrue(text.contains("{\"code\":\"c\",\"message\":\"last\"" + last + "}"), text);
     assertTrue(text.contains("{\"code\":\"c\",\"message\":\"first\"" + past + "}"), text);

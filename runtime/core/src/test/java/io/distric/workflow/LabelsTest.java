@@ -18,6 +18,7 @@ import io.distric.workflow.state.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -200,7 +201,22 @@ final class LabelsTest {
   }
 
   private static List<UUID> list(TestWorld world, String... labels) {
-    InstanceFilter filter = InstanceFilter.ALL.with(Labels.parse(List.of(labels)));
+    InstanceFilter filter =
+        new InstanceFilter(
+            Set.of(),
+            null,
+            null,
+            null,
+            null,
+            0,
+            Long.MAX_VALUE,
+            Set.of(),
+            null,
+            null,
+            null,
+            Labels.parse(List.of(labels)),
+            null,
+            false);
     return world
         .rig
         .engine

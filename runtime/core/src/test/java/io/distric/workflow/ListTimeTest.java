@@ -108,7 +108,22 @@ final class ListTimeTest {
   }
 
   private static FirstPage labelled(String... labels) {
-    InstanceFilter filter = InstanceFilter.ALL.with(Labels.parse(List.of(labels)));
+    InstanceFilter filter =
+        new InstanceFilter(
+            Set.of(),
+            null,
+            null,
+            null,
+            null,
+            0,
+            Long.MAX_VALUE,
+            Set.of(),
+            null,
+            null,
+            null,
+            Labels.parse(List.of(labels)),
+            null,
+            false);
     return queries -> queries.list(filter, "", PAGE).instances().size();
   }
 

@@ -97,8 +97,6 @@ final class InputChecks {
   }
 
   private static String shortened(String text) {
-    return text.codePointCount(0, text.length()) <= CHARACTERS_MAX
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, CHARACTERS_MAX)) + "…";
+    return Failures.shortened(text, CHARACTERS_MAX);
   }
 }

@@ -14,6 +14,7 @@ import io.distric.access.AuditRecord;
 import io.distric.access.Client;
 import io.distric.access.KeyScope;
 import io.distric.access.Logins.Logout;
+import io.distric.access.Membership;
 import io.distric.access.NamePatterns;
 import io.distric.access.NamespaceList;
 import io.distric.access.People;
@@ -334,7 +335,10 @@ final class AccessServiceTest {
     assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), refused.orElseThrow().code());
     assertEquals(Optional.empty(), stored);
     assertEquals(Optional.of(token), access.state().token("id"));
-    assertEquals(new Client("shop", Set.of(Role.CLIENT)).within(scope), access.client("k"));
+    assertEquals(
+        new Client(
+            "shop", Set.of(Role.CLIENT), Map.of(), Set.of(), "shop", "", scope, Membership.DEFAULT),
+        access.client("k"));
     assertEquals(access.client("k"), access.clientWithKeyId("id"));
   }
 

@@ -147,7 +147,7 @@ public interface DatabaseContract extends HistoryContract {
       // when
       HistoryBackend.Found found =
           backend.newest(
-              InstanceFilter.ALL.with(Labels.parse(List.of("all:x", "customer:3"))), LAST, 10);
+              HistoryContract.withLabels(Labels.parse(List.of("all:x", "customer:3"))), LAST, 10);
 
       // then
       assertEquals(List.of(ended.get(3).id()), ids(found.instances()));
@@ -159,7 +159,7 @@ public interface DatabaseContract extends HistoryContract {
   static List<String> matching(HistoryBackend backend, String... labels) throws IOException {
     List<String> found = new ArrayList<>();
     for (String label : labels) {
-      InstanceFilter filter = InstanceFilter.ALL.with(Labels.parse(List.of(label)));
+      InstanceFilter filter = HistoryContract.withLabels(Labels.parse(List.of(label)));
       if (!backend.newest(filter, LAST, 10).instances().isEmpty()) {
         found.add(label);
       }

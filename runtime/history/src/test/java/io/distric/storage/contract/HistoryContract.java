@@ -187,7 +187,7 @@ public interface HistoryContract {
               "plan:9",
               "customer:1",
               "long:" + "🚀".repeat(256))) {
-        InstanceFilter filter = InstanceFilter.ALL.with(Labels.parse(List.of(labels.split(","))));
+        InstanceFilter filter = withLabels(Labels.parse(List.of(labels.split(","))));
         List<InstanceRecord> expected = ended.stream().filter(filter::matches).toList();
         assertEquals(newestFirst(expected), ids(history.list(filter, 3)), labels);
       }
@@ -270,5 +270,23 @@ public interface HistoryContract {
 
   static List<UUID> ids(List<InstanceRecord> instances) {
     return instances.stream().map(InstanceRecord::id).toList();
+  }
+
+  static InstanceFilter withLabels(Labels labels) {
+    return new InstanceFilter(
+        Set.of(),
+        null,
+        null,
+        null,
+        null,
+        0,
+        Long.MAX_VALUE,
+        Set.of(),
+        null,
+        null,
+        null,
+        labels,
+        null,
+        false);
   }
 }

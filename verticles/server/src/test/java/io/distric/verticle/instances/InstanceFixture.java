@@ -55,7 +55,7 @@ public final class InstanceFixture {
         reads,
         workers,
         status,
-        InstanceJson.WITHOUT_NAMES,
+        new InstanceJson(client -> client),
         new InstanceNotes(queries, _ -> Optional.empty()),
         new FilterNames(List::of));
   }

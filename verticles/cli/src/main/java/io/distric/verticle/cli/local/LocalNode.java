@@ -60,10 +60,6 @@ public final class LocalNode {
     return name.startsWith("n");
   }
 
-  Path data() {
-    return data;
-  }
-
   Path log() {
     return data.resolveSibling(name + ".log");
   }

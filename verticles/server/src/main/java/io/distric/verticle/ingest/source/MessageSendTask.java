@@ -1,6 +1,7 @@
 package io.distric.verticle.ingest.source;
 
 import io.distric.access.Client;
+import io.distric.access.Sha256;
 import io.distric.api.Problem;
 import io.distric.api.Receipt;
 import io.distric.api.Reply;
@@ -13,10 +14,6 @@ import io.distric.task.PlainJson;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -148,13 +145,7 @@ public final class MessageSendTask implements HideableTask {
     if (!key.isEmpty() && key.length() <= ID_CHARS_MAX) {
       return key;
     }
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256").digest(key.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(hash);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("internal error: every JVM has SHA-256", e);
-    }
+    return Sha256.hex(key);
   }
 
   private static Map<String, Object> result(Receipt receipt) {
