@@ -24,6 +24,9 @@ final class ArchitectureTest {
   private static final JavaClasses PLANTED_CLASSES =
       new ClassFileImporter().importPackages(PLANTED);
 
+  /** The largest cycle consists of the values of an instance, which contain each other. */
+  private static final int STATE_CYCLE_MAX = 15;
+
   /**
    * A rule for the real classes, the same rule for the planted violations, and the classes or
    * methods that it must report there.
@@ -118,6 +121,11 @@ final class ArchitectureTest {
             DependencyRules::catalogIsInLayers,
             "LogUsesFolder",
             "UnlistedSubject"),
+        new Case(
+            "small cycles in the state of the engine",
+            ClassCycles.atMost(STATE_CYCLE_MAX, ROOT + ".workflow.state"),
+            ClassCycles.atMost(2, PLANTED + ".workflow.state"),
+            List.of("3 classes", "CycleFirst", "CycleSecond", "CycleThird")),
         dependency("layers of tasks", DependencyRules::tasksAreInLayers, "ClientUsesRunner"),
         dependency("layers of ingest", DependencyRules::ingestIsInLayers, "ProtocolUsesVerticle"));
   }

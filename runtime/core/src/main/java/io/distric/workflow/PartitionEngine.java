@@ -26,7 +26,7 @@ import io.distric.workflow.state.MovePreview;
 import io.distric.workflow.state.Outcome;
 import io.distric.workflow.state.Pauses;
 import io.distric.workflow.state.SentSignal;
-import io.distric.workflow.state.SnapshotReader;
+import io.distric.workflow.state.SnapshotFormat;
 import io.distric.workflow.state.StateView;
 import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.UnknownLevelException;
@@ -285,7 +285,7 @@ public final class PartitionEngine {
     EngineState restored = empty();
     EngineState unused = restored;
     try {
-      new SnapshotReader(in, restored, levelMax).read();
+      SnapshotFormat.read(in, restored, levelMax);
       unused = state;
       replaceState(restored);
     } catch (UncheckedIOException filesFailed) {

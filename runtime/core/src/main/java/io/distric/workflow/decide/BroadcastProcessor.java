@@ -154,8 +154,21 @@ final class BroadcastProcessor {
     return rest;
   }
 
+  /** Returns the next instances for which to ask {@link Broadcast#selects}. */
+  private List<InstanceHeader> candidates(Broadcast broadcast, int limit) {
+    String workflow = broadcast.routed().workflow();
+    String key = broadcast.routed().key();
+    Broadcast.Position from = broadcast.position();
+    if (key != null) {
+      return state.keys.newest(workflow, key, from.sequenceEnd(), limit);
+    }
+    return state.labels.newest(workflow, broadcast.reach().labels(), from.idEnd(), limit).stream()
+        .map(id -> Objects.requireNonNull(state.instances.get(id)).header)
+        .toList();
+  }
+
   private @Nullable Broadcast visitNext(Broadcast broadcast, int limit) {
-    List<InstanceHeader> candidates = broadcast.next(state, limit + 1);
+    List<InstanceHeader> candidates = candidates(broadcast, limit + 1);
     Broadcast rest = broadcast;
     for (InstanceHeader candidate : candidates.subList(0, Math.min(limit, candidates.size()))) {
       // An earlier receiver may have ended this one.

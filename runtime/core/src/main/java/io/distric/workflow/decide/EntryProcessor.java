@@ -309,8 +309,7 @@ public final class EntryProcessor {
     String affinity = demand.affinity() ? affinity(instance, ordinal) : "";
     WorkerRef worker = slots.take(demand.key(), affinity, state.sessions);
     state.taskLimits.started(demand.type(), state.now);
-    state.connectionLimits.started(
-        EngineState.connection(instance.header, ordinal, task), state.now);
+    state.connectionLimits.started(instance.header.connection(ordinal, task), state.now);
     decideOrFail(instance, d -> StartTaskProcessor.decide(d, instance, ordinal, worker));
   }
 

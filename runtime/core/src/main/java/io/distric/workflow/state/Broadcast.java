@@ -5,8 +5,6 @@ import io.distric.api.SignalStatus;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.Reach;
-import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -32,17 +30,6 @@ public record Broadcast(RoutedSignal routed, Reach reach, Position position) {
   public static Broadcast of(RoutedSignal routed, Reach reach, long sequenceEnd, long now) {
     UUID last = new UUID(Long.MAX_VALUE, Long.MAX_VALUE);
     return new Broadcast(routed, reach, new Position(sequenceEnd, last, false, now));
-  }
-
-  /** Returns the next candidates. The caller has to ask {@link #selects} for each. */
-  public List<InstanceHeader> next(EngineState state, int limit) {
-    String key = routed.key();
-    if (key != null) {
-      return state.keys.newest(routed.workflow(), key, position.sequenceEnd, limit);
-    }
-    return state.labels.newest(routed.workflow(), reach.labels(), position.idEnd, limit).stream()
-        .map(id -> Objects.requireNonNull(state.instances.get(id)).header)
-        .toList();
   }
 
   /** Returns whether the action is for a candidate in its current state. */

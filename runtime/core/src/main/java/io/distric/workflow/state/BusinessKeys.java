@@ -118,7 +118,7 @@ public final class BusinessKeys {
   /**
    * Returns the newest open instances with a key that were created before a number, newest first.
    */
-  List<InstanceHeader> newest(String workflow, String key, long sequenceEnd, int max) {
+  public List<InstanceHeader> newest(String workflow, String key, long sequenceEnd, int max) {
     NavigableMap<Long, UUID> found = new TreeMap<>();
     for (Stage stage : Stage.values()) {
       Position from = new Position(workflow, key, stage, Long.MIN_VALUE);

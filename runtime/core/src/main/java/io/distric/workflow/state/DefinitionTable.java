@@ -250,7 +250,17 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
   public Copy copy() {
     List<Kept> all =
         uses.values().stream().map(use -> new Kept(use.definition, use.lastUsed)).toList();
-    return new Copy(all.size(), snapshot -> snapshot.definitions(all));
+    return new Copy(all.size(), snapshot -> write(all, snapshot));
+  }
+
+  private static void write(List<Kept> definitions, SnapshotWriter snapshot) throws IOException {
+    for (Kept kept : definitions) {
+      snapshot.block.text(kept.definition.workflow());
+      snapshot.block.varint(kept.definition.version());
+      snapshot.block.bytes(kept.definition.source());
+      snapshot.block.varint(kept.lastUsed);
+      snapshot.flushIfFull();
+    }
   }
 
   @Override
@@ -264,7 +274,7 @@ public final class DefinitionTable implements StatePart<DefinitionTable.Use> {
    *
    * @param lastUsed log index of the entry that last started an instance
    */
-  record Kept(Entry.Definition definition, long lastUsed) {}
+  private record Kept(Entry.Definition definition, long lastUsed) {}
 
   /** Creates the plan of a definition. */
   private Use withPlan(Entry.Definition definition, long index, int atLevel) {

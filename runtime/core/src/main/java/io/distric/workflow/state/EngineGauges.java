@@ -70,9 +70,6 @@ public record EngineGauges(
     long entries,
     long hash) {
 
-  /** Estimated memory of an open instance in the index for lists, in bytes. */
-  static final long INDEX_BYTES = 32;
-
   /** Returns the number of waiting tasks that can run on every worker with their type. */
   public int plainTasks() {
     return readyTasks - specialDemands.values().stream().mapToInt(Integer::intValue).sum();

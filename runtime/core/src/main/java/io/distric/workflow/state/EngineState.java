@@ -3,7 +3,6 @@ package io.distric.workflow.state;
 import io.distric.api.TaskDemand;
 import io.distric.command.EngineFeature;
 import io.distric.command.EngineLimits;
-import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowLanguage;
 import java.util.List;
 import java.util.UUID;
@@ -199,11 +198,11 @@ public final class EngineState {
         case READY ->
             ready.withdraw(
                 demand(instance, ordinal, old),
-                connection(instance, ordinal, old),
+                instance.connection(ordinal, old),
                 client(instance));
         case RUNNING -> {
           sessions.ended(worker(old), instance);
-          ready.connections.countRunning(connection(instance, ordinal, old), -1);
+          ready.connections.countRunning(instance.connection(ordinal, old), -1);
           ready.clients.apply(
               new ClientUses.AttemptEnded(
                   type(instance, ordinal), client(instance), now - old.startedAt()));
@@ -227,7 +226,7 @@ public final class EngineState {
         case READY -> enqueue(instance, ordinal, task);
         case RUNNING -> {
           sessions.started(worker(task), instance);
-          ready.connections.countRunning(connection(instance, ordinal, task), 1);
+          ready.connections.countRunning(instance.connection(ordinal, task), 1);
           ready.clients.started(type(instance, ordinal), client(instance));
         }
         case WAITING, COMPLETED, FAILED, CANCELLED, SKIPPED, PAUSED, NESTED, RESET -> {}
@@ -239,7 +238,7 @@ public final class EngineState {
     ready.add(
         instance.policy(ordinal).priority(),
         demand(instance, ordinal, task),
-        connection(instance, ordinal, task),
+        instance.connection(ordinal, task),
         client(instance),
         new ReadyQueue.Waiting(
             instance.high,
@@ -257,13 +256,6 @@ public final class EngineState {
     return instance.plan.node(ordinal).task().type();
   }
 
-  /** Returns the connection whose limit applies to a task, or an empty text. */
-  public static String connection(InstanceHeader instance, int ordinal, TaskState task) {
-    List<String> names = instance.plan.node(ordinal).task().references().connections();
-    // After a move, a running attempt can have chosen among more connections.
-    return names.isEmpty() ? "" : names.get(Math.min(task.connection(), names.size() - 1));
-  }
-
   /** Returns why tasks wait for the limits of their types and connections. */
   public LimitReasons limitReasons() {
     return new LimitReasons(
@@ -276,26 +268,12 @@ public final class EngineState {
     if (!has(EngineFeature.TASK_LOCALITY)) {
       return new TaskDemand(type(instance, ordinal), null);
     }
-    TaskDemand demand = demand(instance, ordinal, task, has(EngineFeature.TASK_AFFINITY));
+    TaskDemand demand = instance.demand(ordinal, task, has(EngineFeature.TASK_AFFINITY));
     // Older releases accept a parameter named connection and the option isolation, and give the
     // task to any worker.
     return has(EngineFeature.CONNECTIONS) && has(EngineFeature.TASK_ISOLATION)
         ? demand
         : new TaskDemand(demand.type(), demand.locality(), demand.failedOn(), demand.affinity());
-  }
-
-  /** Returns which workers can run a task with {@link EngineFeature#TASK_LOCALITY}. */
-  static TaskDemand demand(
-      InstanceHeader instance, int ordinal, TaskState task, boolean withAffinity) {
-    PlanNode.RunTask work = instance.plan.node(ordinal).task();
-    WorkerRef last = task.failures() == 0 ? null : task.worker();
-    return new TaskDemand(
-        work.type(),
-        instance.policy(ordinal).locality(),
-        last == null ? "" : last.worker(),
-        withAffinity && (instance.affinity != null || work.affinity() != null),
-        work.references().needs(),
-        instance.policy(ordinal).isolation() != null);
   }
 
   private static WorkerRef worker(TaskState task) {

@@ -1,5 +1,6 @@
 package io.distric.workflow.state;
 
+import io.distric.api.TaskDemand;
 import io.distric.command.PauseMark;
 import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
@@ -11,11 +12,15 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.TaskPolicy;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.plan.WorkflowPlan;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The constant properties of an instance, and its positions in two derived structures. */
-public final class InstanceHeader implements TimerHeap.Timed {
+public final class InstanceHeader implements Timed {
+
+  /** Estimated memory of the index entry for a label that only one instance has, in bytes. */
+  private static final long LABEL_BYTES = 300;
 
   /** Estimated memory of an instance without its JSON, in bytes. */
   private static final long OVERHEAD = 400;
@@ -330,8 +335,13 @@ public final class InstanceHeader implements TimerHeap.Timed {
         + input.length
         + (message == null ? 0 : message.length)
         + fields.size()
-        + LabelIndex.bytes(this)
+        + labelBytes()
         + (nesting == null ? history.bytes() : 0);
+  }
+
+  /** Returns the estimated memory that the {@link LabelIndex} needs for it, in bytes. */
+  long labelBytes() {
+    return LABEL_BYTES * plan.source.labels().size();
   }
 
   public UUID id() {
@@ -344,5 +354,25 @@ public final class InstanceHeader implements TimerHeap.Timed {
 
   public TaskPolicy policy(int ordinal) {
     return options.policies()[ordinal];
+  }
+
+  /** Returns the connection whose limit applies to a task, or an empty text. */
+  public String connection(int ordinal, TaskState task) {
+    List<String> names = plan.node(ordinal).task().references().connections();
+    // After a move, a running attempt can have chosen among more connections.
+    return names.isEmpty() ? "" : names.get(Math.min(task.connection(), names.size() - 1));
+  }
+
+  /** Returns which workers can run a task with {@code EngineFeature.TASK_LOCALITY}. */
+  TaskDemand demand(int ordinal, TaskState task, boolean withAffinity) {
+    PlanNode.RunTask work = plan.node(ordinal).task();
+    WorkerRef last = task.failures() == 0 ? null : task.worker();
+    return new TaskDemand(
+        work.type(),
+        policy(ordinal).locality(),
+        last == null ? "" : last.worker(),
+        withAffinity && (affinity != null || work.affinity() != null),
+        work.references().needs(),
+        policy(ordinal).isolation() != null);
   }
 }

@@ -10,7 +10,6 @@ import io.distric.dsl.ast.Options;
 import io.distric.workflow.plan.WorkflowPlan;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +31,14 @@ final class InstanceReader {
   private final boolean hasNested;
   private final boolean hasRetries;
 
+  /** The parts of an instance that its bytes only refer to. */
+  record Origin(WorkflowPlan plan, StoredInstance.@Nullable Nested nested) {}
+
+  /** Finds the origin of an instance: in the state that a snapshot fills, or in its slot. */
+  interface Origins {
+    Origin find(UUID id, String workflow, long version, NestedCodec.@Nullable Place place);
+  }
+
   /**
    * Creates a reader for one block.
    *
@@ -44,18 +51,14 @@ final class InstanceReader {
     this.hasRetries = EngineFeature.NESTED_RETRIES.isIn(level);
   }
 
-  /**
-   * Reads an instance.
-   *
-   * @param state contains the workflow definitions, and the instances that were read earlier
-   */
-  InstanceState read(EngineState state) {
-    return read(header(new InSnapshot(state)));
+  /** Reads an instance of a snapshot. */
+  InstanceState read(Origins origins) {
+    return read(header(origins));
   }
 
   /** Reads the record of an instance on disk. Any thread. */
   InstanceState read(StoredInstance stored) {
-    InstanceState instance = read(header(new OnDisk(stored)));
+    InstanceState instance = read((_, _, _, _) -> new Origin(stored.plan, stored.nested));
     if (instance.high != stored.high || instance.low != stored.low) {
       throw in.damaged("the record belongs to the instance " + instance.header.id());
     }
@@ -97,7 +100,7 @@ final class InstanceReader {
         hasNested ? NestedCodec.readAttempts(in) : AttemptHistory.NONE);
   }
 
-  private InstanceHeader header(Surroundings around) {
+  private InstanceHeader header(Origins origins) {
     UUID id = in.uuid();
     long sequence = in.varint();
     String workflow = word();
@@ -113,11 +116,13 @@ final class InstanceReader {
     long deadline = in.signed();
     TaggedFields more =
         hasFields ? Repeated.read(in, fields, TaggedFields::read) : TaggedFields.NONE;
-    Nesting nesting = hasNested ? around.readNesting(in, id) : null;
+    Origin origin =
+        origins.find(id, workflow, version, hasNested ? NestedCodec.readPlace(in) : null);
+    StoredInstance.Nested nested = origin.nested;
     return new InstanceHeader(
         id,
         sequence,
-        around.plan(in, workflow, version, nesting),
+        origin.plan,
         messageId,
         ruleId,
         input,
@@ -128,8 +133,8 @@ final class InstanceReader {
         createdAt,
         deadline,
         more,
-        nesting,
-        nesting == null ? history() : around.history(nesting));
+        nested == null ? null : nested.nesting(),
+        nested == null ? history() : nested.history());
   }
 
   private KeyHistory history() {
@@ -170,57 +175,5 @@ final class InstanceReader {
 
   private String word() {
     return Repeated.read(in, words, WireReader::text);
-  }
-
-  /** Supplies the parts of an instance that its bytes only refer to. */
-  private sealed interface Surroundings {
-    @Nullable Nesting readNesting(WireReader in, UUID id);
-
-    WorkflowPlan plan(WireReader in, String workflow, long version, @Nullable Nesting nesting);
-
-    KeyHistory history(Nesting nesting);
-  }
-
-  private record InSnapshot(EngineState state) implements Surroundings {
-    @Override
-    public @Nullable Nesting readNesting(WireReader in, UUID id) {
-      return NestedCodec.readNesting(in, id, state.instances);
-    }
-
-    @Override
-    public WorkflowPlan plan(
-        WireReader in, String workflow, long version, @Nullable Nesting nesting) {
-      DefinitionTable.Use use = state.definitions.get(workflow, version);
-      WorkflowPlan plan = use == null ? null : use.plan;
-      if (plan == null) {
-        throw in.damaged(
-            "workflow '" + workflow + "' version " + version + " has no valid definition");
-      }
-      return nesting == null ? plan : NestedCodec.plan(nesting, plan, state.instances);
-    }
-
-    @Override
-    public KeyHistory history(Nesting nesting) {
-      return Objects.requireNonNull(state.instances.get(nesting.outer())).header.history;
-    }
-  }
-
-  private record OnDisk(StoredInstance stored) implements Surroundings {
-    @Override
-    public @Nullable Nesting readNesting(WireReader in, UUID id) {
-      NestedCodec.skipNesting(in);
-      return stored.nested == null ? null : stored.nested.nesting();
-    }
-
-    @Override
-    public WorkflowPlan plan(
-        WireReader in, String workflow, long version, @Nullable Nesting nesting) {
-      return stored.plan;
-    }
-
-    @Override
-    public KeyHistory history(Nesting nesting) {
-      return Objects.requireNonNull(stored.nested).history();
-    }
   }
 }

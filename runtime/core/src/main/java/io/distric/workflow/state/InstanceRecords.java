@@ -176,7 +176,7 @@ public final class InstanceRecords {
         task.result(),
         task.error(),
         task.stage() == TaskState.Stage.READY
-            ? EngineState.demand(state.header, node.ordinal(), task, true)
+            ? state.header.demand(node.ordinal(), task, true)
             : null,
         waitsFor);
   }

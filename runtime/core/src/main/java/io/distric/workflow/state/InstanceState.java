@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** State of an open workflow instance. Immutable, because views share it with the engine. */
-public final class InstanceState implements InstanceTable.Slot {
+public final class InstanceState implements InstanceSlot {
 
   public final long high;
   public final long low;

@@ -26,7 +26,7 @@ public final class InstanceTable {
   /** Binary logarithm of the maximum number of slots in a page. */
   private static final int PAGE_BITS = 10;
 
-  private @Nullable Slot[][] pages = pages(CAPACITY_MIN);
+  private @Nullable InstanceSlot[][] pages = pages(CAPACITY_MIN);
 
   /** For each page, whether a copy of the table may contain it. */
   private boolean[] shared = new boolean[pages.length];
@@ -39,9 +39,6 @@ public final class InstanceTable {
 
   /** Null if all instances stay in the heap. */
   private final @Nullable InstanceStore store;
-
-  /** An instance in the heap or on disk. */
-  sealed interface Slot permits InstanceState, StoredInstance {}
 
   /** Creates a table whose instances stay in the heap. */
   public InstanceTable() {
@@ -62,7 +59,7 @@ public final class InstanceTable {
   }
 
   public @Nullable InstanceState get(long high, long low) {
-    Slot slot = slot(high, low);
+    InstanceSlot slot = slot(high, low);
     return slot == null ? null : read(slot);
   }
 
@@ -70,7 +67,7 @@ public final class InstanceTable {
     return get(id.getMostSignificantBits(), id.getLeastSignificantBits());
   }
 
-  private InstanceState read(Slot slot) {
+  private InstanceState read(InstanceSlot slot) {
     return switch (slot) {
       case InstanceState state -> state;
       case StoredInstance stored -> Objects.requireNonNull(store).get(stored);
@@ -82,11 +79,11 @@ public final class InstanceTable {
     return slot(high, low) instanceof InstanceState state ? state : null;
   }
 
-  @Nullable Slot slot(long high, long low) {
+  @Nullable InstanceSlot slot(long high, long low) {
     return at(pages, slotOf(high, low));
   }
 
-  @Nullable Slot slot(UUID id) {
+  @Nullable InstanceSlot slot(UUID id) {
     return slot(id.getMostSignificantBits(), id.getLeastSignificantBits());
   }
 
@@ -141,22 +138,22 @@ public final class InstanceTable {
     return at;
   }
 
-  private static boolean hasId(@Nullable Slot slot, long high, long low) {
+  private static boolean hasId(@Nullable InstanceSlot slot, long high, long low) {
     return slot instanceof InstanceState state
         ? state.high == high && state.low == low
         : slot instanceof StoredInstance stored && stored.high == high && stored.low == low;
   }
 
-  private static @Nullable Slot[][] pages(int capacity) {
+  private static @Nullable InstanceSlot[][] pages(int capacity) {
     int length = Math.min(capacity, 1 << PAGE_BITS);
-    return new Slot[capacity / length][length];
+    return new InstanceSlot[capacity / length][length];
   }
 
-  private static @Nullable Slot at(@Nullable Slot[][] pages, int slot) {
+  private static @Nullable InstanceSlot at(@Nullable InstanceSlot[][] pages, int slot) {
     return pages[slot >>> PAGE_BITS][slot & ((1 << PAGE_BITS) - 1)];
   }
 
-  private void set(int slot, @Nullable Slot state) {
+  private void set(int slot, @Nullable InstanceSlot state) {
     int page = slot >>> PAGE_BITS;
     if (shared[page]) {
       pages[page] = pages[page].clone();
@@ -175,21 +172,21 @@ public final class InstanceTable {
     return slots(pages).filter(slot -> wanted.test(plan(slot))).map(this::read).toList();
   }
 
-  private static WorkflowPlan plan(Slot slot) {
+  private static WorkflowPlan plan(InstanceSlot slot) {
     return switch (slot) {
       case InstanceState state -> state.header.plan;
       case StoredInstance stored -> stored.plan;
     };
   }
 
-  private static long sequence(Slot slot) {
+  private static long sequence(InstanceSlot slot) {
     return switch (slot) {
       case InstanceState state -> state.header.sequence;
       case StoredInstance stored -> stored.sequence;
     };
   }
 
-  private static Stream<Slot> slots(@Nullable Slot[][] pages) {
+  private static Stream<InstanceSlot> slots(@Nullable InstanceSlot[][] pages) {
     return Arrays.stream(pages).flatMap(Arrays::stream).filter(Objects::nonNull);
   }
 
@@ -200,14 +197,14 @@ public final class InstanceTable {
   }
 
   /** The instances at one time. Immutable. Those on disk need an {@link InstanceFiles.Hold}. */
-  record Copy(@Nullable Slot[][] pages, @Nullable InstanceStore store) {
+  record Copy(@Nullable InstanceSlot[][] pages, @Nullable InstanceStore store) {
 
     @Nullable InstanceState get(UUID id) {
       long high = id.getMostSignificantBits();
       long low = id.getLeastSignificantBits();
       int mask = pages.length * pages[0].length - 1;
       int slot = hash(high, low) & mask;
-      Slot found = at(pages, slot);
+      InstanceSlot found = at(pages, slot);
       while (found != null && !hasId(found, high, low)) {
         slot = (slot + 1) & mask;
         found = at(pages, slot);
@@ -217,7 +214,7 @@ public final class InstanceTable {
 
     /** Returns the instances in the order of their creation. Reads each when it is needed. */
     Stream<InstanceState> inOrder() {
-      Slot[] all = slots(pages).toArray(Slot[]::new);
+      InstanceSlot[] all = slots(pages).toArray(InstanceSlot[]::new);
       long first = Arrays.stream(all).mapToLong(InstanceTable::sequence).min().orElse(0);
       // Sorting numbers is much faster than comparing a million objects, which the processor has to
       // load from memory again and again. The lower bits of a number are the position in the array.
@@ -230,7 +227,7 @@ public final class InstanceTable {
           .map(reader());
     }
 
-    private Function<Slot, InstanceState> reader() {
+    private Function<InstanceSlot, InstanceState> reader() {
       InstanceStore.Reader records = store == null ? null : store.new Reader();
       return slot ->
           switch (slot) {
@@ -267,7 +264,7 @@ public final class InstanceTable {
   }
 
   private void grow() {
-    @Nullable Slot[][] from = pages;
+    @Nullable InstanceSlot[][] from = pages;
     int[] fromHashes = hashes;
     pages = pages(fromHashes.length * 2);
     shared = new boolean[pages.length];

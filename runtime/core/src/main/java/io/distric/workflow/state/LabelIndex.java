@@ -19,16 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LabelIndex {
 
-  /** Estimated memory of the entry for a label that only one instance has, in bytes. */
-  private static final long ENTRY_BYTES = 300;
-
   /** For each workflow, the ids by {@link Labels#pairs}. No map or set is empty. */
   private final SortedMap<String, Map<String, SortedIds>> workflows = new TreeMap<>();
-
-  /** Returns the estimated memory that the index needs for an instance, in bytes. */
-  static long bytes(InstanceHeader instance) {
-    return ENTRY_BYTES * instance.plan.source.labels().size();
-  }
 
   /**
    * Adds, replaces or removes an instance.

@@ -15,8 +15,6 @@ public record LimitReasons(Map<String, String> types, Map<String, String> connec
   /** Returns the event for which a ready task waits, or null if no limit holds it back. */
   @Nullable String of(InstanceHeader instance, PlanNode node, TaskState task) {
     String reason = types.get(node.task().type());
-    return reason != null
-        ? reason
-        : connections.get(EngineState.connection(instance, node.ordinal(), task));
+    return reason != null ? reason : connections.get(instance.connection(node.ordinal(), task));
   }
 }

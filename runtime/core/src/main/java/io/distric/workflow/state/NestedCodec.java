@@ -5,7 +5,6 @@ import io.distric.api.Event;
 import io.distric.api.SentInputs;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
-import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +38,9 @@ final class NestedCodec {
   /** Flag of a step for {@link NestedRuns#hasDroppedEffects}. */
   private static final int DROPPED_EFFECTS = 2;
 
+  /** The stored part of a {@link Nesting}. */
+  record Place(UUID outer, int ordinal, int number) {}
+
   private NestedCodec() {}
 
   static void write(WireWriter out, @Nullable Nesting nesting) {
@@ -50,39 +52,14 @@ final class NestedCodec {
     }
   }
 
-  /** Reads the place of an instance. Its outer instance must have been read before. */
-  static @Nullable Nesting readNesting(WireReader in, UUID id, InstanceTable instances) {
-    if (!in.flag()) {
-      return null;
-    }
-    UUID outerId = in.uuid();
-    int ordinal = in.varintIn(0, WorkflowPlan.NODES_MAX - 1);
-    int number = in.varintIn(0, Integer.MAX_VALUE);
-    InstanceState outer = instances.get(outerId);
-    if (outer == null || ordinal >= outer.tasks.length) {
-      throw in.damaged("the outer instance of '" + id + "' is missing");
-    }
-    return Nesting.of(outer.header, ordinal, number, id);
-  }
-
-  static void skipNesting(WireReader in) {
-    if (in.flag()) {
-      var _ = in.uuid();
-      var _ = in.varint();
-      var _ = in.varint();
-    }
-  }
-
-  /** Returns the plan of a nested instance: its workflow, or the body of a loop. */
-  static WorkflowPlan plan(Nesting nesting, WorkflowPlan workflow, InstanceTable instances) {
-    InstanceState outer = instances.get(nesting.outer());
-    PlanNode.Work work = outer == null ? null : outer.header.plan.node(nesting.ordinal()).work();
-    return switch (work) {
-      case PlanNode.Foreach loop -> loop.body();
-      case PlanNode.Repeat loop -> loop.body();
-      case PlanNode.Block block -> block.body();
-      case null, default -> workflow;
-    };
+  /** Reads the place of an instance, or null if it is not nested. */
+  static @Nullable Place readPlace(WireReader in) {
+    return in.flag()
+        ? new Place(
+            in.uuid(),
+            in.varintIn(0, WorkflowPlan.NODES_MAX - 1),
+            in.varintIn(0, Integer.MAX_VALUE))
+        : null;
   }
 
   static void write(WireWriter out, List<Signal> signals) {

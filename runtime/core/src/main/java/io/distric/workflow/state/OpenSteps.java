@@ -57,11 +57,7 @@ public final class OpenSteps {
       unread.addAll(runs.open());
     }
     if (task.stage() == TaskState.Stage.READY) {
-      add(
-          OpenStep.Kind.READY,
-          EngineState.demand(header, node.ordinal(), task, false).key(),
-          header,
-          node);
+      add(OpenStep.Kind.READY, header.demand(node.ordinal(), task, false).key(), header, node);
     } else if (task.stage() == TaskState.Stage.RUNNING) {
       add(OpenStep.Kind.RUNNING, "", header, node);
     } else if (task.stage() == TaskState.Stage.PAUSED || task.due() < Long.MAX_VALUE) {

@@ -1,6 +1,5 @@
 package io.distric.workflow.state;
 
-import io.distric.codec.DamagedBytesException;
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.EngineFeature;
@@ -75,17 +74,13 @@ public final class StateHeader implements StatePart<StateHeader.Change> {
     out.flag(state.dedup.salted());
     out.i64(state.dedup.salt());
     byte[] bytes = out.toByteArray();
-    return new Copy(1, snapshot -> snapshot.raw(bytes));
+    return new Copy(1, snapshot -> snapshot.block.raw(bytes, 0, bytes.length));
   }
 
   @Override
   public void restore(SnapshotReader snapshot) throws IOException {
     WireReader in = snapshot.next();
-    state.level = in.varintIn(EngineFeature.LEVEL_MIN, Integer.MAX_VALUE);
-    if (state.level > snapshot.levelMax) {
-      throw new DamagedBytesException(
-          UnknownLevelException.message(state.level, snapshot.levelMax));
-    }
+    state.level = snapshot.level();
     state.definitions.level(state.level, List.of());
     state.slots = in.take(EngineState.SLOTS);
     state.limits = EngineLimits.readFrom(in);

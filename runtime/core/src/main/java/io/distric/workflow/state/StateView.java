@@ -18,7 +18,7 @@ import java.util.UUID;
 public final class StateView {
 
   final EngineGauges gauges;
-  final List<SnapshotSection.Unknown> unknownSections;
+  private final List<SnapshotSection.Unknown> unknownSections;
   private final SortedMap<SnapshotSection, StatePart.Copy> parts = new TreeMap<>();
 
   private final LimitReasons limits;
@@ -47,7 +47,7 @@ public final class StateView {
   /** Writes a snapshot of the state, without a checksum. */
   public void writeTo(OutputStream out) throws IOException {
     try {
-      new SnapshotWriter(out).write(this);
+      SnapshotFormat.write(new SnapshotWriter(out, gauges.level()), this::part, unknownSections);
     } catch (UncheckedIOException unreadable) {
       throw new IOException(unreadable.getMessage(), unreadable);
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * ahead of it in the middle of a log entry. There are millions of these objects, so each field
  * counts.
  */
-final class StoredInstance implements InstanceTable.Slot, TimerHeap.Timed {
+final class StoredInstance implements InstanceSlot, Timed {
 
   private static final long[] NONE_READY = {};
 

@@ -19,9 +19,6 @@ public final class TimerHeap {
   private @Nullable Timed[] heap = new Timed[CAPACITY_MIN];
   private int size;
 
-  /** An instance with its position and sort key. The key of one on disk is always exact. */
-  sealed interface Timed permits InstanceHeader, StoredInstance {}
-
   TimerHeap(InstanceTable instances) {
     this.instances = instances;
   }

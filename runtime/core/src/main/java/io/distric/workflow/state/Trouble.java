@@ -26,7 +26,7 @@ record Trouble(boolean failing, List<TaskDemand> ready) implements Comparable<Tr
       }
       failing |= hasFailedAttempts(task) || hasFailedUndo(node, task);
       if (task.stage() == TaskState.Stage.READY) {
-        ready.add(EngineState.demand(instance.header, node.ordinal(), task, false));
+        ready.add(instance.header.demand(node.ordinal(), task, false));
       }
     }
     return failing || !ready.isEmpty() ? new Trouble(failing, ready) : NONE;

@@ -54,6 +54,9 @@ public final class WaitingInstances {
   /** Memory of a task in the ready queue and in its {@link StoredInstance}. */
   private static final long READY_BYTES = 80;
 
+  /** Estimated memory of an open instance in the index for lists, in bytes. */
+  private static final long INDEX_BYTES = 32;
+
   private final EngineState state;
   private final @Nullable InstanceDisk disk;
   private final @Nullable InstanceStore store;
@@ -120,7 +123,7 @@ public final class WaitingInstances {
   }
 
   private long heapBytes() {
-    long index = EngineGauges.INDEX_BYTES * state.instances.size();
+    long index = INDEX_BYTES * state.instances.size();
     return state.instances.bytes() + state.cooldowns.bytes() + index - savedBytes;
   }
 
@@ -334,7 +337,7 @@ public final class WaitingInstances {
     Pause pause = Pauses.own(instance);
     return STORED_BYTES
         + READY_BYTES * stored.readyTasks()
-        + LabelIndex.bytes(header)
+        + header.labelBytes()
         + (header.nesting == null ? 0 : PART_BYTES + header.nesting.step().length())
         + (key == null ? 0 : PART_BYTES + key.length())
         + (pause == null ? 0 : 2 * PART_BYTES + pause.reason().length());

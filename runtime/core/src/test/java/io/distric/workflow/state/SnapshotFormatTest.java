@@ -116,7 +116,7 @@ final class SnapshotFormatTest {
 
   private InstanceHeader onlyInstance(byte[] snapshot) throws IOException {
     EngineState state = new EngineState(rig.language());
-    new SnapshotReader(new ByteArrayInputStream(snapshot), state, PartitionEngine.LEVEL_MAX).read();
+    SnapshotFormat.read(new ByteArrayInputStream(snapshot), state, PartitionEngine.LEVEL_MAX);
     return state.instances.inHeap().getFirst().header;
   }
 

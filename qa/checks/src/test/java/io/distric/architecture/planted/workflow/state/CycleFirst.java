@@ -1,0 +1,4 @@
+package io.distric.architecture.planted.workflow.state;
+
+/** Violation: three classes form a cycle. */
+record CycleFirst(CycleSecond next) {}
