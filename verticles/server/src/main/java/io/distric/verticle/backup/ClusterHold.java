@@ -6,21 +6,12 @@ import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
 import java.util.function.Supplier;
 
-/** Ends the {@link Hold} of a restored cluster. Thread-safe. */
-final class ClusterHold {
-
-  private final PartitionGateway gateway;
-  private final Supplier<ClusterStatus> cluster;
-
-  /**
-   * Creates the service.
-   *
-   * @param cluster returns the state of the cluster as this node sees it
-   */
-  ClusterHold(PartitionGateway gateway, Supplier<ClusterStatus> cluster) {
-    this.gateway = gateway;
-    this.cluster = cluster;
-  }
+/**
+ * Ends the {@link Hold} of a restored cluster. Thread-safe.
+ *
+ * @param cluster returns the state of the cluster as this node sees it
+ */
+record ClusterHold(PartitionGateway gateway, Supplier<ClusterStatus> cluster) {
 
   /** Releases the cluster if it is held, and returns its state. */
   Changed<ClusterStatus> release() {

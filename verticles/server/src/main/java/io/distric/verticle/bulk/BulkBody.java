@@ -6,9 +6,9 @@ import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.verticle.instances.Conditions;
-import io.distric.verticle.instances.DeadLetterRoutes;
-import io.distric.verticle.instances.OperatorRoutes;
+import io.distric.verticle.instances.DeadLetterSelection;
 import io.distric.verticle.instances.PageRequest;
+import io.distric.verticle.instances.WorkflowMoves;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.JsonBody;
 import io.distric.verticle.route.Parameters;
@@ -98,7 +98,7 @@ final class BulkBody {
             operation,
             filter,
             OF_DEAD_LETTERS.stream().anyMatch(conditions::containsKey)
-                ? DeadLetterRoutes.filter(given)
+                ? DeadLetterSelection.of(given)
                 : null,
             given.flag("needs_attention"),
             rate(),
@@ -204,7 +204,7 @@ final class BulkBody {
             ? new String(body.json("to"), StandardCharsets.UTF_8)
             : optionalText("to");
     return new BulkOperation.Move(
-        workflow, OperatorRoutes.version(version), new MoveOptions(steps, retry));
+        workflow, WorkflowMoves.parseVersion(version), new MoveOptions(steps, retry));
   }
 
   private String reason(String otherwise) {

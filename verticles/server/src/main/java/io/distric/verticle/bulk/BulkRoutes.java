@@ -6,13 +6,14 @@ import io.distric.codec.JsonText;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.verticle.gateway.Changed;
-import io.distric.verticle.instances.SignalRoutes;
+import io.distric.verticle.instances.Signals;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.AuditedActions;
 import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.JsonBody;
+import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.PositionJson;
 import io.distric.verticle.route.Routes;
 import io.vertx.core.http.HttpServerRequest;
@@ -52,7 +53,7 @@ record BulkRoutes(
               .formatted(name),
           name);
     }
-    String key = SignalRoutes.idempotencyKey(call.request());
+    String key = Parameters.idempotencyKey(call.request());
     BulkOrder.Sender sender =
         BulkOrder.Sender.of(call.client(), keyIds.apply(call.request()), call.author().from());
     JsonBody.readAny(
@@ -83,7 +84,7 @@ record BulkRoutes(
         throw new RefusedException(scope.refusal("a signal to many instances"));
       }
       if (workflow != null) {
-        SignalRoutes.warnIfUnknown(
+        Signals.warnIfUnknown(
             call.warnings(), signalNames.apply(workflow), workflow, signal.name(), true);
       }
     }

@@ -28,8 +28,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Changes the members of the cluster on request. Sends each change to the coordinator that can
  * carry it out, and repeats it until it has an effect. Thread-safe; the methods block.
+ *
+ * @param namespaces returns the namespaces other than {@code default}
  */
-final class ClusterCommands implements MemberCommands {
+record ClusterCommands(
+    ClusterView cluster, ClusterMember self, Supplier<Collection<NamespaceInfo>> namespaces)
+    implements MemberCommands {
 
   private static final long TIMEOUT_SECONDS = 30;
   private static final long POLL_MILLIS = 100;
@@ -37,22 +41,6 @@ final class ClusterCommands implements MemberCommands {
 
   /** Time in which workers connect to a coordinator that has just started or joined. */
   private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-  private final ClusterView cluster;
-  private final ClusterMember self;
-  private final Supplier<Collection<NamespaceInfo>> namespaces;
-
-  /**
-   * Creates the commands of a node.
-   *
-   * @param namespaces returns the namespaces other than {@code default}
-   */
-  ClusterCommands(
-      ClusterView cluster, ClusterMember self, Supplier<Collection<NamespaceInfo>> namespaces) {
-    this.namespaces = namespaces;
-    this.cluster = cluster;
-    this.self = self;
-  }
 
   @Override
   public @Nullable Problem run(Action action, String node) throws InterruptedException {

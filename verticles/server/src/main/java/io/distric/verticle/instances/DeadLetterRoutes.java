@@ -15,7 +15,6 @@ import io.distric.verticle.route.PageJson;
 import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.Routes;
 import io.distric.workflow.state.DeadLetter;
-import io.distric.workflow.state.DeadLetterFilter;
 import io.distric.workflow.state.DeadLetterGroup;
 import java.util.Map;
 import java.util.Optional;
@@ -28,17 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Routes for dead letters: workflow instances that ended as {@code failed}, and were neither
  * retried nor discarded. Thread-safe.
  */
-public final class DeadLetterRoutes implements Routes {
+record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads) implements Routes {
 
   private static final int BODY_BYTES_MAX = 64 << 10;
-
-  private final DeadLetters deadLetters;
-  private final BlockingReads threads;
-
-  DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads) {
-    this.deadLetters = deadLetters;
-    this.threads = threads;
-  }
 
   @Override
   public void bind(Handlers handlers) {
@@ -53,19 +44,8 @@ public final class DeadLetterRoutes implements Routes {
         call -> each(call, "discard", ids -> deadLetters.discard(ids, call.workflows())));
   }
 
-  /** Reads the conditions of a list of dead letters. */
-  public static DeadLetterSelection filter(Conditions given) {
-    return new DeadLetterSelection(
-        new DeadLetterFilter(given.get("workflow"), given.get("step"), given.get("error_code")),
-        given.get("business_key"),
-        PageRequest.search(given),
-        given.get("error_text"),
-        PageRequest.time(given, "failed_from", 0),
-        PageRequest.time(given, "failed_before", Long.MAX_VALUE));
-  }
-
   private void causes(Call call) {
-    DeadLetterSelection filter = filter(Conditions.of(call.request()));
+    DeadLetterSelection filter = DeadLetterSelection.of(Conditions.of(call.request()));
     threads.json(call, () -> causes(filter, call.workflows()));
   }
 
@@ -89,7 +69,7 @@ public final class DeadLetterRoutes implements Routes {
   }
 
   private void instances(Call call) {
-    DeadLetterSelection filter = filter(Conditions.of(call.request()));
+    DeadLetterSelection filter = DeadLetterSelection.of(Conditions.of(call.request()));
     int limit = Parameters.pageLimit(call.request());
     DeadLetter.Position after = position(Parameters.after(call.request()));
     threads.json(call, () -> instances(filter, call.workflows(), after, limit));

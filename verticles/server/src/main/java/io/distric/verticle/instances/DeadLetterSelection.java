@@ -40,4 +40,15 @@ public record DeadLetterSelection(
   private static String lower(String text) {
     return text.toLowerCase(Locale.ROOT);
   }
+
+  /** Reads the conditions of a list of dead letters. */
+  public static DeadLetterSelection of(Conditions given) {
+    return new DeadLetterSelection(
+        new DeadLetterFilter(given.get("workflow"), given.get("step"), given.get("error_code")),
+        given.get("business_key"),
+        PageRequest.search(given),
+        given.get("error_text"),
+        PageRequest.time(given, "failed_from", 0),
+        PageRequest.time(given, "failed_before", Long.MAX_VALUE));
+  }
 }

@@ -9,20 +9,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Adds to an instance what its record lacks: its reason, and facts of the catalog. Thread-safe. */
-final class InstanceNotes {
-  private final InstanceQueries queries;
-  private final Function<String, Optional<WorkflowHeading>> catalog;
-
-  /**
-   * Creates the writer.
-   *
-   * @param catalog returns the latest version of a workflow, if the catalog has it
-   */
-  InstanceNotes(InstanceQueries queries, Function<String, Optional<WorkflowHeading>> catalog) {
-    this.queries = queries;
-    this.catalog = catalog;
-  }
+/**
+ * Adds to an instance what its record lacks: its reason, and facts of the catalog. Thread-safe.
+ *
+ * @param catalog returns the latest version of a workflow, if the catalog has it
+ */
+record InstanceNotes(InstanceQueries queries, Function<String, Optional<WorkflowHeading>> catalog) {
 
   /** Returns a function that writes the fields into the open object of an instance. */
   Consumer<JsonText> of(InstanceRecord instance, Reasons reasons) throws IOException {

@@ -14,30 +14,18 @@ import io.distric.verticle.route.Routes;
 import java.io.IOException;
 import java.util.UUID;
 
-/** The route that shows one instance, at once or when it has ended. Thread-safe. */
-final class InstanceRoute implements Routes {
+/**
+ * The route that shows one instance, at once or when it has ended. Thread-safe.
+ *
+ * @param answers writes instances as JSON
+ * @param config has the limits for waiting requests
+ */
+record InstanceRoute(
+    Instances instances, InstanceRoutes answers, BlockingReads reads, IngestConfig config)
+    implements Routes {
 
   /** Maximum number of waiting requests on one event loop. */
   private static final int WAITS_MAX = 10_000;
-
-  private final Instances instances;
-  private final InstanceRoutes answers;
-  private final BlockingReads reads;
-  private final IngestConfig config;
-
-  /**
-   * Creates the route.
-   *
-   * @param answers writes instances as JSON
-   * @param config has the limits for waiting requests
-   */
-  InstanceRoute(
-      Instances instances, InstanceRoutes answers, BlockingReads reads, IngestConfig config) {
-    this.instances = instances;
-    this.answers = answers;
-    this.reads = reads;
-    this.config = config;
-  }
 
   @Override
   public void bind(Handlers handlers) {

@@ -32,7 +32,7 @@ record MoveAllRoute(WorkflowMoves moves, BlockingReads threads) implements Route
     WorkflowMoves.Request request =
         new WorkflowMoves.Request(
             call.pathParam("id"),
-            OperatorRoutes.version(http.getParam("to")),
+            WorkflowMoves.parseVersion(http.getParam("to")),
             OperatorRoutes.stepsToRun(http),
             Parameters.flag(http, "dry_run"),
             Objects.requireNonNullElse(http.getParam("cursor"), ""),

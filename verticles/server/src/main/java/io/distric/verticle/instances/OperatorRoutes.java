@@ -26,37 +26,22 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Routes that cancel a workflow instance, retry, repair or restart it, or move it to another
  * version. Thread-safe.
+ *
+ * @param answers writes instances as JSON
  */
-public final class OperatorRoutes implements Routes {
+record OperatorRoutes(
+    Instances instances, InstanceRoutes answers, RepairWarnings warnings, BlockingReads threads)
+    implements Routes {
 
   /** Maximum size of a body with a result or an input, in bytes. */
   private static final int BYTES_MAX = 1 << 20;
 
   /** Maximum number of steps in the parameter {@code run}. */
   private static final int STEPS_MAX = 100;
-
-  private final Instances instances;
-  private final InstanceRoutes answers;
-  private final RepairWarnings warnings;
-  private final BlockingReads threads;
-
-  /**
-   * Creates the routes.
-   *
-   * @param answers writes instances as JSON
-   */
-  OperatorRoutes(
-      Instances instances, InstanceRoutes answers, RepairWarnings warnings, BlockingReads threads) {
-    this.instances = instances;
-    this.answers = answers;
-    this.warnings = warnings;
-    this.threads = threads;
-  }
 
   @Override
   public void bind(Handlers handlers) {
@@ -84,7 +69,7 @@ public final class OperatorRoutes implements Routes {
 
   private void move(Call call) {
     UUID id = PathIds.parse(call.pathParam("id"));
-    OptionalLong to = version(call.request().getParam("to"));
+    OptionalLong to = WorkflowMoves.parseVersion(call.request().getParam("to"));
     MoveOptions options =
         new MoveOptions(stepsToRun(call.request()), Parameters.flag(call.request(), "retry"));
     if (Parameters.flag(call.request(), "dry_run")) {
@@ -174,12 +159,5 @@ public final class OperatorRoutes implements Routes {
 
   private UUID within(Call call, UUID id) throws IOException {
     return instances.within(call.workflows(), id);
-  }
-
-  /** Reads the version to which an instance moves. Returns empty for the latest one. */
-  public static OptionalLong version(@Nullable String to) {
-    return to == null || to.equals("latest")
-        ? OptionalLong.empty()
-        : OptionalLong.of(Parameters.number(to, "to must be 'latest' or the number of a version"));
   }
 }

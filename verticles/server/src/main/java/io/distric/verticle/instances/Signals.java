@@ -4,8 +4,10 @@ import io.distric.access.NamePatterns;
 import io.distric.api.InstanceRecord;
 import io.distric.api.ProblemCode;
 import io.distric.command.Command;
+import io.distric.dsl.source.Suggestion;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
+import io.distric.verticle.http.Warnings;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.state.SentSignal;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -119,5 +122,16 @@ public final class Signals {
       throw new RefusedException(ProblemCode.KEY_REUSED.problem(SentSignal.reuseOf(signal.key())));
     }
     return sent.map(SentSignal::instance);
+  }
+
+  /** Warns of a signal that is probably misspelt. Only readers get the list of names. */
+  public static void warnIfUnknown(
+      Warnings warnings, Set<String> known, String workflow, String name, boolean mayRead) {
+    if (!known.contains(name)) {
+      boolean hinted = !known.isEmpty() && (mayRead || Suggestion.nearest(name, known).isPresent());
+      warnings.add(
+          "the current version of workflow '%s' never waits for the signal '%s'%s"
+              .formatted(workflow, name, hinted ? "; " + Suggestion.hint(name, known) : ""));
+    }
   }
 }

@@ -13,6 +13,7 @@ import io.distric.protocol.CommandResult;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
+import io.distric.verticle.route.Parameters;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.state.MoveEffect;
 import io.distric.workflow.state.MovePreview;
@@ -270,5 +271,12 @@ public final class WorkflowMoves {
         effect,
         problem.orElse(null),
         preview == null || problem.isPresent() ? List.of() : preview.effects());
+  }
+
+  /** Reads the version to which an instance moves. Returns empty for the latest one. */
+  public static OptionalLong parseVersion(@Nullable String to) {
+    return to == null || to.equals("latest")
+        ? OptionalLong.empty()
+        : OptionalLong.of(Parameters.number(to, "to must be 'latest' or the number of a version"));
   }
 }

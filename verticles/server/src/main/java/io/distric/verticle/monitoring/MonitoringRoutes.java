@@ -21,47 +21,23 @@ import io.vertx.core.http.HttpHeaders;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the results of the health checks, and the metrics in the format of Prometheus. */
-public final class MonitoringRoutes {
+/**
+ * Sends the results of the health checks, and the metrics in the format of Prometheus.
+ *
+ * @param tracing whether the metrics can contain exemplars, which are the traces of some values
+ * @param reads runs the collection of the metrics
+ * @param namespaces the metrics of other namespaces, which only {@code default} has
+ */
+public record MonitoringRoutes(
+    Health health,
+    PrometheusMeterRegistry registry,
+    TracingConfig tracing,
+    BlockingReads reads,
+    NamespaceMetrics namespaces) {
 
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
   private static final String OPEN_METRICS =
       "application/openmetrics-text; version=1.0.0; charset=utf-8";
-
-  private final Health health;
-  private final PrometheusMeterRegistry registry;
-  private final TracingConfig tracing;
-  private final NamespaceMetrics namespaces;
-  private final BlockingReads reads;
-
-  /**
-   * Creates the routes.
-   *
-   * @param tracing whether the metrics can contain exemplars, which are the traces of some values
-   * @param reads runs the collection of the metrics
-   */
-  public MonitoringRoutes(
-      Health health, PrometheusMeterRegistry registry, TracingConfig tracing, BlockingReads reads) {
-    this(health, registry, tracing, reads, NamespaceMetrics.none());
-  }
-
-  private MonitoringRoutes(
-      Health health,
-      PrometheusMeterRegistry registry,
-      TracingConfig tracing,
-      BlockingReads reads,
-      NamespaceMetrics namespaces) {
-    this.namespaces = namespaces;
-    this.health = health;
-    this.registry = registry;
-    this.tracing = tracing;
-    this.reads = reads;
-  }
-
-  /** Returns these routes with the metrics of other namespaces, for {@code default}. */
-  public MonitoringRoutes with(NamespaceMetrics others) {
-    return new MonitoringRoutes(health, registry, tracing, reads, others);
-  }
 
   /**
    * Returns the routes for the port of clients, on which other machines need a key for the metrics.

@@ -25,8 +25,11 @@ public final class MonitoringSubject implements Subject {
     NodeConfig config = namespace.config;
     own =
         new MonitoringRoutes(
-                namespace.health, namespace.registry, config.tracing(), namespace.reads)
-            .with(config.scope().isDefault() ? others : NamespaceMetrics.none());
+            namespace.health,
+            namespace.registry,
+            config.tracing(),
+            namespace.reads,
+            config.scope().isDefault() ? others : NamespaceMetrics.none());
   }
 
   @Override

@@ -74,7 +74,8 @@ public final class MonitoringVerticle extends VerticleBase {
             health,
             registry,
             config.tracing(),
-            new BlockingReads(config.http().readsInflightMax()));
+            new BlockingReads(config.http().readsInflightMax()),
+            NamespaceMetrics.none());
   }
 
   @Override

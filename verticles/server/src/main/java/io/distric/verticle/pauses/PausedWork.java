@@ -27,29 +27,16 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Pauses, resumes and lists task types, connections, schedules and workflows. Thread-safe. */
-final class PausedWork {
-
-  private final PartitionGateway gateway;
-  private final InstanceQueries queries;
-  private final Supplier<Model> catalog;
-  private final TaskTypes taskTypes;
-
-  /**
-   * Creates the service.
-   *
-   * @param catalog returns the items of the active catalog
-   */
-  PausedWork(
-      PartitionGateway gateway,
-      InstanceQueries queries,
-      Supplier<Model> catalog,
-      TaskTypes taskTypes) {
-    this.gateway = gateway;
-    this.queries = queries;
-    this.catalog = catalog;
-    this.taskTypes = taskTypes;
-  }
+/**
+ * Pauses, resumes and lists task types, connections, schedules and workflows. Thread-safe.
+ *
+ * @param catalog returns the items of the active catalog
+ */
+record PausedWork(
+    PartitionGateway gateway,
+    InstanceQueries queries,
+    Supplier<Model> catalog,
+    TaskTypes taskTypes) {
 
   /**
    * Pauses some work in all partitions. Refuses an unknown name, except that of a task type, which

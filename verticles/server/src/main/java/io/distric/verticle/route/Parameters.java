@@ -7,11 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the query parameters that many routes have, and refuses invalid ones. */
+/** Reads the parameters and headers that many routes have, and refuses invalid ones. */
 public final class Parameters {
 
   private static final int LIMIT = 100;
   private static final int LIMIT_MAX = 1_000;
+  private static final String KEY_HEADER = "Idempotency-Key";
+  private static final int KEY_LENGTH_MAX = 128;
 
   private Parameters() {}
 
@@ -101,5 +103,15 @@ public final class Parameters {
 
   public static RefusedException bad(String detail) {
     return new RefusedException(ProblemCode.BAD_CATALOG_REQUEST.problem(detail));
+  }
+
+  /** Returns the idempotency key of a request, or null. */
+  public static @Nullable String idempotencyKey(HttpServerRequest request) {
+    String key = request.getHeader(KEY_HEADER);
+    if (key != null && (key.isEmpty() || key.length() > KEY_LENGTH_MAX)) {
+      throw RefusedException.badParameter(
+          KEY_HEADER + " must have 1 to " + KEY_LENGTH_MAX + " characters", KEY_HEADER);
+    }
+    return key;
   }
 }

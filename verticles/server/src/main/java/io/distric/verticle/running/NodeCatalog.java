@@ -3,19 +3,15 @@ package io.distric.verticle.running;
 import io.distric.catalog.CatalogService;
 import io.distric.catalog.log.CatalogMachine;
 import io.distric.catalog.tasks.TaskTypeWatch;
-import io.distric.config.NodeConfig;
 import io.distric.job.Jobs;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.WorkerHello;
 import io.distric.replica.Replicas;
 import io.distric.task.run.TaskRegistry;
-import io.distric.telemetry.Health;
 import io.distric.verticle.cluster.ClusterUpgrade;
 import io.distric.verticle.gateway.ClusterTable;
-import io.distric.verticle.process.OpenResources;
 import io.distric.verticle.vertx.Delivery;
 import io.distric.verticle.vertx.EventLoops;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
 import java.time.Duration;
@@ -25,22 +21,14 @@ import java.util.concurrent.TimeUnit;
 /**
  * Opens the catalog of a namespace, with the task types that it checks workflows against.
  *
- * @param resources closes the catalog
  * @param table stores the events of the catalog
  */
-record NodeCatalog(
-    NodeConfig config,
-    OpenResources resources,
-    Jobs jobs,
-    EventLoops loops,
-    ClusterTable table,
-    Health health,
-    MeterRegistry registry) {
+record NodeCatalog(Place place, Jobs jobs, EventLoops loops, ClusterTable table) {
 
-  CatalogService open(
-      CatalogMachine machine, Replicas replicas, TaskRegistry tasks, ClusterUpgrade upgrade) {
+  CatalogService open(CatalogMachine machine, Replicas replicas, ClusterUpgrade upgrade) {
+    TaskRegistry tasks = place.tasks();
     EventBus bus = loops.vertx().eventBus();
-    Duration lease = config.coordinate().leaseDuration();
+    Duration lease = place.config().coordinate().leaseDuration();
     OfferedTypes types = new OfferedTypes(tasks, lease, followTypes(tasks, lease));
     bus.<WorkerHello>localConsumer(Addresses.WORKERS, hello -> types.onHeartbeat(hello.body()));
     CatalogService catalog =
@@ -49,7 +37,7 @@ record NodeCatalog(
             replicas.group("catalog"),
             types,
             upgrade::reaches,
-            config,
+            place.config(),
             InstantSource.system(),
             event -> {
               jobs.changed();
@@ -58,9 +46,9 @@ record NodeCatalog(
                 bus.publish(Addresses.LIVE, event, Delivery.LOCAL);
               }
             },
-            registry);
-    resources.add("catalog", catalog);
-    catalog.register(health);
+            place.registry());
+    place.resources().add("catalog", catalog);
+    catalog.register(place.health());
     new TaskTypeWatch(types, () -> catalog.reference().get().model()).start(jobs);
     return catalog;
   }

@@ -119,9 +119,7 @@ public final class RunningNamespace {
     gateway = new PartitionGateway(loops.vertx().eventBus(), partitionLogs(), cursors);
     table = new ClusterTable(partitions, replicas, gateway);
     upgrade = cluster.upgrade(replicas, partitions);
-    catalog =
-        new NodeCatalog(config, resources, jobs, loops, table, health, registry)
-            .open(machine, replicas, tasks, upgrade);
+    catalog = new NodeCatalog(place, jobs, loops, table).open(machine, replicas, upgrade);
     status = new NodeStatus(config, identity, catalog, replicas, upgrade);
     watchLogs();
     this.clients = clients == null ? openAccess() : clients;

@@ -25,32 +25,20 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The route that lists the secrets of the catalog, and asks the nodes whether they have them. */
-final class SecretRoute implements Routes {
+/**
+ * The route that lists the secrets of the catalog, and asks the nodes whether they have them.
+ *
+ * @param node id of this coordinator
+ * @param secrets those of this coordinator, for endpoints
+ */
+record SecretRoute(String node, Secrets secrets, Supplier<Model> catalog, ConnectedWorkers workers)
+    implements Routes {
 
   /** A worker waits 10 seconds for its store. */
   private static final long ANSWER_MILLIS = 11_000;
 
   private static final List<WorkerFeature> RESOLVING =
       List.of(WorkerFeature.SECRETS, WorkerFeature.CONNECTIONS);
-
-  private final String node;
-  private final Secrets secrets;
-  private final Supplier<Model> catalog;
-  private final ConnectedWorkers workers;
-
-  /**
-   * Creates the route.
-   *
-   * @param node id of this coordinator
-   * @param secrets those of this coordinator, for endpoints
-   */
-  SecretRoute(String node, Secrets secrets, Supplier<Model> catalog, ConnectedWorkers workers) {
-    this.node = node;
-    this.secrets = secrets;
-    this.catalog = catalog;
-    this.workers = workers;
-  }
 
   /** What a node has answered about the secrets that it needs. */
   private record Answer(String node, List<String> names, SecretAnswer said) {}

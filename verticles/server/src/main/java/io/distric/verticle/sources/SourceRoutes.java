@@ -12,22 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Route that lists the sources of the node, and the records that were refused. */
-final class SourceRoutes implements Routes {
-
-  private final Map<String, Source> sources;
-  private final Supplier<List<RefusedRecord>> refused;
-
-  /**
-   * Creates the route.
-   *
-   * @param sources the sources by their names; can change
-   * @param refused returns the refused records of all coordinators
-   */
-  SourceRoutes(Map<String, Source> sources, Supplier<List<RefusedRecord>> refused) {
-    this.sources = sources;
-    this.refused = refused;
-  }
+/**
+ * Route that lists the sources of the node, and the records that were refused.
+ *
+ * @param sources the sources by their names; can change
+ * @param refused returns the refused records of all coordinators
+ */
+record SourceRoutes(Map<String, Source> sources, Supplier<List<RefusedRecord>> refused)
+    implements Routes {
 
   @Override
   public void bind(Handlers handlers) {

@@ -24,6 +24,7 @@ import io.distric.verticle.instances.InstanceFixture;
 import io.distric.verticle.instances.InstanceRoutes;
 import io.distric.verticle.members.MemberFixture;
 import io.distric.verticle.monitoring.MonitoringRoutes;
+import io.distric.verticle.monitoring.NamespaceMetrics;
 import io.distric.verticle.pauses.PauseFixture;
 import io.distric.verticle.stream.EventReader;
 import io.distric.verticle.stream.RawStream;
@@ -303,7 +304,9 @@ public final class AdminServer implements AutoCloseable {
     routes.addAll(WorkerFixture.routes(gateway, queries, reads, workers));
     routes.addAll(MemberFixture.routes(reads, workers, status));
     routes.add(new ApiDocuments(reads));
-    routes.add(new MonitoringRoutes(health, registry, config.tracing(), reads).forClients(clients));
+    routes.add(
+        new MonitoringRoutes(health, registry, config.tracing(), reads, NamespaceMetrics.none())
+            .forClients(clients));
     routes.add(PauseFixture.routes(gateway, queries, reads, reading));
     routes.add(BackupFixture.release(gateway, reads, status));
     routes.add(
