@@ -15,6 +15,7 @@ import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.match.rule.CompiledMatcher;
 import io.distric.dsl.source.Span;
+import io.distric.qa.random.Cases;
 import io.distric.qa.random.Seed;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
  */
 final class LayersPropertyTest {
 
-  private static final int EDITS = Integer.getInteger("distric.layers", 40);
+  private static final int EDITS = Integer.getInteger("distric.layers", Cases.of(15, 40));
   private static final int MESSAGES = 40;
 
   private final long seed = Seed.get();

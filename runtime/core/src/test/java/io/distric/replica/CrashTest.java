@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,7 @@ class CrashTest {
   }
 
   @Test
+  @Tag("all")
   void shouldDetectANodeThatAcknowledgesTooEarly() throws IOException, InterruptedException {
     // when
     Set<Integer> acknowledged = runAndKill("early", 0, 5000);

@@ -27,6 +27,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Moves and repairs instances at random moments in a simulated cluster, while leaders change,
  * replicas restart, and commands arrive late or twice.
  */
+@Tag("all")
 final class MovesSimulationTest {
 
   private static final int INSTANCES = 80;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.distric.qa.fixtures.EventLog;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.NodeProcess;
+import io.distric.qa.random.Cases;
 import io.distric.qa.random.Seed;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -45,7 +46,7 @@ final class CrashIT {
             - {id: second, task: core.echo, params: {n: {ref: input.n}}, after: [first]}
             - {id: third, task: core.sleep, params: {duration: 5ms}, after: [second]}
       """;
-  private static final int ROUNDS = Integer.getInteger("distric.crash.rounds", 2);
+  private static final int ROUNDS = Integer.getInteger("distric.crash.rounds", Cases.of(1, 2));
   private static final int REPEATED_AT_ONCE = 500;
   private static final int LIVE_MILLIS_MIN = 500;
   private static final int LIVE_MILLIS_MAX = 4000;

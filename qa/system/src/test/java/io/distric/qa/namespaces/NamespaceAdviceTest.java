@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ final class NamespaceAdviceTest {
   @TempDir private Path dir;
 
   @Test
+  @Tag("all")
   void shouldReportFaultsAtACoordinatorThatDoesNotHoldTheNamespace() throws Exception {
     Path settings = Files.createDirectory(dir.resolve("settings"));
     try (LocalCluster cluster =

@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class AccessServiceTest {
@@ -191,6 +192,7 @@ final class AccessServiceTest {
   }
 
   @Test
+  @Tag("all")
   void shouldKeepChangesThatActionsPushOutOfTheNewestRecords() throws Exception {
     // given
     harness.done(bundle("rule a 1"));

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the time to detect failures, the number of false detections, and the traffic. */
+@Tag("all")
 final class DetectionTest {
 
   private static final long FIVE_SECONDS = 5_000;
@@ -37,7 +38,6 @@ final class DetectionTest {
   }
 
   @Test
-  @Tag("all")
   void shouldSendNewsToAllMembersWithinThreeRounds() {
     // when
     SimulationResult outcome =
@@ -67,7 +67,6 @@ final class DetectionTest {
   }
 
   @Test
-  @Tag("all")
   void shouldSuspectFarFewerHealthyMembersThanPlainSwim() {
     // given
     SimulationPlan plan = Plans.disturbing(0.31, 40_000, plan(Scenario.PAUSE, 128, 0.01));
@@ -88,7 +87,6 @@ final class DetectionTest {
   }
 
   @Test
-  @Tag("all")
   void shouldDetectFailuresAlmostAsFastAsPlainSwim() {
     // when
     SimulationResult plain =

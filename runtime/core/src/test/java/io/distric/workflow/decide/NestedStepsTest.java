@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class NestedStepsTest {
@@ -270,6 +271,7 @@ final class NestedStepsTest {
   }
 
   @Test
+  @Tag("all")
   void shouldProcessTenThousandElements() {
     // given
     EngineRig rig = new EngineRig(flow("f").step(each(100)));

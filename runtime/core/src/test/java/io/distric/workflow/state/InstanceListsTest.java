@@ -14,6 +14,7 @@ import io.distric.command.TaggedFields;
 import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
+import io.distric.qa.random.Cases;
 import io.distric.qa.random.Seed;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.FlowSketch;
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Compares the lists and counts from the index with the result of sorting all instances. */
 final class InstanceListsTest {
 
-  private static final int RUNS = Integer.getInteger("distric.runs", 100) / 20;
+  private static final int RUNS = Integer.getInteger("distric.runs", Cases.of(40, 100)) / 20;
   private static final int ENTRIES = 150;
   private static final int FLOWS = 3;
   private static final UUID LAST = new UUID(Long.MAX_VALUE, Long.MAX_VALUE);

@@ -15,6 +15,7 @@ import io.distric.command.Command;
 import io.distric.command.EngineLimits;
 import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
+import io.distric.qa.random.Cases;
 import io.distric.qa.random.Seed;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.PartitionEngine;
@@ -120,7 +121,7 @@ final class SnapshotTest {
     EngineGauges before = rig.engine.gauges();
 
     // when, then
-    for (int round = 0; round < 2000; round++) {
+    for (int round = 0; round < Cases.of(300, 2000); round++) {
       byte[] bad = Arrays.copyOf(good, random.nextInt(good.length));
       assertThrows(
           DamagedBytesException.class, () -> rig.engine.restore(new ByteArrayInputStream(bad)));

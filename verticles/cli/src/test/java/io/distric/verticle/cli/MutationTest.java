@@ -57,7 +57,7 @@ final class MutationTest {
   @Test
   void shouldReportEachSlipThatTheDeclarationsShow() throws IOException {
     // given
-    int every = Cases.of(7, 1);
+    int every = Cases.of(19, 1);
     int number = 0;
 
     // when

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.distric.config.ClusterConfig;
 import io.distric.config.ConfigLoader;
 import io.distric.config.ServerConfig;
+import io.distric.verticle.vertx.LocalCodec;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -80,6 +81,7 @@ final class ClientConnectionsTest {
 
   /** Starts a node without logs. Returns its port. */
   private int serve(String setting, String value) throws Exception {
+    LocalCodec.register(vertx.eventBus());
     LinkVerticle link =
         new LinkVerticle(
             new ClusterConfig("", "127.0.0.1", false, Duration.ofSeconds(30), ""),

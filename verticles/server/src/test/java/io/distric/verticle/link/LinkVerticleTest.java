@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.distric.config.ClusterConfig;
 import io.distric.grpc.v1.PeerRequest;
+import io.distric.verticle.vertx.LocalCodec;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.grpc.client.GrpcClient;
@@ -79,6 +80,7 @@ final class LinkVerticleTest {
   }
 
   private LinkVerticle deploy() {
+    LocalCodec.register(vertx.eventBus());
     LinkVerticle link =
         new LinkVerticle(
             new ClusterConfig("", "127.0.0.1", false, Duration.ofSeconds(30), ""),

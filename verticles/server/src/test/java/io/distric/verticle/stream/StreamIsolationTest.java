@@ -23,6 +23,7 @@ final class StreamIsolationTest {
       new StreamConfig(100, 4, 8 << 20, 64 << 10, Duration.ofSeconds(8), 64, 2);
 
   @Test
+  @Tag("all")
   void shouldSendAllEventsToOthersWhenAClientClosesAndStopsReading() throws Exception {
     try (AdminServer server = AdminServer.start(1, LIMITS);
         RawStream silent = server.rawSocket();
