@@ -36,7 +36,17 @@
   </modules>
 
   <properties>
-    <analyze.skip>false</analyze.skip>
+    <!--
+      The tests of each module belong to one of three lanes, see scripts/lane. A module that does not set skipTests
+      belongs to the lane "system".
+    -->
+    <clients.skip>false</clients.skip>
+    <system.skip>false</system.skip>
+    <faults.skip>false</faults.skip>
+    <skipTests>${system.skip}</skipTests>
+
+    <checks.skip>false</checks.skip>
+    <analyze.skip>${checks.skip}</analyze.skip>
     <jacoco.skip.check>false</jacoco.skip.check>
     <tests.required>false</tests.required>
     <vscode.skip>true</vscode.skip>
@@ -89,20 +99,26 @@
     <vertx.version>5.2.3</vertx.version>
 
     <test.jvm.args>-Xss2m -XX:+UseCompactObjectHeaders -XX:+ExitOnOutOfMemoryError --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
-    <!-- The optimizing compiler would take half of the CPU time of JVMs that live as briefly as those of tests. -->
-    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m</test.jit>
+    <!--
+      The optimizing compiler would take half of the CPU time of JVMs that live as briefly as those of tests. The serial
+      collector takes less than the others.
+    -->
+    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms512m</test.jit>
     <!-- JVMs that run test classes side by side. Large modules have more. -->
     <test.forks>1</test.forks>
     <test.forks.integration>1</test.forks.integration>
+    <!-- The order of the file system would differ between clones. -->
+    <surefire.runOrder>alphabetical</surefire.runOrder>
+    <failsafe.runOrder>alphabetical</failsafe.runOrder>
     <!-- What hangs is ended, with a thread dump: each method, and as a last resort each module's tests (seconds). -->
     <test.timeout>5 m</test.timeout>
     <test.fork.timeout>2400</test.fork.timeout>
     <!-- JUnit tags of tests that do not run. The profiles "all" and "long" run those with their names. -->
     <test.excluded>all,long</test.excluded>
     <!-- Whether random tests run all their cases, or only a few. -->
-    <distric.all>false</distric.all>
+    <test.all>false</test.all>
     <!-- The seed of random tests. If it is empty, they use a fixed one. The time of the build serves as a new one. -->
-    <distric.seed/>
+    <test.seed/>
     <maven.build.timestamp.format>yyyyMMddHHmmssSSS</maven.build.timestamp.format>
     <!-- Whether each test class gets a line. -->
     <test.progress>false</test.progress>
@@ -524,8 +540,8 @@
             <reuseForks>true</reuseForks>
             <failIfNoTests>${tests.required}</failIfNoTests>
             <systemPropertyVariables>
-              <distric.all>${distric.all}</distric.all>
-              <distric.seed>${distric.seed}</distric.seed>
+              <distric.all>${test.all}</distric.all>
+              <distric.seed>${test.seed}</distric.seed>
             </systemPropertyVariables>
             <forkedProcessTimeoutInSeconds>${test.fork.timeout}</forkedProcessTimeoutInSeconds>
             <excludedGroups>${test.excluded}</excludedGroups>
@@ -550,8 +566,8 @@
             <reuseForks>true</reuseForks>
             <systemPropertyVariables>
               <distric.jar>${distric.jar}</distric.jar>
-              <distric.all>${distric.all}</distric.all>
-              <distric.seed>${distric.seed}</distric.seed>
+              <distric.all>${test.all}</distric.all>
+              <distric.seed>${test.seed}</distric.seed>
             </systemPropertyVariables>
             <forkedProcessTimeoutInSeconds>${test.fork.timeout}</forkedProcessTimeoutInSeconds>
             <excludedGroups>${test.excluded}</excludedGroups>
@@ -632,6 +648,10 @@
 
     <plugins>
       <plugin>
+        <!--
+          It is not marked as thread-safe, and .mvn/jvm.config hides that warning. It writes its list of JDKs in the top
+          module, before any two modules run at once.
+        -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
         <executions>
@@ -671,7 +691,7 @@
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The list of the slowest tests must not have those of earlier builds. -->
+            <!-- The list of the slowest tests and the coverage must not count earlier builds. -->
             <id>earlier-results</id>
             <phase>initialize</phase>
             <goals>
@@ -684,6 +704,7 @@
                   <directory>${project.build.directory}</directory>
                   <includes>
                     <include>*-reports/*</include>
+                    <include>jacoco*.exec</include>
                   </includes>
                 </fileset>
               </filesets>
@@ -727,12 +748,21 @@
       <properties>
         <!-- Without any test, a module has no coverage data, and JaCoCo would skip it silently. -->
         <tests.required>true</tests.required>
-        <vscode.skip>false</vscode.skip>
+        <jacoco.skip>${skipTests}</jacoco.skip>
+        <vscode.skip>${clients.skip}</vscode.skip>
         <test.excluded>long</test.excluded>
         <!-- A fault test restarts a dozen JVMs beside other tests. On two cores, this can take more than 5 minutes. -->
         <test.timeout>15 m</test.timeout>
-        <distric.all>true</distric.all>
-        <distric.seed>${maven.build.timestamp}</distric.seed>
+        <test.all>true</test.all>
+        <test.seed>${maven.build.timestamp}</test.seed>
+        <!--
+          Off: ArrayRecordComponent, because batches carry bytes as they came and are never compared;
+          OperatorPrecedence, because "and" before "or" needs no brackets; and NullAway in tests,
+          where a null that should not be there fails the test anyway.
+        -->
+        <error-prone.main>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -Xep:ArrayRecordComponent:OFF -Xep:OperatorPrecedence:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</error-prone.main>
+        <error-prone.test>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -Xep:ArrayRecordComponent:OFF -Xep:OperatorPrecedence:OFF -Xep:NullAway:OFF -XepOpt:NullAway:OnlyNullMarked=true</error-prone.test>
+        <javac.doclint>all/protected,-missing</javac.doclint>
       </properties>
       <build>
         <plugins>
@@ -746,6 +776,7 @@
                   <goal>enforce</goal>
                 </goals>
                 <configuration>
+                  <skip>${checks.skip}</skip>
                   <rules>
                     <banDuplicatePomDependencyVersions/>
                     <dependencyConvergence/>
@@ -766,13 +797,13 @@
                   <goal>clean</goal>
                 </goals>
                 <configuration>
+                  <skip>${checks.skip}</skip>
                   <excludeDefaultDirectories>true</excludeDefaultDirectories>
                   <filesets>
                     <fileset>
                       <directory>${project.build.directory}</directory>
                       <includes>
                         <include>*classes/**</include>
-                        <include>jacoco*.exec</include>
                       </includes>
                     </fileset>
                   </filesets>
@@ -792,6 +823,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
+                  <skip>${checks.skip}</skip>
                   <executable>${project.basedir}/config/tools/format</executable>
                   <arguments>
                     <argument>--check</argument>
@@ -944,18 +976,13 @@
               </compilerArgs>
             </configuration>
             <executions>
-              <!--
-                Off: ArrayRecordComponent, because batches carry bytes as they came and are never compared;
-                OperatorPrecedence, because "and" before "or" needs no brackets; and NullAway in tests,
-                where a null that should not be there fails the test anyway.
-              -->
               <execution>
                 <id>default-compile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -Xep:ArrayRecordComponent:OFF -Xep:OperatorPrecedence:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+                    <arg>${error-prone.main}</arg>
                     <!-- The checks of the tool javadoc, without the time that it needs to write pages. -->
-                    <arg>-Xdoclint:all/protected,-missing</arg>
+                    <arg>-Xdoclint:${javac.doclint}</arg>
                     <arg>-Xdoclint/package:-io.distric.grammar,-io.distric.grpc.*</arg>
                   </compilerArgs>
                 </configuration>
@@ -964,7 +991,7 @@
                 <id>default-testCompile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -Xep:ArrayRecordComponent:OFF -Xep:OperatorPrecedence:OFF -Xep:NullAway:OFF -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                    <arg>${error-prone.test}</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -974,12 +1001,27 @@
       </build>
     </profile>
     <profile>
+      <!-- -Pall -Dchecks.skip=true: no static checks. -->
+      <id>without-checks</id>
+      <activation>
+        <property>
+          <name>checks.skip</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <error-prone.main/>
+        <error-prone.test/>
+        <javac.doclint>none</javac.doclint>
+      </properties>
+    </profile>
+    <profile>
       <!-- -Pall,long: every short form of a long test at its full length; it takes hours. -->
       <id>long</id>
       <properties>
         <test.excluded/>
-        <distric.all>true</distric.all>
-        <distric.seed>${maven.build.timestamp}</distric.seed>
+        <test.all>true</test.all>
+        <test.seed>${maven.build.timestamp}</test.seed>
         <test.jit/>
         <test.timeout>120 m</test.timeout>
         <test.fork.timeout>18000</test.fork.timeout>

@@ -16,6 +16,7 @@
   <description>Examples of rules and task plugins, with tests.</description>
 
   <properties>
+    <skipTests>${clients.skip}</skipTests>
     <maven.deploy.skip>true</maven.deploy.skip>
     <test.forks.integration>2</test.forks.integration>
   </properties>

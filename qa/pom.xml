@@ -21,7 +21,7 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- These modules have no code of the product. -->
     <jacoco.skip.check>true</jacoco.skip.check>
-    <skipTests>false</skipTests>
+    <exec.skip>${skipTests}</exec.skip>
   </properties>
 
   <build>

@@ -59,29 +59,6 @@
     </dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <plugin>
-        <!-- This module is the last one of the build. -->
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>slowest-tests</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${maven.multiModuleProjectDirectory}/config/tools/slowest-tests</executable>
-              <commandlineArgs>${build.folder}</commandlineArgs>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
-
   <profiles>
     <profile>
       <id>all</id>
@@ -130,7 +107,6 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <skip>${skipTests}</skip>
                   <executable>${maven.multiModuleProjectDirectory}/config/tools/check-coverage</executable>
                   <commandlineArgs>${jacoco.line.minimum} ${project.build.directory}/site/jacoco-aggregate/jacoco.csv</commandlineArgs>
                 </configuration>

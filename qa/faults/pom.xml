@@ -16,10 +16,9 @@
   <description>Kills, pauses and floods processes, and checks that nothing is lost. Tests the alerts and the chart.</description>
 
   <properties>
+    <skipTests>${faults.skip}</skipTests>
     <test.forks.integration>2</test.forks.integration>
     <test.progress>true</test.progress>
-    <!-- The longest class, ClusterFaultsIT, then starts early, and the others run beside it. -->
-    <failsafe.runOrder>alphabetical</failsafe.runOrder>
   </properties>
 
   <dependencies>
@@ -86,6 +85,15 @@
   <profiles>
     <profile>
       <id>all</id>
+      <dependencies>
+        <dependency>
+          <!-- Together, these tests and the system tests would overload two cores. -->
+          <groupId>io.distric</groupId>
+          <artifactId>distric-qa-system</artifactId>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>
@@ -99,7 +107,6 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <skip>${skipTests}</skip>
                   <executable>${maven.multiModuleProjectDirectory}/scripts/check-monitoring</executable>
                   <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
                 </configuration>
@@ -111,7 +118,6 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <skip>${skipTests}</skip>
                   <executable>${maven.multiModuleProjectDirectory}/scripts/chart-test</executable>
                   <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
                 </configuration>

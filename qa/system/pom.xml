@@ -17,7 +17,7 @@
 
   <properties>
     <!-- Many tests mostly wait, so there are more JVMs than cores. -->
-    <test.forks>3</test.forks>
+    <test.forks>4</test.forks>
     <test.forks.integration>2</test.forks.integration>
     <test.progress>true</test.progress>
   </properties>
@@ -154,6 +154,7 @@
                   <goal>copy</goal>
                 </goals>
                 <configuration>
+                  <skip>${exec.skip}</skip>
                   <stripVersion>true</stripVersion>
                   <outputDirectory>${project.build.directory}/client</outputDirectory>
                   <artifactItems>

@@ -17,7 +17,7 @@
 
   <properties>
     <!-- Many tests mostly wait, so there are more JVMs than cores. -->
-    <test.forks>3</test.forks>
+    <test.forks>4</test.forks>
   </properties>
 
   <dependencies>

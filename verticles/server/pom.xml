@@ -18,7 +18,8 @@
   <properties>
     <!-- qa/checks checks the coverage, because the system tests count too. -->
     <jacoco.skip.check>true</jacoco.skip.check>
-    <test.forks>2</test.forks>
+    <!-- Many tests mostly wait, so there are more JVMs than cores. -->
+    <test.forks>3</test.forks>
   </properties>
 
   <dependencies>

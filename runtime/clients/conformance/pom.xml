@@ -16,6 +16,7 @@
   <description>Checks that a worker follows the protocol. The jar of a node has all libraries that it needs.</description>
 
   <properties>
+    <skipTests>${clients.skip}</skipTests>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

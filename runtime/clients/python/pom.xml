@@ -18,7 +18,8 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <skipTests>false</skipTests>
+    <skipTests>${clients.skip}</skipTests>
+    <exec.skip>${skipTests}</exec.skip>
   </properties>
 
   <dependencies>
@@ -53,7 +54,6 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <skip>${skipTests}</skip>
                   <executable>${project.basedir}/tools/check</executable>
                 </configuration>
               </execution>
