@@ -118,6 +118,13 @@ final class NamespaceCreationTest {
     // when
     cluster.stop(0);
     cluster.deleteData(0);
+    Files.createDirectories(cluster.data(0));
+    block(0);
+    cluster.start(0);
+
+    // when: it starts again, with the logs of the cluster but still without the namespace
+    cluster.stop(0);
+    unblock(0);
     cluster.start(0);
 
     // then
@@ -131,6 +138,7 @@ final class NamespaceCreationTest {
     // then
     awaitJoined(0);
     fraud.awaitInstances(0, 0);
+    LocalCluster.await("the mark is gone", () -> !Files.exists(cluster.data(0).resolve("new")));
   }
 
   /** Keeps a coordinator from opening namespaces: a file has the name of their folder. */

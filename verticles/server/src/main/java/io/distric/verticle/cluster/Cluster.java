@@ -7,6 +7,7 @@ import io.distric.catalog.CatalogService;
 import io.distric.catalog.log.CatalogMachine;
 import io.distric.config.NodeConfig;
 import io.distric.job.Jobs;
+import io.distric.job.RunsOn;
 import io.distric.protocol.Addresses;
 import io.distric.replica.LocalMember;
 import io.distric.replica.Replicas;
@@ -168,6 +169,9 @@ public final class Cluster {
   public Replicas openLogs(
       LocalMember.Start start, Partitions partitions, CatalogMachine catalog, Jobs jobs)
       throws IOException {
+    if (host == null && start == LocalMember.Start.JOIN && !member.hadLogs()) {
+      folder.markNew(true);
+    }
     Replicas replicas =
         partitions.openLogs(
             folder,
@@ -194,7 +198,8 @@ public final class Cluster {
       Replicas replicas, CatalogService catalog, Health health, MeterRegistry registry, Jobs jobs) {
     if (host == null) {
       directory = new NamespaceDirectory(link, catalog.access());
-      RollCall answering = new RollCall(view(replicas), member, catalog.access(), bus);
+      RollCall answering = new RollCall(view(replicas), folder, catalog.access(), bus);
+      jobs.start("new-folder", RunsOn.PLATFORM_THREAD, answering::removeMark);
       rollCall = answering;
       namespaces = new NamespaceCommands(view(replicas), member, catalog.access(), answering);
     }

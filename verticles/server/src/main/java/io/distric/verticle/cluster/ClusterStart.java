@@ -127,6 +127,7 @@ final class ClusterStart {
       return own.membership() == DataFolder.Membership.JOINED
           && FirstMembers.read(folder.raft(), "catalog").isPresent();
     }
+    long reportedAt = System.nanoTime();
     while (placement.info().state() == NamespaceInfo.State.CREATING) {
       boolean allowed = placement.allowsCreation();
       if (allowed && host.mayHaveVotedIn(placement.info())) {
@@ -140,6 +141,14 @@ final class ClusterStart {
         }
         folder.setCluster(own.clusterId(), DataFolder.Membership.JOINED);
         return true;
+      }
+      if (allowed && System.nanoTime() - reportedAt > NAMESPACE_REPORT_NANOS) {
+        reportedAt = System.nanoTime();
+        LOG.warn(
+            "Namespace '{}' is not created, because one of its coordinators {} is not a member of"
+                + " the cluster. Add it again, or delete the namespace and create it on others",
+            placement.info().name(),
+            placement.wanted());
       }
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }

@@ -1,5 +1,6 @@
 package io.distric.verticle.cluster;
 
+import io.distric.access.AccessState;
 import io.distric.access.NamespaceInfo;
 import io.distric.access.NamespaceInfo.State;
 import io.distric.access.TokenChange;
@@ -157,6 +158,14 @@ public final class NamespaceCommands {
           name, "cannot be created, because it " + lacksMajority(chosen, answers.running()));
     }
     boolean together = chosen.size() > 1 && ClusterView.isMajority(answers.able(), chosen);
+    if (!together && !answers.running().containsAll(chosen)) {
+      throw new RefusedException(
+          ProblemCode.NOT_READY.retry(
+              ("the namespace '%s' was not created: most of its coordinators %s are starting or"
+                   + " have an older release, so all of them must run; try again, or choose others")
+                  .formatted(name, sorted(chosen)),
+              RETRY_SECONDS));
+    }
     // If the first one ran an older release, it could create logs of its own.
     while (together && !answers.able().contains(chosen.getFirst())) {
       Collections.rotate(chosen, -1);
@@ -185,16 +194,20 @@ public final class NamespaceCommands {
   private void enter(Author author, NamespaceInfo info, long deadline) throws InterruptedException {
     String what = "create namespace '%s' on %s".formatted(info.name(), sorted(info.coordinators()));
     unconfirmed.add(info.id());
+    TokenChange change = new TokenChange.CreateNamespace(info);
     Problem unknown = null;
     do {
-      Problem failure =
-          access.change(author, what, new TokenChange.CreateNamespace(info)).orElse(null);
-      if (failure == null || access.state().namespaceList().withId(info.id()).isPresent()) {
+      Problem failure = access.change(author, what, change).orElse(null);
+      AccessState state = access.state();
+      if (failure == null || state.namespaceList().withId(info.id()).isPresent()) {
         return;
       }
-      if (unknown == null && !failure.outcomeUnknown()) {
+      // After an unknown outcome, only a list without the id shows that a refusal is final.
+      Problem refusal =
+          unknown == null && !failure.outcomeUnknown() ? failure : state.refusal(change);
+      if (refusal != null) {
         unconfirmed.remove(info.id());
-        throw new RefusedException(failure);
+        throw new RefusedException(refusal);
       }
       unknown = unknown == null ? failure : unknown;
       TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);

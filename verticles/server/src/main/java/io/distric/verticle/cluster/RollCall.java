@@ -2,19 +2,22 @@ package io.distric.verticle.cluster;
 
 import io.distric.access.NamespaceInfo;
 import io.distric.catalog.keys.AccessService;
+import io.distric.job.NextRound;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Question;
 import io.distric.replica.Member;
+import io.distric.verticle.data.DataFolder;
 import io.vertx.core.eventbus.EventBus;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +30,14 @@ final class RollCall {
   private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private static final long POLL_MILLIS = 10;
+  private static final Duration REPEAT = Duration.ofMillis(200);
 
   private final ClusterView cluster;
-  private final ClusterMember self;
+  private final DataFolder folder;
+
+  /** Whether this node may have lost an earlier data folder while namespaces were created. */
+  private final boolean isNew;
+
   private final AccessService access;
 
   /**
@@ -52,9 +60,10 @@ final class RollCall {
    * @param cluster the members of {@code default}
    * @param access has the list of namespaces
    */
-  RollCall(ClusterView cluster, ClusterMember self, AccessService access, EventBus bus) {
+  RollCall(ClusterView cluster, DataFolder folder, AccessService access, EventBus bus) {
     this.cluster = cluster;
-    this.self = self;
+    this.folder = folder;
+    this.isNew = folder.isMarkedNew();
     this.access = access;
     bus.localConsumer(
         Addresses.question(Question.ROLL_CALL),
@@ -69,37 +78,58 @@ final class RollCall {
   boolean prepare() {
     if (older.get() == null && access.isCurrent()) {
       Set<String> listed = Set.copyOf(access.state().namespaceList().copied().keySet());
-      older.compareAndSet(null, self.hadLogs() ? Set.of() : listed);
+      older.compareAndSet(null, isNew ? listed : Set.of());
     }
     return older.get() != null;
   }
 
-  /** Asks the connected coordinators, and waits until each has answered or is disconnected. */
-  Answers call() throws InterruptedException {
-    Map<String, CompletableFuture<byte[]>> asked = new HashMap<>();
-    for (String node : cluster.others()) {
-      asked.put(node, cluster.link().ask(node, new Question(Question.ROLL_CALL)));
+  /** Removes the mark of a new data folder when no older namespace is being created. */
+  NextRound removeMark() throws IOException {
+    boolean needed =
+        !prepare()
+            || access.state().namespaces().values().stream()
+                .anyMatch(it -> it.state() == NamespaceInfo.State.CREATING && mayHaveVotedIn(it));
+    if (needed) {
+      return NextRound.after(REPEAT);
     }
-    long deadline = System.nanoTime() + ANSWER_NANOS;
-    while (!asked.values().stream().allMatch(RollCall::isAnswered)
-        && System.nanoTime() - deadline < 0) {
-      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-      asked.keySet().retainAll(cluster.others());
-    }
-    Set<String> running = new HashSet<>(asked.keySet());
-    running.add(cluster.node());
-    // The link keeps a question until it is complete.
-    asked.values().forEach(answer -> answer.cancel(false));
-    asked.values().removeIf(answer -> !isAnswered(answer));
-    Set<String> able = new HashSet<>(asked.keySet());
-    if (prepare()) {
-      able.add(cluster.node());
-    }
-    return new Answers(running, able);
+    folder.markNew(false);
+    return NextRound.NEVER;
   }
 
-  private static boolean isAnswered(Future<?> answer) {
-    return answer.state() == Future.State.SUCCESS;
+  /**
+   * Asks the connected coordinators, and waits until each has answered or is disconnected. It
+   * repeats the question, because a coordinator does not answer while it starts.
+   */
+  Answers call() throws InterruptedException {
+    Set<String> able = ConcurrentHashMap.newKeySet();
+    List<CompletableFuture<byte[]>> asked = new ArrayList<>();
+    long askAt = System.nanoTime();
+    long deadline = askAt + ANSWER_NANOS;
+    try {
+      while (true) {
+        if (prepare()) {
+          able.add(cluster.node());
+        }
+        Set<String> running = Set.copyOf(cluster.connected());
+        if (able.containsAll(running) || System.nanoTime() - deadline >= 0) {
+          return new Answers(
+              running, running.stream().filter(able::contains).collect(Collectors.toSet()));
+        }
+        if (System.nanoTime() - askAt >= 0) {
+          askAt = System.nanoTime() + REPEAT.toNanos();
+          for (String node : cluster.others()) {
+            if (!able.contains(node)) {
+              asked.add(cluster.link().ask(node, new Question(Question.ROLL_CALL)));
+              var _ = asked.getLast().thenRun(() -> able.add(node));
+            }
+          }
+        }
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+      }
+    } finally {
+      // The link keeps a question until it is complete.
+      asked.forEach(answer -> answer.cancel(false));
+    }
   }
 
   /** Whether a namespace can be older than the data folder of this node. Needs a current list. */

@@ -36,6 +36,7 @@ public final class DataFolder implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataFolder.class);
 
   private static final int KEY_BYTES = 24;
+  private static final String NEW = "new";
 
   private final Path dir;
   private final FileChannel channel;
@@ -276,6 +277,22 @@ public final class DataFolder implements AutoCloseable {
         new IdentityFile(changed.nodeId(), changed.clusterId(), changed.membership().name())
             .text());
     identity = changed;
+  }
+
+  /**
+   * Stores whether the node may have had another folder, and has not yet seen the end of all
+   * creations of namespaces that began before this one.
+   */
+  public void markNew(boolean marked) throws IOException {
+    if (marked) {
+      write(dir.resolve(NEW), "");
+    } else {
+      Files.deleteIfExists(dir.resolve(NEW));
+    }
+  }
+
+  public boolean isMarkedNew() {
+    return Files.exists(dir.resolve(NEW));
   }
 
   /** Whether the folder has replicated logs. */
