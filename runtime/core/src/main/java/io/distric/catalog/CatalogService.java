@@ -130,7 +130,7 @@ public final class CatalogService implements AutoCloseable {
     reference.setBehind(() -> !freshness.isComplete() || !isActive());
     this.access = new AccessService(machine, group, proposer, upgrade, clock, freshness);
     this.writing = QueueThreads.bounded("catalog-write", config.catalog().writesQueuedMax());
-    this.loading = repeating("catalog-load");
+    this.loading = QueueThreads.repeating("catalog-load");
     this.writes = registry.timer(Metrics.CATALOG_WRITE);
     gauges(registry);
     machine.listen(this::askForLoad, this::caughtUp);
@@ -144,16 +144,6 @@ public final class CatalogService implements AutoCloseable {
   private static ActiveCatalog empty(CatalogLanguage language) {
     return new ActiveCatalog(
         0, language.compile(Model.EMPTY, 0), Model.EMPTY, Map.of(), 0, List.of());
-  }
-
-  /**
-   * Creates a thread for a task that is requested repeatedly. Requests are ignored while another
-   * one waits, and after the shutdown.
-   */
-  static ThreadPoolExecutor repeating(String name) {
-    ThreadPoolExecutor thread = QueueThreads.bounded(name, 1);
-    thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
-    return thread;
   }
 
   private void gauges(MeterRegistry registry) {

@@ -82,6 +82,11 @@ public final class Job implements AutoCloseable {
     return timer;
   }
 
+  /** Runs a task that does not block on the thread of the timer. */
+  static void later(Duration pause, Runnable task) {
+    var _ = TIMER.schedule(task, pause.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
   /** Lets a round begin after this call, as early as {@link NextRound#min} allows. */
   public void wake() {
     if (woken) {

@@ -177,9 +177,22 @@ final class OpenLogs {
   }
 
   void tick() {
+    // A snapshot can keep the disk so busy that a term is stored late.
+    boolean diskIsBusy = groups.values().stream().anyMatch(RatisGroup::writesSnapshot);
     for (RatisGroup group : groups.values()) {
-      metadata.run(group);
-      group.tick();
+      try {
+        if (!diskIsBusy) {
+          metadata.run(group);
+        }
+        group.tick();
+      } catch (RuntimeException | Error bug) {
+        // The other logs still need their checks.
+        LOG.error(
+            "The regular check of replicated log '{}' failed because of a bug; the check is"
+                + " repeated",
+            group.name(),
+            bug);
+      }
     }
   }
 

@@ -433,12 +433,16 @@ final class RatisGroup {
       // Ratis notices this only when it receives another one.
       writeEmpty();
     }
-    if (lastSnapshot.isDone() && policy.due()) {
+    if (!writesSnapshot() && policy.due()) {
       var _ = takeSnapshot();
     }
     if (lagging.haveCaughtUp() || purgeWanted) {
       purge();
     }
+  }
+
+  boolean writesSnapshot() {
+    return !lastSnapshot.isDone();
   }
 
   void closed() {

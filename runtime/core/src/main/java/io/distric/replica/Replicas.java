@@ -207,13 +207,16 @@ public final class Replicas implements AutoCloseable {
 
   /** Repairs the logs after a fault, starts the snapshots that are due, and adds logs. */
   private NextRound check() throws InterruptedException {
-    supervisor.checkLogs();
-    for (FutureTask<?> adding = additions.poll(); adding != null; adding = additions.poll()) {
-      adding.run();
-    }
-    OpenLogs logs = supervisor.logs();
-    if (logs != null) {
-      logs.tick();
+    try {
+      supervisor.checkLogs();
+    } finally {
+      for (FutureTask<?> adding = additions.poll(); adding != null; adding = additions.poll()) {
+        adding.run();
+      }
+      OpenLogs logs = supervisor.logs();
+      if (logs != null) {
+        logs.tick();
+      }
     }
     return TICK;
   }

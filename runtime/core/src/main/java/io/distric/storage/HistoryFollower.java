@@ -155,6 +155,7 @@ final class HistoryFollower {
       moveTo(backend.position(partition));
       gaps = backend.gaps(partition);
     }
+    NextRound idle = IDLE;
     // One follower deletes old instances for all partitions.
     if (partition == 0 && began - retainedNanos >= RETAIN_NANOS) {
       long endedBefore = clock.instant().minus(config.retention()).toEpochMilli();
@@ -163,9 +164,10 @@ final class HistoryFollower {
       if (backend.retain(endedBefore, config.retentionBytes())) {
         // There are more to delete, so the next step continues.
         retainedNanos = began - RETAIN_NANOS;
+        idle = NextRound.after(IDLE.min());
       }
     }
-    NextRound next = position < end ? advance() : IDLE;
+    NextRound next = position < end ? advance() : idle;
     if (position >= end) {
       completeNanos = began;
     }

@@ -6,6 +6,7 @@ import io.distric.command.Hold;
 import io.distric.config.WebhookConfig;
 import io.distric.job.Job;
 import io.distric.job.Jobs;
+import io.distric.job.NextRound;
 import io.distric.job.RunsOn;
 import io.distric.storage.EventJournal;
 import io.distric.task.run.TaskRunner;
@@ -51,6 +52,10 @@ public final class Webhooks {
   private final InstantSource clock;
   private final Jobs jobs;
   private final Map<String, Running> running = new ConcurrentSkipListMap<>();
+
+  /** Ends the deliveries that a late check starts after {@link #close}. */
+  private volatile boolean closed;
+
   private long savedNanos;
   private long positionsSavedNanos;
 
@@ -144,7 +149,10 @@ public final class Webhooks {
     return new Running(
         webhook,
         delivery,
-        jobs.startTemporary("webhook-" + webhook.id(), RunsOn.VIRTUAL_THREAD, delivery));
+        jobs.startTemporary(
+            "webhook-" + webhook.id(),
+            RunsOn.VIRTUAL_THREAD,
+            () -> closed ? NextRound.NEVER : delivery.run()));
   }
 
   /**
@@ -185,6 +193,8 @@ public final class Webhooks {
 
   /** Ends all deliveries, and stores their progress. */
   public void close() throws InterruptedException {
+    closed = true;
+    running.values().forEach(each -> each.job.stop(Duration.ZERO));
     running.values().forEach(each -> each.job.close());
     threads.shutdownNow();
     var _ = threads.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);

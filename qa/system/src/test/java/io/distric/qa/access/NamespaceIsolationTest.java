@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.GrpcClient;
 import io.distric.qa.fixtures.LocalNode;
-import io.distric.verticle.http.OperationScope;
 import io.distric.verticle.route.ApiDocuments;
+import io.distric.verticle.route.GrpcScopes;
 import io.distric.verticle.route.Operations.Operation;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -53,7 +53,7 @@ final class NamespaceIsolationTest {
 
     // then
     // OperationScopesTest compares these methods with the proto files.
-    Set<String> all = new TreeSet<>(OperationScope.grpcMethods());
+    Set<String> all = new TreeSet<>(GrpcScopes.BY_METHOD.keySet());
     ApiDocuments.operations().all().forEach(operation -> all.add(operation.id()));
     assertEquals(all, covered);
     for (Operation operation : ApiDocuments.operations().all()) {

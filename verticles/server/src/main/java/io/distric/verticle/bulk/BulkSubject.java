@@ -14,13 +14,11 @@ import java.util.List;
 public final class BulkSubject implements Subject {
 
   private final RunningNamespace namespace;
-  private final InstanceSubject instances;
-  private final BulkCommands commands;
+  private final BulkActions actions;
 
   public BulkSubject(RunningNamespace namespace, InstanceSubject instances) {
     this.namespace = namespace;
-    this.instances = instances;
-    commands =
+    BulkCommands commands =
         new BulkCommands(
             namespace.queries,
             instances.instances(),
@@ -28,17 +26,17 @@ public final class BulkSubject implements Subject {
             instances.deadLetters(),
             id -> namespace.activeCatalog().definitions(id));
     new BulkRunner(namespace, commands, instances::reasons).start(namespace.jobs);
-  }
-
-  @Override
-  public List<Routes> routes() {
-    BulkActions actions =
+    actions =
         new BulkActions(
             namespace.gateway,
             namespace.table,
             commands,
             new BulkFilterCheck(instances.filterNames(), namespace.queries, instances::reasons),
             namespace.partitions::engineTime);
+  }
+
+  @Override
+  public List<Routes> routes() {
     return List.of(
         new BulkRoutes(
             actions, this::keyId, id -> namespace.activeCatalog().signals(id), namespace.reads));

@@ -5,8 +5,6 @@ import io.distric.access.NamespaceInfo;
 import io.distric.access.Role;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
-import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public enum OperationScope {
 
   /** Shows and changes nothing that a scope limits. A ticket has the scope of its key. */
-  OPEN("grpc.reflection.v1.ServerReflection/ServerReflectionInfo"),
+  OPEN,
 
   /** The path names a workflow, which the {@code RequestGate} checks. */
   WORKFLOW_IN_PATH,
@@ -28,31 +26,19 @@ public enum OperationScope {
   TABLE_LIST,
 
   /** The evaluator checks the workflows that a message starts or signals. */
-  MESSAGE("distric.v1.Ingest/Send", "distric.v1.Ingest/SendStream"),
+  MESSAGE,
 
   /** The handler treats instances of other workflows as missing, and leaves out their events. */
-  INSTANCES("distric.v1.Results/Subscribe"),
+  INSTANCES,
 
   /** The coordinator limits the offers and the reports of the worker. */
-  TASKS("distric.v1.Workers/Connect"),
+  TASKS,
 
   /** Concerns all workflows, so that a key with a scope of workflows is refused. */
-  CLOSED("distric.v1.Coordinators/Connect", "distric.v1.Coordinators/ConnectNamespace"),
+  CLOSED,
 
   /** Like {@link #CLOSED}, and only the namespace {@code default} has the operation. */
   CLUSTER;
-
-  @SuppressWarnings("ImmutableEnumChecker") // List.of returns an immutable list
-  private final List<String> grpcMethods;
-
-  OperationScope(String... grpcMethods) {
-    this.grpcMethods = List.of(grpcMethods);
-  }
-
-  /** Returns the gRPC methods that have a treatment, each with its service. */
-  public static List<String> grpcMethods() {
-    return Stream.of(values()).flatMap(scope -> scope.grpcMethods.stream()).toList();
-  }
 
   /** Returns whether a client may use such an operation, at least for some names. */
   public boolean isOpenTo(Client client) {

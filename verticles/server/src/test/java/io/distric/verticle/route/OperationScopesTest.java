@@ -36,11 +36,11 @@ final class OperationScopesTest {
 
     // when
     Set<String> missing = new TreeSet<>(entrances);
-    missing.removeAll(OperationScope.grpcMethods());
+    missing.removeAll(GrpcScopes.BY_METHOD.keySet());
 
     // then
-    assertEquals(Set.of(), missing, "add these to OperationScope");
-    assertEquals(entrances, new TreeSet<>(OperationScope.grpcMethods()));
+    assertEquals(Set.of(), missing, "add these to GrpcScopes");
+    assertEquals(entrances, new TreeSet<>(GrpcScopes.BY_METHOD.keySet()));
   }
 
   @Test
