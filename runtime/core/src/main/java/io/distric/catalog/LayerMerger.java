@@ -1,6 +1,7 @@
 package io.distric.catalog;
 
 import io.distric.catalog.item.CatalogLanguage;
+import io.distric.job.QueueThreads;
 import io.distric.telemetry.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -25,7 +26,7 @@ final class LayerMerger implements AutoCloseable {
   private final CatalogReference reference;
   private final CatalogLoader loader;
   private final Timer merges;
-  private final ThreadPoolExecutor thread = CatalogService.repeating("catalog-merge");
+  private final ThreadPoolExecutor thread = QueueThreads.repeating("catalog-merge");
 
   private volatile long notBefore;
 
