@@ -16,6 +16,16 @@
   <name>DistriC packages</name>
   <description>Builds all packages and tests them, after the other modules: mvn verify -Ppackages.</description>
 
+  <dependencies>
+    <dependency>
+      <!-- The last tests of the build. -->
+      <groupId>io.distric</groupId>
+      <artifactId>distric-qa-faults</artifactId>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
   <build>
     <plugins>
       <plugin>

@@ -80,20 +80,18 @@
       <artifactId>distric-server</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- Together, these tests and the system tests would overload two cores. -->
+      <groupId>io.distric</groupId>
+      <artifactId>distric-qa-system</artifactId>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <profiles>
     <profile>
       <id>all</id>
-      <dependencies>
-        <dependency>
-          <!-- Together, these tests and the system tests would overload two cores. -->
-          <groupId>io.distric</groupId>
-          <artifactId>distric-qa-system</artifactId>
-          <type>pom</type>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
       <build>
         <plugins>
           <plugin>

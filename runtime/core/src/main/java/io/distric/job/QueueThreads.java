@@ -8,6 +8,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Creates executors that run one task at a time on a platform thread. The thread ends while it has
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 public final class QueueThreads {
 
   static final long IDLE_SECONDS = 30;
+  private static final Runnable NOTHING = () -> {};
   private static final Duration RETRY = Duration.ofMillis(100);
 
   private QueueThreads() {}
@@ -48,6 +50,8 @@ public final class QueueThreads {
   static ThreadPoolExecutor create(ThreadFactory threads, int core, BlockingQueue<Runnable> queue) {
     var executor =
         new ThreadPoolExecutor(core, 1, IDLE_SECONDS, TimeUnit.SECONDS, queue, threads) {
+          private final AtomicBoolean retrying = new AtomicBoolean();
+
           @Override
           public void execute(Runnable task) {
             try {
@@ -58,7 +62,25 @@ public final class QueueThreads {
               }
               // The system has refused a thread. The task waits in the queue, so the caller, which
               // can be the apply thread of a log, goes on.
-              Job.later(RETRY, () -> execute(() -> {}));
+              startLater();
+            }
+          }
+
+          private void startLater() {
+            if (!retrying.getAndSet(true)) {
+              Job.later(RETRY, this::start);
+            }
+          }
+
+          /**
+           * An empty task starts the thread for the waiting ones. It must not take the place of
+           * one.
+           */
+          private void start() {
+            retrying.set(false);
+            if (!queue.isEmpty() && !isShutdown()) {
+              execute(NOTHING);
+              remove(NOTHING);
             }
           }
         };

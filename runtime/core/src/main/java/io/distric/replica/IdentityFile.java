@@ -21,7 +21,7 @@ public record IdentityFile(String nodeId, String clusterId, String membership) {
 
   /** Reads the file of a data folder. */
   public static IdentityFile read(Path folder) throws IOException {
-    String[] lines = (Files.readString(folder.resolve(NAME)) + "\n\n").split("\n", -1);
+    String[] lines = (Files.readString(folder.resolve(NAME)) + "\n\n").split("\r?\n", -1);
     return new IdentityFile(lines[0], lines[1], lines[2]);
   }
 

@@ -17,17 +17,21 @@ final class MetadataCheck {
   /** Ratis changes the term before it writes it, and the write can take seconds. */
   private static final int MISSES_MAX = 10;
 
+  /** A snapshot can keep the disk so busy that the write takes much longer. */
+  private static final int BUSY_MISSES_MAX = 120;
+
   /** For each log, the number of successive checks at which its term was not on disk. */
   private final Map<String, Integer> misses = new HashMap<>();
 
   /** Stops the log if a write has failed, so that it is repaired. Call it twice a second. */
-  void run(RatisGroup group) {
+  void run(RatisGroup group, boolean diskIsBusy) {
     RaftServer.Division division = group.division();
     if (division == null || !division.getInfo().isAlive()) {
       return;
     }
     try {
-      requireTerm(group, division.getInfo().getCurrentTerm());
+      requireTerm(
+          group, division.getInfo().getCurrentTerm(), diskIsBusy ? BUSY_MISSES_MAX : MISSES_MAX);
       if (isEmpty(membersFile(division.getRaftStorage().getStorageDir().getRoot().toPath()))) {
         throw new IOException("its members were not stored");
       }
@@ -36,10 +40,10 @@ final class MetadataCheck {
     }
   }
 
-  private void requireTerm(RatisGroup group, long current) throws IOException {
+  private void requireTerm(RatisGroup group, long current, int missesMax) throws IOException {
     if (group.machine().term().stored() >= current) {
       misses.remove(group.name());
-    } else if (misses.merge(group.name(), 1, Integer::sum) >= MISSES_MAX) {
+    } else if (misses.merge(group.name(), 1, Integer::sum) >= missesMax) {
       throw new IOException("its term was not stored");
     }
   }

@@ -177,13 +177,11 @@ final class OpenLogs {
   }
 
   void tick() {
-    // A snapshot can keep the disk so busy that a term is stored late.
+
     boolean diskIsBusy = groups.values().stream().anyMatch(RatisGroup::writesSnapshot);
     for (RatisGroup group : groups.values()) {
       try {
-        if (!diskIsBusy) {
-          metadata.run(group);
-        }
+        metadata.run(group, diskIsBusy);
         group.tick();
       } catch (RuntimeException | Error bug) {
         // The other logs still need their checks.
