@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,9 @@ final class HeldNamespace {
 
   private static final Logger LOG = LoggerFactory.getLogger(HeldNamespace.class);
   private static final long POLL_MILLIS = 200;
+
+  /** A namespace that is at rest looks for a new watched folder after this time. */
+  private static final long IDLE_MILLIS = 2000;
 
   /**
    * Time in which the other coordinators learn that they should not pass requests on to this one.
@@ -52,6 +56,10 @@ final class HeldNamespace {
   private final String name;
   private final Health health = new Health();
   private final Thread thread;
+
+  /** Wakes the thread while the namespace is created, moved or drained. */
+  private final Semaphore changing = new Semaphore(0);
+
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final long startedAt = System.nanoTime();
 
@@ -91,6 +99,13 @@ final class HeldNamespace {
     // A start notices a removal itself, and an interrupt would disturb its closing.
     if (gaveUp.isPresent() || (isRemoved() ? running != null : hasLeftLogs())) {
       stop(false);
+    }
+    boolean atRest =
+        placement.standing() == Placement.Standing.MEMBER
+            && placement.info().state() == NamespaceInfo.State.READY
+            && !host.home().cluster.isDraining();
+    if (!atRest && changing.availablePermits() == 0) {
+      changing.release();
     }
   }
 
@@ -250,7 +265,7 @@ final class HeldNamespace {
       }
       // Without a cluster, nothing watches the members.
       settle(parts.config.cluster().enabled() ? placement.reached() : List.of(host.node()));
-      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+      var _ = changing.tryAcquire(IDLE_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
