@@ -8,9 +8,13 @@ import io.vertx.core.internal.VertxWrapper;
 import io.vertx.core.internal.eventbus.EventBusInternal;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /** Vert.x with the threads of another instance, but with its own event bus and periodic timers. */
 final class VertxWithBus extends VertxWrapper {
+
+  /** Longer timers belong to single clients, whose work should not come in bursts. */
+  private static final long ALIGNED_MILLIS_MAX = 250;
 
   private final EventBusImpl bus;
   private final Set<Long> timers = ConcurrentHashMap.newKeySet();
@@ -30,7 +34,11 @@ final class VertxWithBus extends VertxWrapper {
 
   @Override
   public long setPeriodic(long initialDelay, long delay, Handler<Long> handler) {
-    long timer = super.setPeriodic(initialDelay, delay, handler);
+    // The frequent timers of all namespaces tick together, so that the thread wakes less often.
+    boolean aligned = initialDelay == delay && delay > 0 && delay <= ALIGNED_MILLIS_MAX;
+    long now = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    long first = aligned ? delay - Math.floorMod(now, delay) : initialDelay;
+    long timer = super.setPeriodic(first, delay, handler);
     timers.add(timer);
     return timer;
   }
