@@ -44,6 +44,7 @@
     <system.skip>false</system.skip>
     <faults.skip>false</faults.skip>
     <skipTests>${system.skip}</skipTests>
+    <skipITs>${skipTests}</skipITs>
 
     <checks.skip>false</checks.skip>
     <analyze.skip>${checks.skip}</analyze.skip>
