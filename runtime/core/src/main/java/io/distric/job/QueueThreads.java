@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class QueueThreads {
 
   static final long IDLE_SECONDS = 30;
-  private static final Runnable NOTHING = () -> {};
+
   private static final Duration RETRY = Duration.ofMillis(100);
 
   private QueueThreads() {}
@@ -79,8 +79,9 @@ public final class QueueThreads {
           private void start() {
             retrying.set(false);
             if (!queue.isEmpty() && !isShutdown()) {
-              execute(NOTHING);
-              remove(NOTHING);
+              Runnable nothing = () -> {};
+              execute(nothing);
+              remove(nothing);
             }
           }
         };
