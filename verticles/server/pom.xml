@@ -169,6 +169,7 @@
             <configuration>
               <includes>
                 <include>**/CoordinatorWithoutLogs*.class</include>
+                <include>**/GrpcScopes.class</include>
                 <include>**/RawStream*.class</include>
               </includes>
             </configuration>

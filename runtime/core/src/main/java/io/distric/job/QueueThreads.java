@@ -72,10 +72,7 @@ public final class QueueThreads {
             }
           }
 
-          /**
-           * An empty task starts the thread for the waiting ones. It must not take the place of
-           * one.
-           */
+          // An empty task starts the thread for the waiting ones. It must not displace one.
           private void start() {
             retrying.set(false);
             if (!queue.isEmpty() && !isShutdown()) {
