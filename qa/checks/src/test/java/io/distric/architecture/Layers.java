@@ -23,7 +23,7 @@ record Layers(String parent, List<Set<String>> layers) {
 
   private static final int UNDECLARED = -1;
 
-  /** The subjects are above {@code running}, and what they share is below it. */
+  /** The subjects are above {@code running}, and their shared parts are below it. */
   static Layers ofVerticles(String root) {
     return new Layers(
         root + ".verticle",

@@ -280,8 +280,8 @@ public final class DataFolder implements AutoCloseable {
   }
 
   /**
-   * Stores whether the node may have had another folder, and has not yet seen the end of all
-   * creations of namespaces that began before this one.
+   * Marks this folder as new, or removes the mark. With the mark, the node does not become a first
+   * member of the namespaces that are being created: it may have voted in them with a lost disk.
    */
   public void markNew(boolean marked) throws IOException {
     if (marked) {

@@ -1,4 +1,4 @@
-/** What the server and the command line both know of a node: its version, and how to start it. */
+/** The version of a node, and the interfaces by which the command line starts one. */
 @NullMarked
 package io.distric.verticle.node;
 

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a namespace has for itself on a node, before its logs open.
+ * The parts of one namespace on this node that exist before its logs open.
  *
  * @param folder open, with its identity read; the caller closes it
  * @param resources gets all that is started
