@@ -1,5 +1,6 @@
 package io.distric.verticle.cluster;
 
+import io.distric.access.NamespaceInfo;
 import io.distric.placement.WorkerLists;
 import io.distric.replica.SupervisedGroup;
 import io.distric.verticle.data.Partitions;
@@ -37,10 +38,19 @@ final class Leaderships {
   private List<String> leaders = List.of();
   private long steadySince;
 
+  /**
+   * The coordinators of a new namespace in their order, until its logs have their first leaders.
+   */
+  private List<String> firstLeaders = List.of();
+
   Leaderships(ClusterView cluster, ClusterMember self) {
     this.cluster = cluster;
     this.self = self;
     this.leaseNanos = self.lease().toNanos();
+    Placement placement = self.placement();
+    if (placement != null && placement.info().state() == NamespaceInfo.State.CREATING) {
+      firstLeaders = placement.wanted();
+    }
   }
 
   /** Starts a transfer if one is needed. Call it several times a second. */
@@ -50,6 +60,10 @@ final class Leaderships {
     if (!present.equals(leaders) || !allMembersRun()) {
       leaders = present;
       steadySince = System.nanoTime();
+    }
+    boolean steady = System.nanoTime() - steadySince > self.balanceDelay().toNanos();
+    if (steady && !leaders.contains(cluster.node()) && !leaders.contains("")) {
+      firstLeaders = List.of();
     }
     if (!leaders.contains(cluster.node()) || !transfer.isDone()) {
       return;
@@ -61,11 +75,32 @@ final class Leaderships {
       if (!transferOne(successors, hasWorkers)) {
         transferOne(successors, other -> true);
       }
-    } else if (!followWorkers(workers)
-        && System.nanoTime() - steadySince > self.balanceDelay().toNanos()) {
-      transferOne(shares().receivers(), hasWorkers);
+    } else if (!followWorkers(workers) && steady) {
+      if (!followOrder(hasWorkers)) {
+        transferOne(shares().receivers(), hasWorkers);
+      }
       steadySince = System.nanoTime();
     }
+  }
+
+  /**
+   * Gives the logs of a new namespace to its coordinators in their order, once. The order spreads
+   * the leaders of all namespaces evenly, which the first elections do not.
+   *
+   * @return whether a transfer has begun
+   */
+  private boolean followOrder(Predicate<String> forPartitions) {
+    List<SupervisedGroup> groups = cluster.replicas().groups();
+    for (int i = 0; i < groups.size() && !firstLeaders.isEmpty(); i++) {
+      String next = firstLeaders.get(i % firstLeaders.size());
+      if (shares().successors().contains(next)
+          && (!isPartition(groups.get(i)) || forPartitions.test(next))
+          && transfer(groups.get(i), List.of(next))) {
+        return true;
+      }
+    }
+    firstLeaders = List.of();
+    return false;
   }
 
   /** Transfers a partition if a worker has been connected only to other members for a lease. */
