@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -152,8 +153,10 @@ final class NamespaceCreationTest {
 
   /** Returns when the coordinator that has got the request is a member of the new logs. */
   private void beginCreation(int at) {
-    var _ = requests.submit(() -> fraud.tryCreate(at, ALL));
+    Future<?> request = requests.submit(() -> fraud.tryCreate(at, ALL));
     LocalCluster.await("a first member", () -> membership(at).equals("JOINED"));
+    // Otherwise the fixture would wait for the answer before it stops the node.
+    request.cancel(true);
   }
 
   private void awaitJoined(int n) {
