@@ -400,13 +400,16 @@ public enum EngineFeature {
    * more instances than a replica of an older release can hold. The timers, broadcasts and pauses
    * of one entry reach instances of a limited total size.
    */
-  INSTANCES_ON_DISK(7);
+  INSTANCES_ON_DISK(7),
+
+  /** New instances keep a record of their effects, which undos, retries, moves and keys read. */
+  EFFECT_RECORD(8);
 
   /** The level of a new partition, before its first leader raises it. */
   public static final int LEVEL_MIN = 1;
 
   /** The highest level that this release supports. */
-  public static final int LEVEL_MAX = 7;
+  public static final int LEVEL_MAX = 8;
 
   private final int level;
 
