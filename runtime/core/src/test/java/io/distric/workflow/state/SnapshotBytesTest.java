@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SnapshotBytesTest {
 
   @ParameterizedTest
-  @CsvSource({"5, 1618233092", "6, -1210659256"})
+  @CsvSource({"5, 1618233092", "6, -1210659256", "7, -174967525"})
   void shouldKeepTheBytesOfAllSections(int level, int hash) {
     // given
     FilledState state = new FilledState(level);
