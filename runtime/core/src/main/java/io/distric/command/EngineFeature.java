@@ -100,6 +100,12 @@ public enum EngineFeature {
   /** Instances keep the earlier attempts of their tasks. */
   PAST_ATTEMPTS(5),
 
+  /**
+   * A task that is skipped after a retry keeps the number of its attempts. Workers ignore an
+   * attempt with a number that they have run before.
+   */
+  ATTEMPTS_AFTER_SKIP(8),
+
   /** Operators can signal, retry, move and discard instances, and limit the tasks of a type. */
   OPERATOR_COMMANDS(5),
 

@@ -158,7 +158,10 @@ final class InstanceDraft {
   }
 
   void skip(int ordinal, Event.@Nullable Failure cause) {
-    tasks[ordinal] = TaskState.skipped(++ended, context.now(), cause);
+    TaskState earlier = tasks[ordinal];
+    TaskState skipped = TaskState.skipped(++ended, context.now(), cause);
+    boolean counts = context.has(EngineFeature.ATTEMPTS_AFTER_SKIP);
+    tasks[ordinal] = earlier != null && counts ? skipped.withAttempts(earlier.attempt()) : skipped;
   }
 
   void choose(int ordinal, int branch, byte @Nullable [] result) {

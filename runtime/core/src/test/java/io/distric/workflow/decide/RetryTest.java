@@ -88,6 +88,27 @@ final class RetryTest {
   }
 
   @Test
+  void shouldCountOnTheAttemptsOfATaskThatOneRunHasSkipped() {
+    // given
+    EngineRig rig =
+        new EngineRig(
+            flow("f", task("a")).onFailure(false, task("find"), task("alert").after("find")));
+    Applied started = rig.start("f", "{}");
+    UUID instance = EngineRig.instance(started);
+    Assignment find = only(rig.fail(only(started), "no_luck", false));
+    finished(rig.complete(only(rig.complete(find, "{}")), "{}"));
+    find = only(rig.fail(only(retry(rig, instance, null)), "no_luck", false));
+    finished(rig.fail(find, "no_luck", false));
+
+    // when
+    find = only(rig.fail(only(retry(rig, instance, null)), "no_luck", false));
+    Assignment alert = only(rig.complete(find, "{}"));
+
+    // then
+    assertEquals("alert 2", alert.step() + " " + alert.attempt());
+  }
+
+  @Test
   void shouldKeepCompletedElementsUnlessTheListIsNew() {
     // given
     Step.Foreach loop =
