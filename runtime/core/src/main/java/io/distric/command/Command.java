@@ -97,6 +97,11 @@ public sealed interface Command {
       TaggedFields fields) {
     /** Version of a workflow that does not exist. */
     public static final long NO_VERSION = 0;
+
+    /** Returns a copy with one more field. */
+    public Run with(TaggedFields.Field field, String value) {
+      return new Run(ruleId, workflow, version, input, options, fields.with(field, value));
+    }
   }
 
   /**

@@ -181,6 +181,9 @@ public enum EngineFeature {
   /** Tasks of a schedule get their idempotency keys from the schedule and the planned time. */
   KEYS_OF_SCHEDULES(6),
 
+  /** Tasks get their idempotency keys from the message, if its sender has chosen its id. */
+  KEYS_OF_MESSAGES(8),
+
   /** The deadline of an instance ends it before a running task reports a time-out. */
   DEADLINE_BEFORE_TIMEOUT(6),
 

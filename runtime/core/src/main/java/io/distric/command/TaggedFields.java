@@ -58,6 +58,8 @@ public final class TaggedFields {
     SOURCE_OFFSET(24, true),
     /** The idempotency key of a signal. Releases without it run at levels that ignore it. */
     SIGNAL_KEY(41),
+    /** The beginning of the default idempotency keys of a run. Older levels ignore it. */
+    START_KEY(43),
     /** More fields of the error of a failed attempt, as a JSON object. */
     ERROR_DETAILS(61),
     /** The lines that a reported attempt has logged, see {@link LogLines}. */

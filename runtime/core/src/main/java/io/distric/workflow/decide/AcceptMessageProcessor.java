@@ -357,7 +357,7 @@ final class AcceptMessageProcessor {
         input,
         message.payload(),
         run.options().withIdempotencyKey(Optional.empty()), // the next argument replaces it
-        key == null ? scheduledKey(context, message, ordinal) : key,
+        key == null ? defaultKey(context, message, ordinal) : key,
         message.receivedAt(),
         context.now(),
         deadline == Long.MAX_VALUE ? deadline : Math.max(context.now(), notBefore) + deadline,
@@ -374,7 +374,7 @@ final class AcceptMessageProcessor {
             .without(TaggedFields.Field.SOURCE_OFFSET)
             .without(TaggedFields.Field.SIGNALS)
             .without(TaggedFields.Field.REPLY)
-            .with(run.fields());
+            .with(fields(context, run));
     if (context.has(EngineFeature.GUARDS)) {
       fields = Guards.instanceFields(fields);
     }
@@ -384,6 +384,14 @@ final class AcceptMessageProcessor {
     return context.has(EngineFeature.CLIENT_SHARES)
         ? fields.with(TaggedFields.Field.CLIENT, message.client())
         : fields;
+  }
+
+  /** Only a batch keeps the field with its start key, see {@link Batches#hasOwnKey}. */
+  private static TaggedFields fields(EntryContext context, Run run) {
+    return context.has(EngineFeature.KEYS_OF_MESSAGES)
+            && run.fields().text(TaggedFields.Field.BATCH) == null
+        ? run.fields().without(TaggedFields.Field.START_KEY)
+        : run.fields();
   }
 
   /**
@@ -413,11 +421,15 @@ final class AcceptMessageProcessor {
   }
 
   /**
-   * Returns the key of a run of a schedule, or null. A restored copy of the cluster computes the
-   * same key, so that receivers recognize its requests as repetitions.
+   * Returns the key that follows from the message or the schedule, or null. A restored copy of the
+   * cluster gets the same key, so that receivers recognize its requests as repetitions.
    */
-  private static @Nullable String scheduledKey(
+  private static @Nullable String defaultKey(
       EntryContext context, AcceptMessage message, int ordinal) {
+    String start = message.runs().get(ordinal).fields().text(TaggedFields.Field.START_KEY);
+    if (start != null && context.has(EngineFeature.KEYS_OF_MESSAGES)) {
+      return start;
+    }
     PlannedTime planned = PlannedTime.of(message.fields());
     if (planned == null || !context.has(EngineFeature.KEYS_OF_SCHEDULES)) {
       return null;

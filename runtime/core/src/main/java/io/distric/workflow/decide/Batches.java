@@ -8,6 +8,7 @@ import io.distric.command.TaggedFields.Field;
 import io.distric.command.ViolationText;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.match.Violation;
+import io.distric.message.StartKeys;
 import io.distric.workflow.state.InstanceHeader;
 import java.util.List;
 import java.util.Objects;
@@ -67,6 +68,28 @@ final class Batches {
       fields = fields.with(Field.CHAIN_DEPTH, item.fields.text(Field.CHAIN_DEPTH));
     }
     return open.startingAt(grown.startsAt(open.createdAt, now), input, fields);
+  }
+
+  /**
+   * Returns a batch with a start key that also depends on its last item. A restored cluster can
+   * collect other items, whose requests a receiver must not take for repetitions.
+   */
+  static InstanceHeader keyed(InstanceHeader joined, InstanceHeader item) {
+    if (hasOwnKey(joined)) {
+      return joined;
+    }
+    String key = StartKeys.joined(identity(joined), identity(item));
+    return joined.withKey(key, joined.fields.with(Field.START_KEY, key));
+  }
+
+  /** Returns whether the rule of the first item has set the idempotency key. */
+  private static boolean hasOwnKey(InstanceHeader batch) {
+    return batch.idempotencyKey != null
+        && !batch.idempotencyKey.equals(batch.fields.text(Field.START_KEY));
+  }
+
+  private static String identity(InstanceHeader start) {
+    return start.idempotencyKey == null ? start.id().toString() : start.idempotencyKey;
   }
 
   /** Returns an item whose violations point to the position that it gets in a batch. */

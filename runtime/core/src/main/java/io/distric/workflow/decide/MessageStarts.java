@@ -157,7 +157,7 @@ final class MessageStarts {
       InstanceHeader joined = takes(open, run) ? Batches.joined(open.header, run, now) : null;
       if (joined != null) {
         used.add(Batches.asItemOf(open.header, run));
-        open.header = joined;
+        open.header = hasMessageKeys() ? Batches.keyed(joined, run) : joined;
         return new StartReceipt(run.plan.workflow, Effect.BATCHED, joined.id());
       }
       open.header = Batches.closed(open.header, now);
@@ -174,7 +174,7 @@ final class MessageStarts {
         && (open.before == null
             || !willBeCancelled(open.before.with(run.inPlaceOf(open.header))))) {
       used.add(run);
-      open.header = run.inPlaceOf(open.header);
+      open.header = replacing(run).inPlaceOf(open.header);
       return new StartReceipt(run.plan.workflow, Effect.POSTPONED, open.header.id());
     }
     if (open != null && !isDue(open)) {
@@ -182,6 +182,20 @@ final class MessageStarts {
     }
     create(run, approvals).movable = true;
     return receipt(run, run.id());
+  }
+
+  /**
+   * The ids of the tasks cannot be the keys of a start that gets another input: a backup can have
+   * these ids with the earlier input.
+   */
+  private InstanceHeader replacing(InstanceHeader run) {
+    return run.idempotencyKey == null && hasMessageKeys()
+        ? run.withKey(run.id().toString(), run.fields)
+        : run;
+  }
+
+  private boolean hasMessageKeys() {
+    return decision.context.has(EngineFeature.KEYS_OF_MESSAGES);
   }
 
   /** Returns the last batch, or the last postponed start, with the key of a run; or null. */

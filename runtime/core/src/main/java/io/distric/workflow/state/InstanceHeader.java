@@ -179,6 +179,11 @@ public final class InstanceHeader implements Timed {
         newFields.with(Field.STARTS_AT, Long.toString(time)));
   }
 
+  /** Returns the properties of an instance that has not started, with other idempotency keys. */
+  public InstanceHeader withKey(String key, TaggedFields newFields) {
+    return with(plan, deadline, newFields, key, history);
+  }
+
   /** Returns the properties of this new instance with the identity of one that has not started. */
   public InstanceHeader inPlaceOf(InstanceHeader pending) {
     return withStart(

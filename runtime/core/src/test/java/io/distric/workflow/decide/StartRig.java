@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.distric.api.InstanceRecord;
 import io.distric.catalog.runs.MatchedRuns;
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.match.Matcher;
@@ -33,7 +34,11 @@ final class StartRig {
   private int messages;
 
   StartRig(String text) {
-    world = new TestWorld(text);
+    this(text, EngineFeature.LEVEL_MAX);
+  }
+
+  StartRig(String text, int level) {
+    world = new TestWorld(text, level);
     var model = new SourceReader().read(new SourceText("test.distric", text)).model();
     matcher = new MatcherCompiler(DecoderLimits.STANDARD).compile(model, 1);
   }

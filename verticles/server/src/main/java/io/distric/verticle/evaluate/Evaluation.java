@@ -304,7 +304,7 @@ final class Evaluation {
         || settings.keepAll()
         || isCountedWebhook(message)
         || (sentId != null && isRepeated(message, sentId))) {
-      keep(message, id, now);
+      keep(message, id, sentId != null, now);
     } else {
       if (settings.unmatched().accepts(receivedAt)) {
         settings.unmatched().add(unmatched(message, id, now));
@@ -398,7 +398,7 @@ final class Evaluation {
     if (fault == null) {
       keep(
           settings.partition(message, id),
-          NamedStart.of(catalog, message, workflow, id, bodyHash, now));
+          NamedStart.of(catalog, message, workflow, id, bodyHash, now, settings.namespace()));
     } else {
       output.reply(message, fault);
     }
@@ -416,7 +416,7 @@ final class Evaluation {
         now, id, message.client(), catalog.version(), results.ruleIds(), List.of(), kept);
   }
 
-  private void keep(InboundMessage message, String id, long now) {
+  private void keep(InboundMessage message, String id, boolean hasId, long now) {
     int partition = settings.partition(message, id);
     List<Command.Run> runs;
     try {
@@ -424,6 +424,11 @@ final class Evaluation {
     } catch (InvalidStartException e) {
       output.reply(message, ProblemCode.BAD_START.problem(String.valueOf(e.getMessage())));
       return;
+    }
+    byte[] payload = results.payload(message);
+    if (hasId) {
+      byte[] changed = matches.rewritten() ? payload : null;
+      runs = KeyedRuns.of(runs, settings.namespace(), reader.body(), id, changed);
     }
     TaggedFields fields =
         Command.AcceptMessage.fields(message.sender(), results.storable(view.violations()))
@@ -441,7 +446,7 @@ final class Evaluation {
             now,
             catalog.version(),
             results.ruleIds(),
-            results.payload(message),
+            payload,
             results.changes(message),
             runs,
             results.emits(),

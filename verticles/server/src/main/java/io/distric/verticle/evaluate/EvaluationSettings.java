@@ -16,6 +16,7 @@ import java.util.SplittableRandom;
 /**
  * What the stages of an evaluator need to evaluate messages, besides the rules.
  *
+ * @param namespace name of the namespace
  * @param config section {@code ingest} of the configuration
  * @param keepAll whether messages without an effect also go into the replicated log
  * @param strict whether messages that violate their schema are refused
@@ -29,6 +30,7 @@ import java.util.SplittableRandom;
  * @param ids generates the ids of messages that have none
  */
 record EvaluationSettings(
+    String namespace,
     IngestConfig config,
     boolean keepAll,
     boolean strict,
@@ -49,6 +51,7 @@ record EvaluationSettings(
       RuleCounts counts) {
     int partitions = config.coordinate().partitions();
     return new EvaluationSettings(
+        config.scope().name(),
         config.ingest(),
         config.ingest().journal().equals("all"),
         config.ingest().validation().equals("strict"),

@@ -98,7 +98,8 @@ final class NamedStart {
       String workflow,
       String id,
       long bodyHash,
-      long now) {
+      long now,
+      String namespace) {
     Entry.Definition definition = Objects.requireNonNull(catalog.workflows().get(workflow));
     int end = message.offset() + message.length();
     byte[] input = Arrays.copyOfRange(message.bytes(), message.offset(), end);
@@ -126,7 +127,9 @@ final class NamedStart {
         List.of(),
         original == null ? input : original.getBytes(StandardCharsets.UTF_8),
         FieldChanges.NONE,
-        List.of(run),
+        message.idempotencyKey() == null
+            ? List.of(run)
+            : KeyedRuns.of(List.of(run), namespace, message, id, null),
         List.of(),
         Command.AcceptMessage.fields(message.sender(), violations(inputs(catalog, workflow), input))
             .with(TaggedFields.Field.TRACE, message.trace())
