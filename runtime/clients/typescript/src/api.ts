@@ -4761,11 +4761,11 @@ export interface operations {
                 label?: components["parameters"]["Label"];
                 /** @description id of an instance, task or message, or the beginning of a business key or of a label's value, in any case */
                 search?: components["parameters"]["Search"];
-                /** @description true: only instances that wait for the end of a pause */
+                /** @description true: only instances that wait for the end of a pause; false: only the others */
                 paused?: boolean;
-                /** @description true: only dead letters, and instances with failing attempts, a failed undo or a task without a worker */
+                /** @description true: only dead letters, and instances with failing attempts, a failed undo or a task without a worker; false: only the others */
                 needs_attention?: boolean;
-                /** @description true: only instances with a step that waits for a signal and names roles; not together with waiting_for */
+                /** @description true: only instances with a step that waits for a signal and names roles, not together with waiting_for; false: only instances without such a step, also in their loops and children */
                 approvals?: boolean;
                 /** @description only instances with a step that waits for the signal with this name, also elements and rounds of loops */
                 waiting_for?: string;
@@ -5364,7 +5364,7 @@ export interface operations {
                 business_key?: string;
                 /** @description only instances with this label, as NAME:VALUE; repeat it to require several */
                 label?: components["parameters"]["Label"];
-                /** @description true: only instances with a step that waits for a signal and names roles; not together with waiting_for */
+                /** @description true: only instances with a step that waits for a signal and names roles, not together with waiting_for; false: only instances without such a step, also in their loops and children */
                 approvals?: boolean;
                 /** @description only tasks of instances that wait for the signal with this name */
                 waiting_for?: string;

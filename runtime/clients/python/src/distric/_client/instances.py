@@ -7,7 +7,7 @@ import time
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
-from typing import Any, TypeVar, overload
+from typing import Any, Literal, TypeVar, overload
 
 from .. import _convert
 from .._errors import InstanceFailedError, WaitTimeoutError
@@ -190,10 +190,14 @@ class Instances:
         created_before: datetime | None = None,
         parent: str | None = None,
         approvals: bool = False,
+        without: Sequence[Literal["needs_attention", "paused", "approvals"]] = (),
         position: str | None = None,
         page_size: int | None = None,
     ) -> Iterator[Instance]:
-        """Yields the instances that meet all conditions. Requests each page when it is needed."""
+        """Yields the instances that meet all conditions. Requests each page when it is needed.
+
+        A flag that is `False` is no condition. `without=["paused"]` selects the other instances.
+        """
         query = {
             "workflow": workflow,
             "status": status,
@@ -212,6 +216,7 @@ class Instances:
             "approvals": approvals or None,
             "position": position,
             "limit": page_size,
+            **dict.fromkeys(without, False),
         }
         pages = self._transport.pages(Request("GET", "/instances", query), "instances")
         return itertools.chain.from_iterable(pages)

@@ -398,6 +398,9 @@ public enum EngineFeature {
    */
   BULK_ACTIONS(7),
 
+  /** The leader that runs a bulk action applies the conditions that are {@code false}. */
+  EXCLUDING_FILTERS(8),
+
   /**
    * Workflows can have {@code allow}, waits {@code separate}, and expressions can read {@code
    * instance.started_by}. Moves, retries and cancellations cannot avoid an approval.

@@ -180,6 +180,11 @@ public final class PartitionQueries implements InstanceQueries {
   }
 
   @Override
+  public boolean awaitsApproval(UUID instance) {
+    return machines.stream().anyMatch(it -> it.read(lists -> lists.awaitsApproval(instance)));
+  }
+
+  @Override
   public List<DeadLetterGroup> deadLetterGroups(DeadLetterFilter filter) {
     SortedMap<DeadLetter.Cause, DeadLetterGroup> groups = new TreeMap<>(DeadLetter.Cause.ORDER);
     for (PartitionMachine machine : machines) {

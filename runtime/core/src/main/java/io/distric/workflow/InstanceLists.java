@@ -4,6 +4,7 @@ import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.api.InstanceSearch;
 import io.distric.api.TaskDemand;
+import io.distric.workflow.state.AwaitedSignals;
 import io.distric.workflow.state.DeadLetter;
 import io.distric.workflow.state.DeadLetterFilter;
 import io.distric.workflow.state.DeadLetterGroup;
@@ -106,6 +107,11 @@ public final class InstanceLists {
   /** Returns the dead letters with the highest ids below one, the highest first. */
   public List<DeadLetter> deadLettersBefore(UUID before, int limit) {
     return state.deadLetters.before(before, limit);
+  }
+
+  /** Returns whether an open instance, or one that it contains, waits for an approval. */
+  public boolean awaitsApproval(UUID instance) {
+    return AwaitedSignals.includesApproval(instance, state.instances);
   }
 
   /** Returns the steps that keep an instance from ending, see {@link OpenSteps}. */

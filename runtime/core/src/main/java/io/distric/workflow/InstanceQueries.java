@@ -73,6 +73,11 @@ public interface InstanceQueries {
     return List.of();
   }
 
+  /** Returns whether an open instance, or one that it contains, waits for an approval. */
+  default boolean awaitsApproval(UUID instance) {
+    return false;
+  }
+
   /** Returns one group of dead letters for each cause, the group with the last failure first. */
   default List<DeadLetterGroup> deadLetterGroups(DeadLetterFilter filter) {
     return List.of();

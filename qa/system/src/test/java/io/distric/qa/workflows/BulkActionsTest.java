@@ -369,7 +369,7 @@ final class BulkActionsTest {
       textBlock =
           """
           {"action": "cancel"}                                           | no condition
-          {"action": "cancel", "filter": {"needs_attention": false}}     | no condition
+          {"action": "cancel", "filter": {}}                             | no condition
           {"action": "cancel", "filter": {"search": " "}}                | not empty
           {"action": "cancel", "filter": {"workflow": null}}             | not empty
           {"action": "cancel", "filter": {"label": []}}                  | not empty

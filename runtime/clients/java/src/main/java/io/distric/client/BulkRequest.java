@@ -97,6 +97,7 @@ public final class BulkRequest {
                     Collectors.mapping(Map.Entry::getValue, Collectors.toList()))));
     for (String flag : List.of("needs_attention", "approvals", "paused")) {
       filter.replace(flag, "true", true);
+      filter.replace(flag, "false", false);
     }
     return with("filter", filter);
   }

@@ -87,7 +87,15 @@ public final class InstanceFilter {
 
   /** Selects the instances with a step that waits for a signal and names roles. */
   public InstanceFilter approvals() {
-    return where("approvals", "true");
+    return approvals(true);
+  }
+
+  /**
+   * With true, does the same as {@link #approvals()}. With false, selects the instances that wait
+   * for no approval, also not in a loop or child.
+   */
+  public InstanceFilter approvals(boolean wanted) {
+    return where("approvals", Boolean.toString(wanted));
   }
 
   /**
@@ -103,12 +111,28 @@ public final class InstanceFilter {
    * worker. Lists of tasks do not have this condition.
    */
   public InstanceFilter needsAttention() {
-    return where("needs_attention", "true");
+    return needsAttention(true);
+  }
+
+  /**
+   * With true, does the same as {@link #needsAttention()}. With false, selects the instances that
+   * need no attention.
+   */
+  public InstanceFilter needsAttention(boolean wanted) {
+    return where("needs_attention", Boolean.toString(wanted));
   }
 
   /** Selects the instances that wait for the end of a pause. */
   public InstanceFilter paused() {
-    return where("paused", "true");
+    return paused(true);
+  }
+
+  /**
+   * With true, does the same as {@link #paused()}. With false, selects the instances that wait for
+   * no pause.
+   */
+  public InstanceFilter paused(boolean wanted) {
+    return where("paused", Boolean.toString(wanted));
   }
 
   /** Sets a parameter of the HTTP API as text, which the node checks. This suits input of users. */

@@ -9,11 +9,12 @@ import io.distric.workflow.plan.AnswerRule;
 import io.distric.workflow.plan.PlanNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the signals for which the steps of an instance wait, without its nested instances. */
-final class AwaitedSignals {
+public final class AwaitedSignals {
 
   private AwaitedSignals() {}
 
@@ -80,5 +81,20 @@ final class AwaitedSignals {
       }
     }
     return all;
+  }
+
+  /** Returns whether an open instance, or one that it contains, waits for an approval. */
+  public static boolean includesApproval(UUID id, InstanceTable instances) {
+    InstanceState instance = instances.get(id);
+    if (instance == null) {
+      return false;
+    }
+    for (TaskState task : instance.tasks) {
+      NestedRuns runs = task == null ? null : task.runs();
+      if (runs != null && runs.open().stream().anyMatch(it -> includesApproval(it, instances))) {
+        return true;
+      }
+    }
+    return names(instance).contains(InstanceFilter.APPROVAL);
   }
 }

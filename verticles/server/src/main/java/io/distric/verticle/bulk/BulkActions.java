@@ -116,6 +116,12 @@ final class BulkActions {
           ProblemCode.UPGRADE_UNFINISHED.problem(
               "bulk actions need a finished upgrade; run 'distric cluster finish-upgrade'"));
     }
+    if (!request.exclusions().isEmpty() && !table.has(EngineFeature.EXCLUDING_FILTERS)) {
+      throw new RefusedException(
+          ProblemCode.UPGRADE_UNFINISHED.problem(
+              "a condition that is false needs a finished upgrade; run 'distric cluster"
+                  + " finish-upgrade'"));
+    }
     String unique =
         sender.name() + '\n' + sender.workflows() + '\n' + (key == null ? UUID.randomUUID() : key);
     String id = Sha256.hex(unique).substring(0, ID_LENGTH);

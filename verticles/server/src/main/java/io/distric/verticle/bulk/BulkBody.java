@@ -7,6 +7,7 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.verticle.instances.Conditions;
 import io.distric.verticle.instances.DeadLetterSelection;
+import io.distric.verticle.instances.Exclusions;
 import io.distric.verticle.instances.PageRequest;
 import io.distric.verticle.instances.WorkflowMoves;
 import io.distric.verticle.refusal.RefusedException;
@@ -97,6 +98,7 @@ final class BulkBody {
         new BulkRequest(
             operation,
             filter,
+            Exclusions.of(given),
             OF_DEAD_LETTERS.stream().anyMatch(conditions::containsKey)
                 ? DeadLetterSelection.of(given)
                 : null,
@@ -125,7 +127,6 @@ final class BulkBody {
     }
   }
 
-  /** Returns the conditions without the flags that are false, which select all instances. */
   private Map<String, List<String>> conditions() {
     Value filter = value("filter");
     if (filter == null) {
@@ -135,13 +136,7 @@ final class BulkBody {
       throw RefusedException.badParameter("\"filter\" must be an object", "filter");
     }
     Map<String, List<String>> conditions = new HashMap<>();
-    given.forEach(
-        (name, value) -> {
-          List<String> values = condition(name, value);
-          if (!values.isEmpty()) {
-            conditions.put(name, values);
-          }
-        });
+    given.forEach((name, value) -> conditions.put(name, condition(name, value)));
     return conditions;
   }
 
@@ -158,7 +153,7 @@ final class BulkBody {
           value instanceof Value.Text(String text) && !text.isEmpty()
               ? Parameters.flag(name, text)
               : flag(name, value);
-      return set ? List.of("true") : List.of();
+      return List.of(Boolean.toString(set));
     }
     return name.equals("label") ? texts(name, value) : List.of(text(name, value));
   }

@@ -3,11 +3,13 @@ package io.distric.verticle.bulk;
 import io.distric.api.InstanceFilter;
 import io.distric.api.Status;
 import io.distric.verticle.instances.DeadLetterSelection;
+import io.distric.verticle.instances.Exclusions;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The request for a bulk action. An instance has to meet all conditions.
  *
+ * @param exclusions the conditions that are false
  * @param failure conditions that only dead letters can meet, or null
  * @param attention whether only instances count that need attention
  * @param rate maximum number of instances in a second; a dry run has no limit
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 record BulkRequest(
     BulkOperation operation,
     InstanceFilter filter,
+    Exclusions exclusions,
     @Nullable DeadLetterSelection failure,
     boolean attention,
     int rate,

@@ -63,7 +63,9 @@ record BulkSelection(
       InstanceRecord instance = queries.find(id).orElse(null);
       if (instance != null && matches(instance) && (resumes || !hasSelectedOwner(instance))) {
         InstanceRecord target = target(instance);
-        found.put(target.id(), target);
+        if (target.id().equals(id) || !request.exclusions().excludes(target, reasons)) {
+          found.put(target.id(), target);
+        }
       }
     }
     return new Part(
@@ -129,6 +131,7 @@ record BulkSelection(
     return reached
         && allowed.allows(instance.workflow())
         && request.filter().matches(instance)
+        && !request.exclusions().excludes(instance, reasons)
         && (!request.attention() || reasons.needsAttention(instance));
   }
 

@@ -1,12 +1,12 @@
 package io.distric.verticle.instances;
 
+import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
 import io.distric.workflow.InstanceQueries;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Predicate;
 
 /** Lists the instances that need attention, newest first. */
 final class AttentionPages {
@@ -21,23 +21,19 @@ final class AttentionPages {
   /**
    * Reads a page.
    *
-   * @param selected the other conditions of the list
+   * @param filter the other conditions of the list
    * @throws IllegalArgumentException if the cursor is invalid
    */
   static InstanceQueries.Page read(
-      InstanceQueries queries,
-      Reasons reasons,
-      Predicate<InstanceRecord> selected,
-      String cursor,
-      int limit)
-      throws IOException {
+      ScopedPages pages, InstanceFilter filter, String cursor, int limit) throws IOException {
+    Reasons reasons = pages.reasons();
     List<InstanceRecord> found = new ArrayList<>();
     UUID reached = position(cursor);
     for (int steps = 0; steps < STEPS_MAX; steps++) {
       List<UUID> suspects = reasons.suspectsBefore(reached, STEP);
       for (UUID id : suspects) {
-        InstanceRecord instance = queries.find(id).filter(selected).orElse(null);
-        if (instance != null && reasons.needsAttention(instance)) {
+        InstanceRecord instance = pages.queries().find(id).filter(filter::matches).orElse(null);
+        if (instance != null && pages.shows(instance) && reasons.needsAttention(instance)) {
           if (found.size() == limit) {
             return page(found, CURSOR + found.getLast().id());
           }

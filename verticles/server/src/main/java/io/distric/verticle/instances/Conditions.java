@@ -26,4 +26,8 @@ public record Conditions(Function<String, List<String>> values) {
   public boolean flag(String name) {
     return Parameters.flag(name, get(name));
   }
+
+  boolean isFalse(String name) {
+    return get(name) != null && !flag(name);
+  }
 }

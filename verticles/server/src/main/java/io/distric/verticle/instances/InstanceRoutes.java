@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -168,8 +167,9 @@ public final class InstanceRoutes implements Routes {
   private JsonText instances(PageRequest request, boolean attention, Call call) throws IOException {
     NamePatterns allowed = call.workflows();
     Reasons reasons = new Reasons(queries, supply());
+    ScopedPages pages = new ScopedPages(queries, allowed, request.exclusions(), reasons);
     InstanceQueries.Page page =
-        attention ? needingAttention(request, reasons, allowed) : selected(request, allowed);
+        attention ? needingAttention(request, pages) : selected(request, pages);
     if (page.instances().isEmpty() && request.cursor().isEmpty()) {
       names
           .unknown(request.filter(), null, allowed)
@@ -183,27 +183,22 @@ public final class InstanceRoutes implements Routes {
     return end(out, page.next());
   }
 
-  private InstanceQueries.Page selected(PageRequest request, NamePatterns allowed)
-      throws IOException {
+  private InstanceQueries.Page selected(PageRequest request, ScopedPages pages) throws IOException {
     InstanceFilter filter = request.filter();
     InstanceSearch search = filter.search();
     // The search would read the whole history to find an old instance by its id.
     UUID id = search == null || !request.cursor().isEmpty() ? null : search.id();
     Optional<InstanceRecord> named =
         id == null ? Optional.empty() : queries.find(InstanceIds.instanceOf(id));
-    List<InstanceRecord> found =
-        named.filter(it -> allowed.allows(it.workflow()) && filter.matches(it)).stream().toList();
-    return found.isEmpty()
-        ? page(allowed, filter, request.cursor(), request.limit())
-        : new InstanceQueries.Page(found, List.of(""), "");
+    return named.isPresent() && filter.matches(named.get()) && pages.shows(named.get())
+        ? new InstanceQueries.Page(List.of(named.get()), List.of(""), "")
+        : page(pages, filter, request.cursor(), request.limit());
   }
 
-  private InstanceQueries.Page needingAttention(
-      PageRequest request, Reasons reasons, NamePatterns allowed) throws IOException {
-    Predicate<InstanceRecord> selected =
-        instance -> allowed.allows(instance.workflow()) && request.filter().matches(instance);
+  private static InstanceQueries.Page needingAttention(PageRequest request, ScopedPages pages)
+      throws IOException {
     try {
-      return AttentionPages.read(queries, reasons, selected, request.cursor(), request.limit());
+      return AttentionPages.read(pages, request.filter(), request.cursor(), request.limit());
     } catch (IllegalArgumentException e) {
       throw RefusedException.badCursor(request.cursor());
     }
@@ -216,13 +211,15 @@ public final class InstanceRoutes implements Routes {
 
   private JsonText tasks(PageRequest request, NamePatterns allowed) throws IOException {
     TaskPage tasks = TaskPage.of(request, writer);
+    ScopedPages pages =
+        new ScopedPages(queries, allowed, request.exclusions(), new Reasons(queries, supply()));
     JsonText out = new JsonText(4096);
     out.object().name("tasks").list();
     String next =
         tasks.write(
             out,
             id -> queries.find(id).filter(instance -> allowed.allows(instance.workflow())),
-            (filter, cursor, limit) -> page(allowed, filter, cursor, limit));
+            (filter, cursor, limit) -> page(pages, filter, cursor, limit));
     return end(out, next);
   }
 
@@ -236,12 +233,12 @@ public final class InstanceRoutes implements Routes {
   }
 
   private InstanceQueries.Page page(
-      NamePatterns allowed, InstanceFilter filter, String cursor, int limit) throws IOException {
+      ScopedPages pages, InstanceFilter filter, String cursor, int limit) throws IOException {
     if (cursor.isEmpty()) {
       instances.catchUpFor(filter);
     }
     try {
-      return ScopedPages.read(queries, allowed, filter, cursor, limit);
+      return pages.read(filter, cursor, limit);
     } catch (IllegalArgumentException e) {
       throw RefusedException.badCursor(cursor);
     }

@@ -23,11 +23,13 @@ import org.jspecify.annotations.Nullable;
  * The query parameters of a list.
  *
  * @param filter selects the instances of the list, or those whose tasks are in the list
+ * @param exclusions the conditions that are false
  * @param statuses statuses of the listed instances or tasks; by default all
  * @param cursor position in the list; empty: the newest items
  * @param limit maximum number of items
  */
-public record PageRequest(InstanceFilter filter, Set<Status> statuses, String cursor, int limit) {
+public record PageRequest(
+    InstanceFilter filter, Exclusions exclusions, Set<Status> statuses, String cursor, int limit) {
 
   private static final Set<Status> INSTANCE_STATUSES =
       Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(Status.SKIPPED)));
@@ -37,20 +39,25 @@ public record PageRequest(InstanceFilter filter, Set<Status> statuses, String cu
   /** Reads the parameters of a list of instances. */
   static PageRequest instances(HttpServerRequest request) {
     Set<Status> statuses = statuses(request.getParam("status"), INSTANCE_STATUSES);
-    return of(request, filter(Conditions.of(request), statuses, Set.of()), statuses);
+    Conditions given = Conditions.of(request);
+    return of(request, filter(given, statuses, Set.of()), Exclusions.of(given), statuses);
   }
 
   /** Reads the parameters of a list of tasks. */
   static PageRequest tasks(HttpServerRequest request) {
     Set<Status> statuses = statuses(request.getParam("status"), TASK_STATUSES);
-    return of(request, filter(Conditions.of(request), Set.of(), statuses), statuses);
+    Conditions given = Conditions.of(request);
+    return of(request, filter(given, Set.of(), statuses), Exclusions.ofTasks(given), statuses);
   }
 
   private static PageRequest of(
-      HttpServerRequest request, InstanceFilter filter, Set<Status> statuses) {
+      HttpServerRequest request,
+      InstanceFilter filter,
+      Exclusions exclusions,
+      Set<Status> statuses) {
     String cursor = request.getParam("cursor");
     return new PageRequest(
-        filter, statuses, cursor == null ? "" : cursor, Parameters.pageLimit(request));
+        filter, exclusions, statuses, cursor == null ? "" : cursor, Parameters.pageLimit(request));
   }
 
   /** Reads the conditions of a list of instances. */

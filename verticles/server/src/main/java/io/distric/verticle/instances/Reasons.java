@@ -73,6 +73,11 @@ public final class Reasons {
     return of(instance).filter(Reason::attention).isPresent();
   }
 
+  /** Returns whether an instance, or one that it contains, waits for an approval. */
+  boolean awaitsApproval(InstanceRecord instance) {
+    return instance.completedAt() == 0 && queries.awaitsApproval(instance.id());
+  }
+
   /**
    * Returns the highest ids below one of the instances that may need attention, the highest first.
    */

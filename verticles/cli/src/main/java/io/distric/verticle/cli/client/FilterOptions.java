@@ -71,11 +71,15 @@ final class FilterOptions {
 
   @Option(
       names = "--needs-attention",
-      description = "Only instances that have failed, keep failing, or lack a worker.")
-  private boolean needsAttention;
+      description =
+          "Only instances that have failed, keep failing, or lack a worker. With =false: the"
+              + " others.")
+  private @Nullable Boolean needsAttention;
 
-  @Option(names = "--paused", description = "Only instances that wait for the end of a pause.")
-  private boolean paused;
+  @Option(
+      names = "--paused",
+      description = "Only instances that wait for the end of a pause. With =false: the others.")
+  private @Nullable Boolean paused;
 
   /** Returns the filter. The node checks statuses and times, and explains their errors. */
   InstanceFilter filter() throws CliException {
@@ -90,8 +94,8 @@ final class FilterOptions {
         .where("created_before", createdBefore)
         .parent(parent)
         .search(search)
-        .where("needs_attention", needsAttention ? "true" : null)
-        .where("paused", paused ? "true" : null)
+        .where("needs_attention", Objects.toString(needsAttention, null))
+        .where("paused", Objects.toString(paused, null))
         .waitingFor(waitingFor);
   }
 
@@ -110,30 +114,31 @@ final class FilterOptions {
 
   /** Returns the filter for a list of tasks. */
   InstanceFilter taskFilter() throws CliException {
-    if (needsAttention || paused) {
+    if (needsAttention != null || paused != null) {
       throw CliException.usage(
-          "use 'distric instance list %s'".formatted(paused ? "--paused" : "--needs-attention"));
+          "use 'distric instance list %s'"
+              .formatted(paused != null ? "--paused" : "--needs-attention"));
     }
     return filter();
   }
 
   /** Returns the workflow for a command that cannot apply the other options. */
   @Nullable String onlyWorkflow(String command) throws CliException {
-    if (needsAttention
-        || paused
-        || Stream.of(
-                status,
-                search,
-                labels,
-                rule,
-                message,
-                businessKey,
-                errorCode,
-                createdFrom,
-                createdBefore,
-                parent,
-                waitingFor)
-            .anyMatch(Objects::nonNull)) {
+    if (Stream.of(
+            needsAttention,
+            paused,
+            status,
+            search,
+            labels,
+            rule,
+            message,
+            businessKey,
+            errorCode,
+            createdFrom,
+            createdBefore,
+            parent,
+            waitingFor)
+        .anyMatch(Objects::nonNull)) {
       throw CliException.usage("'%s' can select instances only with --workflow".formatted(command));
     }
     return workflow;
