@@ -408,6 +408,12 @@ public enum EngineFeature {
   GUARDS(7),
 
   /**
+   * Guards follow an answer through the steps that read it, and cover the parameters of the tasks
+   * behind it. The sender of a result counts as a starter, and a retry drops held answers.
+   */
+  APPROVED_VALUES(8),
+
+  /**
    * Waiting instances leave the heap. No result depends on where they are, but a leader then admits
    * more instances than a replica of an older release can hold. The timers, broadcasts and pauses
    * of one entry reach instances of a limited total size.

@@ -270,6 +270,11 @@ public final class PartitionMachine implements LogMachine {
     return engine.previewMoves(moves, now);
   }
 
+  /** Returns the result that a repair would have. Any thread. */
+  synchronized MovePreview previewRepair(Command.RetryInstance repair, long now) {
+    return engine.previewRepair(repair, now);
+  }
+
   /** Returns a dead letter, see {@link PartitionEngine#forNewStart}. Any thread. */
   synchronized Optional<InstanceRecord> forNewStart(UUID deadLetter) {
     return engine.forNewStart(deadLetter);

@@ -226,6 +226,11 @@ public final class PartitionQueries implements InstanceQueries {
   }
 
   @Override
+  public MovePreview previewRepair(int partition, Command.RetryInstance repair, long now) {
+    return machines.get(partition).previewRepair(repair, now);
+  }
+
+  @Override
   public Optional<InstanceRecord> forNewStart(UUID deadLetter) {
     return machines.stream()
         .flatMap(machine -> machine.forNewStart(deadLetter).stream())

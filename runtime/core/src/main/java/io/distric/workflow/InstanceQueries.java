@@ -110,6 +110,11 @@ public interface InstanceQueries {
     throw new IndexOutOfBoundsException("there is no partition " + partition);
   }
 
+  /** Returns the result that a repair would have, like {@link #previewMoves}. */
+  default MovePreview previewRepair(int partition, Command.RetryInstance repair, long now) {
+    throw new IndexOutOfBoundsException("there is no partition " + partition);
+  }
+
   /** Returns a dead letter with the fields that a new start needs; empty if there is none. */
   default Optional<InstanceRecord> forNewStart(UUID deadLetter) {
     return Optional.empty();

@@ -254,6 +254,11 @@ public final class PartitionEngine {
     return atLevel(() -> dryRuns().moves(moves, now));
   }
 
+  /** Returns the result that a repair would have, like {@link #previewMoves}. */
+  public MovePreview previewRepair(Command.RetryInstance repair, long now) {
+    return atLevel(() -> dryRuns().repair(repair, now));
+  }
+
   /** Returns a dead letter with the fields that a new start needs, see {@code Starter}. */
   public Optional<InstanceRecord> forNewStart(UUID deadLetter) {
     return Optional.ofNullable(state.deadLetters.get(deadLetter))

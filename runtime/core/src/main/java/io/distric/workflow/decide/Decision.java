@@ -6,6 +6,7 @@ import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.InstanceTable;
+import io.distric.workflow.state.MoveEffect;
 import io.distric.workflow.state.Outcome;
 import io.distric.workflow.state.StatePart;
 import java.util.ArrayList;
@@ -37,6 +38,9 @@ final class Decision {
 
   /** The changes other than {@link #drafts}, in order. They are applied before the drafts. */
   final List<Change<?>> changes = new ArrayList<>(1);
+
+  /** The tasks behind approvals that get other parameters. Only a dry run reads this. */
+  final List<MoveEffect> changedParameters = new ArrayList<>(0);
 
   /** The task attempt that a worker has to start, or null. */
   @Nullable Assignment assignment;

@@ -71,6 +71,11 @@ public final class DryRuns {
         .toList();
   }
 
+  /** Returns the result that a repair would have at a time. */
+  public MovePreview repair(Command.RetryInstance repair, long now) {
+    return new MovePreviews(context.partition(), language, state, now).of(repair);
+  }
+
   /** Returns the record that a dead letter would have if it had been cancelled. */
   public InstanceRecord asCancelled(InstanceState failed) {
     InstanceDraft draft = draft(failed);

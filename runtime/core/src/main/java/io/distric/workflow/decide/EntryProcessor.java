@@ -13,11 +13,13 @@ import io.distric.workflow.state.DeepStack;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceIds;
 import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.MoveEffect;
 import io.distric.workflow.state.Outcome;
 import io.distric.workflow.state.ReadyQueue;
 import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.WorkerRef;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -45,6 +47,10 @@ public final class EntryProcessor {
   private final WorkflowLanguage language;
   private final EntryBudget budget;
   private final DecisionApplier applier;
+
+  /** See {@link Decision#changedParameters}. */
+  final List<MoveEffect> changedParameters = new ArrayList<>(0);
+
   private final AcceptMessageProcessor accept;
   private final FollowUps followUps;
   private final PauseProcessor pauses;
@@ -134,6 +140,7 @@ public final class EntryProcessor {
     if (decision.fault != null) {
       return internalError(decision.fault);
     }
+    changedParameters.addAll(decision.changedParameters);
     apply(decision);
     return decision.outcome;
   }

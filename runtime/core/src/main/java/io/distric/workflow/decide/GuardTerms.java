@@ -66,11 +66,7 @@ final class GuardTerms {
 
   /** Describes the tasks, loops and children that can run although a step has not ended. */
   List<Term> beside(WorkflowPlan plan, PlanNode guarded) {
-    BitSet behind = plan.followers(guarded.ordinal());
-    if (guarded.work() instanceof PlanNode.Wait wait && wait.block() >= 0) {
-      // The block ends after its wait, but its steps run before the answer.
-      behind.clear(wait.block());
-    }
+    BitSet behind = StepOrder.behind(plan, guarded);
     for (PlanNode node : plan.nodes) {
       if (behind.get(node.ordinal())
           && node.work() instanceof PlanNode.RunTask task

@@ -18,6 +18,7 @@ import io.distric.workflow.state.ApprovalHistory;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.Lineage;
+import io.distric.workflow.state.MoveEffect;
 import io.distric.workflow.state.Protection;
 import io.distric.workflow.state.TaskState;
 import java.util.ArrayList;
@@ -55,11 +56,19 @@ final class Guards {
    * @param refusal why the sender may not do this; null if the sender may
    * @param approvals what the outermost instance has to remember after the operation
    * @param weakening what the audit log has to say about an allowed operation, or null
+   * @param changes the changes behind answered approvals, or null
    */
   record Verdict(
-      @Nullable String refusal, ApprovalHistory approvals, @Nullable Weakening weakening) {
+      @Nullable String refusal,
+      ApprovalHistory approvals,
+      @Nullable Weakening weakening,
+      @Nullable Changes changes) {
     Verdict(@Nullable String refusal, ApprovalHistory approvals) {
-      this(refusal, approvals, null);
+      this(refusal, approvals, null, null);
+    }
+
+    Verdict with(ApprovalHistory other) {
+      return new Verdict(refusal, other, weakening, changes);
     }
 
     /** Returns the verdict of a further check of the same operation, with both weakenings. */
@@ -68,12 +77,16 @@ final class Guards {
         return next;
       }
       String more = next.weakening == null ? "" : "; " + next.weakening.what;
-      return new Verdict(null, next.approvals, new Weakening(weakening.who, weakening.what + more));
+      return new Verdict(
+          null, next.approvals, new Weakening(weakening.who, weakening.what + more), next.changes);
     }
   }
 
   /** Says who has weakened or skipped which guards. */
   record Weakening(String who, String what) {}
+
+  /** Says who has changed the parameters of which tasks, see {@link ApprovedValues}. */
+  record Changes(String who, List<MoveEffect> tasks) {}
 
   Guards(EntryContext context, NestedStarts.Definitions definitions) {
     this.context = context;
@@ -139,6 +152,8 @@ final class Guards {
       why =
           "may be the person who started the instance with an access token; answer with a key, and "
               + CONFIGURE_CLAIM;
+    } else if (approvals.suppliers().anyMatch(name::equalsIgnoreCase)) {
+      why = "has supplied the result of a step of the instance; ask somebody else";
     } else if (approvals.answeredOutside(place).anyMatch(name::equalsIgnoreCase)) {
       why = "has already answered such a wait of the instance; ask somebody else";
     } else if (approvals.hasUnidentifiedOutside(place) && People.isPerson(name)) {
@@ -291,15 +306,23 @@ final class Guards {
     List<Loss> lost =
         Stream.concat(
                 losses(current.skippable(failed, anew), "new results decide whether the wait runs"),
-                current.weakened(approvals.passed()).stream()
-                    .filter(it -> mayRepeat(failed.header.plan, it.guard(), anew))
-                    .map(
-                        it ->
-                            new Loss(
-                                it.guard(),
-                                "it repeats the wait after a move (" + it.change() + ")")))
+                current.weakened(approvals.weakened()).stream()
+                    .flatMap(it -> repeated(it, failed.header.plan, anew, current)))
             .toList();
     return avoid(failed.header, approvals, lost, sender, "a retry from this step");
+  }
+
+  /** Returns the loss if a retry repeats a wait that a move has weakened, or its gates. */
+  private Stream<Loss> repeated(Loss moved, WorkflowPlan plan, BitSet anew, Protections current) {
+    Protection guard = moved.guard();
+    String after = " after a move (" + moved.change() + ")";
+    if (mayRepeat(plan, guard, anew)) {
+      return Stream.of(new Loss(guard, "it repeats the wait" + after));
+    }
+    return context.has(EngineFeature.APPROVED_VALUES)
+            && AnswerReaders.repeatsChanged(guard, plan, anew, current)
+        ? Stream.of(new Loss(guard, "it repeats a step that reads the answer" + after))
+        : Stream.empty();
   }
 
   /** Returns whether a retry can repeat a guarded step, which may be in a loop or a child. */
@@ -391,17 +414,17 @@ final class Guards {
       return new Verdict(null, after);
     }
     String all = lost.stream().map(Loss::text).distinct().collect(Collectors.joining("; "));
-    return new Verdict(null, after, new Weakening(sender.name(), all));
+    return new Verdict(null, after, new Weakening(sender.name(), all), null);
   }
 
   Protections protections(InstanceHeader header) {
-    return new Protections(header, List.of(), definitions, context.language());
+    return new Protections(header, List.of(), definitions, context);
   }
 
   /** Returns the guards of one instance of a lineage. */
   private Protections protections(List<InstanceState> instances, int position) {
     List<List<String>> around =
         new Lineage(instances.subList(position, instances.size())).signalRoles();
-    return new Protections(instances.get(position).header, around, definitions, context.language());
+    return new Protections(instances.get(position).header, around, definitions, context);
   }
 }

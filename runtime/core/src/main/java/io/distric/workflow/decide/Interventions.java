@@ -55,6 +55,11 @@ final class Interventions {
     }
   }
 
+  /** Returns the {@link Protection#key}s of the steps that {@link #skip} has noted. */
+  Set<String> skipped() {
+    return Collections.unmodifiableSet(skipped);
+  }
+
   /** Notes a step that gets another result. */
   void change(WorkflowPlan plan, PlanNode node) {
     changed.add(Protection.key(plan.workflow, node.id()));
@@ -89,7 +94,10 @@ final class Interventions {
    */
   List<Protections.Loss> affected(Protections protections, String change) {
     List<Protection> guards = changed.isEmpty() ? List.of() : protections.select(this::affects);
-    return guards.stream().map(guard -> new Protections.Loss(guard, change)).toList();
+    return Stream.concat(guards.stream(), protections.overriddenBy(skipped))
+        .distinct()
+        .map(guard -> new Protections.Loss(guard, change))
+        .toList();
   }
 
   private boolean affects(WorkflowPlan plan, PlanNode guarded, List<PlanNode> gates) {

@@ -102,6 +102,11 @@ final class MoveComparison {
     }
   }
 
+  /** Adds effects that the processor of the command has found. */
+  void addAll(List<MoveEffect> found) {
+    effects.addAll(found);
+  }
+
   /** Notes instances that have ended. */
   void ended(List<InstanceRecord> finished) {
     finished.forEach(record -> after.put(record.id(), record));

@@ -21,8 +21,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the effects of moves. Each move is applied to a {@link TrialState} by the processor of log
- * entries, so that a dry run cannot differ from the move. Used for one query, on the apply thread.
+ * Finds the effects of moves and repairs. Each one is applied to a {@link TrialState} by the
+ * processor of log entries, so that a dry run cannot differ from the operation. Used for one query,
+ * on the apply thread.
  */
 final class MovePreviews {
 
@@ -54,13 +55,40 @@ final class MovePreviews {
       return new MovePreview(Objects.requireNonNull(refusal), List.of());
     }
     List<InstanceState> family = MovedFamily.of(instance, state.instances);
-    EngineState trial = TrialState.of(state, language, family, definitions(move, family));
-    Applied moved = apply(trial, move);
+    List<DefinitionTable.Use> uses = new ArrayList<>(definitions(move, instance.header));
+    uses.addAll(definitions(family));
+    return tryOut(move, family, uses);
+  }
+
+  /** Returns the effects of a repair. */
+  MovePreview of(Command.RetryInstance retry) {
+    InstanceState failed = state.deadLetters.get(retry.instance());
+    if (failed == null) {
+      String why = "there is no failed workflow instance with the id " + retry.instance();
+      return new MovePreview(new Outcome.Rejection(Outcome.Reason.NOT_FOUND, why), List.of());
+    }
+    String old = "a repair needs a finished upgrade; run 'distric cluster finish-upgrade'";
+    Outcome refusal =
+        state.has(EngineFeature.REPAIRS)
+            ? new Retries(state).keyInUse(failed)
+            : new Outcome.Rejection(Outcome.Reason.NOT_POSSIBLE, old);
+    List<InstanceState> family = MovedFamily.of(failed, state.instances);
+    return refusal == null
+        ? tryOut(retry, family, definitions(family))
+        : new MovePreview(refusal, List.of());
+  }
+
+  private MovePreview tryOut(
+      Command command, List<InstanceState> family, List<DefinitionTable.Use> definitions) {
+    EngineState trial = TrialState.of(state, language, family, definitions);
+    EntryProcessor processor = processor(trial, command);
+    Applied moved = processor.run();
     Outcome outcome = moved.outcomes().getFirst();
     if (outcome != Outcome.Done.DONE) {
       return new MovePreview(outcome, List.of());
     }
     MoveComparison effects = new MoveComparison(family, language, now);
+    effects.addAll(processor.changedParameters);
     effects.afterMove(trial, moved.finished());
     settle(trial, effects);
     if (trial.pauses.isInUse()) {
@@ -97,9 +125,7 @@ final class MovePreviews {
     return move.options().retry() && !open ? new Retries(state).keyInUse(instance) : null;
   }
 
-  private List<DefinitionTable.Use> definitions(
-      Command.MoveInstance move, List<InstanceState> family) {
-    InstanceHeader header = family.getFirst().header;
+  private List<DefinitionTable.Use> definitions(Command.MoveInstance move, InstanceHeader header) {
     List<DefinitionTable.@Nullable Use> uses = new ArrayList<>();
     for (Entry.Definition definition : move.definitions()) {
       DefinitionTable.Use known =
@@ -110,18 +136,27 @@ final class MovePreviews {
       uses.add(known == null ? sent.get(definition.workflow(), definition.version()) : known);
     }
     uses.add(state.definitions.get(header.plan.workflow, move.version()));
+    return uses.stream().flatMap(Stream::ofNullable).toList();
+  }
+
+  private List<DefinitionTable.Use> definitions(List<InstanceState> family) {
+    List<DefinitionTable.@Nullable Use> uses = new ArrayList<>();
     for (InstanceState each : family) {
       uses.add(state.definitions.get(each.header.plan.workflow, each.header.plan.version));
     }
-    ChildWorkflows.of(header.fields)
+    ChildWorkflows.of(family.getFirst().header.fields)
         .versions()
         .forEach((child, version) -> uses.add(state.definitions.get(child, version)));
     return uses.stream().flatMap(Stream::ofNullable).toList();
   }
 
   private Applied apply(EngineState trial, Command command) {
+    return processor(trial, command).run();
+  }
+
+  private EntryProcessor processor(EngineState trial, Command command) {
     Entry entry = new Entry(now, trial.index, List.of(), List.of(), List.of(command));
-    return new EntryProcessor(partition, language, trial, trial.index + 1, entry).run();
+    return new EntryProcessor(partition, language, trial, trial.index + 1, entry);
   }
 
   private boolean isDue(EngineState trial) {

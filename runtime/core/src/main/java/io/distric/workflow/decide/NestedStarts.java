@@ -19,6 +19,7 @@ import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.Nesting;
 import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
+import java.util.BitSet;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +87,9 @@ final class NestedStarts {
 
   private static void resume(
       Decision decision, StoppedRun stopped, InstanceHeader header, boolean firstUndo) {
-    Resets resets = new Resets(decision.context, stopped.toState(header));
+    Resets resets =
+        new Resets(
+            decision.context, HeldAnswers.dropped(decision, stopped.toState(header), new BitSet()));
     InstanceState reset =
         stopped.undoFailure() == null ? resets.unfinished() : resets.undos(firstUndo);
     InstanceDraft draft = new InstanceDraft(decision, reset, null);

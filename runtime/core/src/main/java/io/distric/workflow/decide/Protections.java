@@ -1,11 +1,11 @@
 package io.distric.workflow.decide;
 
 import io.distric.command.ChildWorkflows;
+import io.distric.command.EngineFeature;
 import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.Mix;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.StepTerms;
-import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.DefinitionTable;
 import io.distric.workflow.state.InstanceHeader;
@@ -16,7 +16,6 @@ import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.Term;
 import io.distric.workflow.state.Term.Aspect;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
@@ -37,6 +36,8 @@ final class Protections {
 
   private static final String INPUT = "input";
 
+  private final WorkflowPlan root;
+  private final boolean followsAnswers;
   private final ChildPlans children;
   private final GuardTerms terms;
 
@@ -51,7 +52,11 @@ final class Protections {
   /** For each workflow: its list {@code allow.signal}, and those of all that can contain it. */
   private final Map<String, List<List<String>>> signalRoles = new TreeMap<>();
 
+  /** For each guarded wait: the steps that depend on its answer. */
+  private final SortedMap<String, AnswerReaders> readers = new TreeMap<>();
+
   private final List<Guarded> outermost;
+  private @Nullable ValueFlow flow;
 
   /**
    * A guard that an operation weakens or can skip.
@@ -97,7 +102,9 @@ final class Protections {
       InstanceHeader header,
       List<List<String>> around,
       NestedStarts.Definitions definitions,
-      WorkflowLanguage language) {
+      EntryContext context) {
+    this.root = header.plan;
+    this.followsAnswers = context.has(EngineFeature.APPROVED_VALUES);
     Map<String, Long> versions = ChildWorkflows.of(header.fields).versions();
     this.children =
         workflow -> {
@@ -105,7 +112,7 @@ final class Protections {
           DefinitionTable.Use use = version == null ? null : definitions.get(workflow, version);
           return use == null ? null : use.plan;
         };
-    this.terms = new GuardTerms(children, language);
+    this.terms = new GuardTerms(children, context.language());
     around.forEach(roles -> addSignalRoles(header.plan, roles));
     addSignalRoles(header.plan);
     if (!versions.isEmpty()) {
@@ -205,6 +212,12 @@ final class Protections {
     plan.followers(node.ordinal()).stream()
         .forEach(behind -> steps.withInner(plan.node(behind).id()).forEach(sources::remove));
     sources.stream().filter(steps::isStep).forEach(it -> kept.add(terms.source(plan, it)));
+    if (followsAnswers && node.work() instanceof PlanNode.Wait) {
+      String key = Protection.key(plan.workflow, id);
+      AnswerReaders found = new AnswerReaders(flow(), key, kind(node) == Kind.APPROVAL);
+      readers.put(key, found);
+      kept.addAll(found.terms(terms));
+    }
     Set<String> reads = new TreeSet<>(steps.conditionReads(id));
     reads.addAll(steps.inputReads(id));
     boolean unsteady = inner.stream().anyMatch(Guarded::isUnsteady);
@@ -298,6 +311,34 @@ final class Protections {
     };
   }
 
+  ChildPlans children() {
+    return children;
+  }
+
+  ValueFlow flow() {
+    if (flow == null) {
+      flow = new ValueFlow(root, children, terms);
+    }
+    return flow;
+  }
+
+  /** Returns the guard of a step by its {@link Protection#key}, or null. */
+  @Nullable Protection get(String key) {
+    Guarded step = byKey.get(key);
+    return step == null ? null : step.protection;
+  }
+
+  boolean hasApproval() {
+    return byKey.values().stream().anyMatch(it -> it.protection.kind() == Kind.APPROVAL);
+  }
+
+  /** Returns the guards whose refusal has no effect if some steps are skipped. */
+  Stream<Protection> overriddenBy(Set<String> skipped) {
+    return readers.entrySet().stream()
+        .filter(it -> it.getValue().dependOn(skipped))
+        .flatMap(it -> Stream.ofNullable(get(it.getKey())));
+  }
+
   /** Returns whether a wait has {@code separate}. */
   boolean hasSeparate() {
     return outermost.stream().anyMatch(it -> !it.protection.separate().isEmpty());
@@ -337,7 +378,7 @@ final class Protections {
             ahead(ended).stream(),
             unsteady,
             restrictions(),
-            ended.attempts.approvals().passed().stream())
+            ended.attempts.approvals().weakened().stream())
         .flatMap(some -> some)
         .toList();
   }
@@ -371,6 +412,8 @@ final class Protections {
       Guarded same = other.byKey.get(step.protection.key());
       String change = other.weakening(step.protection);
       change = change == null && same != null ? bypass(step, same.plan) : change;
+      AnswerReaders later = readers.get(step.protection.key());
+      change = change == null && later != null ? later.bypass(other.flow()) : change;
       if (change != null) {
         lost.add(new Loss(step.protection, change));
       }
@@ -403,38 +446,9 @@ final class Protections {
 
   private static @Nullable String bypass(Guarded before, WorkflowPlan after) {
     return Stream.concat(Stream.of(before.node), before.gates.stream())
-        .flatMap(gate -> Stream.ofNullable(lostFollower(before.plan, gate, after)))
+        .flatMap(gate -> Stream.ofNullable(StepOrder.lostFollower(before.plan, gate, after)))
         .findFirst()
         .orElse(null);
-  }
-
-  /** Names a step that waits for a gate, but runs without it in another plan; or returns null. */
-  private static @Nullable String lostFollower(
-      WorkflowPlan before, PlanNode gate, WorkflowPlan after) {
-    PlanNode same = Moves.find(after, gate);
-    if (same == null
-        || !(same.work() instanceof PlanNode.Fail) && gate.work() instanceof PlanNode.Fail) {
-      return "it removes or replaces step '" + gate.id() + "'";
-    }
-    BitSet waiting = after.followers(same.ordinal());
-    return before.followers(gate.ordinal()).stream()
-        .mapToObj(before::node)
-        .flatMap(follower -> successors(before, follower, after))
-        .filter(node -> !waiting.get(node.ordinal()))
-        .findFirst()
-        .map(node -> "step '" + node.id() + "' does not wait for '" + gate.id() + "'")
-        .orElse(null);
-  }
-
-  /** Returns the same step in another plan, or else the new steps that do the same work. */
-  private static Stream<PlanNode> successors(
-      WorkflowPlan before, PlanNode step, WorkflowPlan after) {
-    PlanNode same = Moves.find(after, step);
-    return same != null
-        ? Stream.of(same)
-        : Arrays.stream(after.nodes)
-            .filter(it -> it.part() == step.part() && it.kind().equals(step.kind()))
-            .filter(it -> Moves.find(before, it) == null);
   }
 
   private static List<Protection> protections(Stream<Guarded> steps) {
@@ -455,27 +469,16 @@ final class Protections {
   }
 
   /** An answer can be a refusal. So the conditions that read it must have let the instance pass. */
-  private static boolean hasPassed(InstanceState instance, Guarded step) {
+  private boolean hasPassed(InstanceState instance, Guarded step) {
     TaskState task = instance.tasks[step.node.ordinal()];
     return task != null
         && step.node.part() == PlanNode.Part.MAIN
         && Resets.isFinished(step.node, task)
         && step.gates.stream()
             .filter(gate -> gate.part() == PlanNode.Part.MAIN)
-            .allMatch(gate -> isBehind(gate, instance.tasks[gate.ordinal()]));
-  }
-
-  private static boolean isBehind(PlanNode gate, @Nullable TaskState task) {
-    if (task == null) {
-      return false;
-    }
-    boolean runsTask = gate.work() instanceof PlanNode.RunTask;
-    return switch (task.stage()) {
-      case COMPLETED -> true;
-      case SKIPPED -> task.error() == null;
-      case READY, WAITING, RUNNING, FAILED -> runsTask;
-      case PAUSED, NESTED -> !(gate.work() instanceof PlanNode.Fail);
-      case CANCELLED, RESET -> false;
-    };
+            .allMatch(gate -> StepOrder.isBehind(gate, instance.tasks[gate.ordinal()]))
+        && protections(Stream.of(step)).stream()
+            .flatMap(guard -> Stream.ofNullable(readers.get(guard.key())))
+            .allMatch(it -> it.arePassed(instance));
   }
 }

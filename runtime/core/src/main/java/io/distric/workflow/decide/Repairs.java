@@ -56,6 +56,9 @@ final class Repairs {
             "it replaces the outcome of '" + repaired.getFirst() + "'");
     Guards.Verdict verdict =
         Guards.avoid(instance.header, instance.attempts.approvals(), lost, sender, "this repair");
+    verdict =
+        new ApprovedValues(decision, draft.toState(), sender, verdict)
+            .repair(interventions.skipped(), repair.result() != null);
     if (verdict.refusal() != null) {
       decision.rejected(Outcome.Reason.APPROVAL_AVOIDED, refused + verdict.refusal());
       return null;

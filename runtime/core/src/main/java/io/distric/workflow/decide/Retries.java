@@ -72,6 +72,7 @@ final class Retries {
     }
     Guards guards = new Guards(decision.context, decision.context.definitions());
     Guards.Verdict verdict = guards.retry(failed, anew, retry.requester());
+    verdict = ApprovedValues.ofRetry(decision, failed, anew, retry.requester(), verdict);
     if (verdict.refusal() != null) {
       String why = "instance " + retry.instance() + " cannot be retried: " + verdict.refusal();
       decision.rejected(Outcome.Reason.APPROVAL_AVOIDED, why);
@@ -80,6 +81,7 @@ final class Retries {
     KeyHistory history = IdempotencyKeys.beforeRetry(new InstanceDraft(decision, failed), anew);
     InstanceHeader header = failed.header.retriedAt(decision.context.now(), history);
     InstanceState next = failed.with(header).with(failed.attempts.with(verdict.approvals()));
+    next = HeldAnswers.dropped(decision, next, anew);
     Repair repair = retry.repair();
     if (repair != null && state.has(EngineFeature.REPAIRS)) {
       next = new Repairs(decision, repair, retry.requester()).apply(next, guards, state.values);

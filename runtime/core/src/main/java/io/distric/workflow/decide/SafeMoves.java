@@ -84,6 +84,8 @@ final class SafeMoves {
     }
     InstanceState moved = family.members().getFirst().after();
     Guards.Verdict verdict = verdict(decision, family, move.requester());
+    verdict =
+        new ApprovedValues(decision, instance, move.requester(), verdict).move(family.members());
     if (verdict.refusal() != null) {
       decision.rejected(
           Outcome.Reason.APPROVAL_AVOIDED,

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,22 +79,41 @@ public record UnrecordedAnswer(String key, String who, String what) {
     return values.subMap(PREFIX, PREFIX + Character.MAX_VALUE);
   }
 
-  /** Stores that an allowed operation has weakened or skipped guards, if it has. */
+  /** Stores which guards an allowed operation has weakened, and which approved tasks it changes. */
   static void add(
       ClusterValues values, Decision decision, InstanceHeader header, Guards.Verdict verdict) {
     Guards.Weakening weakening = verdict.weakening();
-    if (weakening == null) {
-      return;
+    if (weakening != null) {
+      add(values, decision, header, weakening.who(), "weakens or can skip", weakening.what());
     }
+    Guards.Changes changes = verdict.changes();
+    if (changes != null) {
+      decision.changedParameters.addAll(changes.tasks());
+      String tasks =
+          changes.tasks().stream()
+              .map(it -> "'" + it.step() + "' (" + it.detail() + ")")
+              .collect(Collectors.joining(", "));
+      add(values, decision, header, changes.who(), "changes the parameters of", tasks);
+    }
+  }
+
+  private static void add(
+      ClusterValues values,
+      Decision decision,
+      InstanceHeader header,
+      String who,
+      String verb,
+      String what) {
     WireWriter out = new WireWriter(256);
-    out.text(weakening.who());
+    out.text(who);
     out.text(
         String.format(
             Locale.ROOT,
-            "done: an operation on instance %s at %s weakens or can skip %s",
+            "done: an operation on instance %s at %s %s %s",
             header.id(),
             Instant.ofEpochMilli(decision.context.now()),
-            Failures.shortened(weakening.what(), WEAKENING_CHARS_MAX)));
+            verb,
+            Failures.shortened(what, WEAKENING_CHARS_MAX)));
     String key =
         String.format(
             Locale.ROOT,
@@ -101,7 +121,7 @@ public record UnrecordedAnswer(String key, String who, String what) {
             PREFIX,
             decision.context.index(),
             header.id(),
-            weakening.what().hashCode());
+            what.hashCode());
     decision.change(values, new Command.SetValue(key, out.toByteArray(), null));
   }
 

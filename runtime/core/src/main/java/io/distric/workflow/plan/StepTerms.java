@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -97,6 +98,16 @@ public final class StepTerms {
   /** Returns a hash of the expressions that decide whether a step runs. */
   public long condition(String id) {
     return hash("", conditions.getOrDefault(id, List.of()));
+  }
+
+  /** Returns the expressions that decide whether a step runs, without the loops around it. */
+  public List<Expr> conditions(String id) {
+    return conditions.getOrDefault(id, List.of());
+  }
+
+  /** Returns a hash of some expressions, and of only those fields of constants that they read. */
+  public long values(List<Expr> expressions) {
+    return hash("", expressions, this::fixedField);
   }
 
   /** Returns the steps whose results decide whether a step runs. */
@@ -295,17 +306,36 @@ public final class StepTerms {
   }
 
   private long hash(String text, List<Expr> expressions) {
+    return hash(text, expressions, this::fixedValue);
+  }
+
+  private long hash(
+      String text, List<Expr> expressions, Function<Expr.Path, @Nullable Value> constants) {
     long hash = Mix.mix(0, text);
     for (Expr expr : expressions) {
       hash = Mix.mix(hash, ExpressionPrinter.print(expr));
       for (Expr.Path path : ReadPaths.of(expr)) {
-        Value value = fixedValue(path);
+        Value value = constants.apply(path);
         if (value != null) {
           hash = Mix.mix(hash, new String(language.print(value), StandardCharsets.UTF_8));
         }
       }
     }
     return hash;
+  }
+
+  private @Nullable Value fixedField(Expr.Path path) {
+    Value value =
+        path.head().equals(CONFIGURATION) && fixed.configuration() != null
+            ? fixed.configuration()
+            : fixed.constants().get(path.head());
+    for (Expr.Segment segment : path.segments().subList(1, path.segments().size())) {
+      if (!(value instanceof Value.Fields all && segment instanceof Expr.Segment.Name name)) {
+        break;
+      }
+      value = all.fields().get(name.name());
+    }
+    return value;
   }
 
   private @Nullable Value fixedValue(Expr.Path path) {

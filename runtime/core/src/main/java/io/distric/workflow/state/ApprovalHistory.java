@@ -9,8 +9,9 @@ import java.util.stream.Stream;
  * The past approvals of an outermost instance, including the approvals in its nested instances. It
  * outlives retries and moves. Immutable.
  *
- * @param answers who has answered which wait with {@code separate}
- * @param passed guards that the instance had passed when a move weakened them
+ * @param answers who has answered which wait with {@code separate}, or has supplied a result
+ * @param passed guards that the instance had passed when a move weakened them, or changed a task
+ *     behind them
  * @param unidentified the {@link Protection#key}s of the waits without {@code separate} whose
  *     sender can have a second name. They count if a move adds {@code separate}
  */
@@ -20,6 +21,9 @@ public record ApprovalHistory(
   public static final ApprovalHistory NONE = new ApprovalHistory(List.of(), List.of(), List.of());
 
   private static final long ANSWER_OVERHEAD = 120;
+
+  /** The place of a supplied result. No wait has it, so its sender can answer none. */
+  private static final String SUPPLIED = "supplied result";
 
   /**
    * An answer.
@@ -38,6 +42,38 @@ public record ApprovalHistory(
   public ApprovalHistory with(String sender, String place) {
     return new ApprovalHistory(
         joined(answers, List.of(new Answer(sender, place))), passed, unidentified);
+  }
+
+  /** Returns a copy with a sender who has supplied a result, and so counts as a starter. */
+  public ApprovalHistory withSupplier(String sender, boolean isUnidentified) {
+    ApprovalHistory more = with(sender, SUPPLIED);
+    return isUnidentified ? more.withUnidentified(SUPPLIED) : more;
+  }
+
+  public Stream<String> suppliers() {
+    return answers.stream().filter(it -> it.place.equals(SUPPLIED)).map(Answer::sender);
+  }
+
+  /**
+   * Returns a guard whose wait in a loop or child has the place at which a sender has answered it.
+   * Returns the same guard if this is not its only answer.
+   */
+  public Protection asAnsweredBy(String sender, Protection guard) {
+    List<Answer> given =
+        answers.stream().filter(it -> it.place.startsWith(guard.key() + "\n")).distinct().toList();
+    if (guard.separate().isEmpty()
+        || given.size() != 1
+        || !given.getFirst().sender.equals(sender)) {
+      return guard;
+    }
+    List<String> place = List.of(given.getFirst().place);
+    return new Protection(
+        guard.workflow(), guard.step(), guard.kind(), guard.needs(), place, List.of(), null);
+  }
+
+  /** Returns those of {@link #passed} that describe a wait, and not a task behind it. */
+  public List<Protection> weakened() {
+    return passed.stream().filter(it -> it.terms().stream().noneMatch(Term::isTask)).toList();
   }
 
   /** Returns a copy with more guards that were weakened after the instance had passed them. */

@@ -97,6 +97,12 @@ public final class InstanceState implements InstanceSlot {
         header, phase, compensating, error, failedTask, ended, tasks, signals, history);
   }
 
+  /** Returns the same state with other unused signals. */
+  public InstanceState withSignals(List<Signal> unused) {
+    return new InstanceState(
+        header, phase, compensating, error, failedTask, ended, tasks, unused, attempts);
+  }
+
   private static long bytes(@Nullable TaskState[] tasks) {
     long bytes = 0;
     for (TaskState task : tasks) {

@@ -16,6 +16,8 @@ public record MoveEffect(Kind kind, String step, String detail, long from, long 
   public enum Kind {
     /** An input gets its default, or in a child workflow another value. The detail is its name. */
     INPUT,
+    /** A task behind an answered approval gets other parameters. The detail names both. */
+    PARAMETERS,
     /** The input violates its declaration. The detail says how. */
     VIOLATION,
     /** A timer gets another time. The detail names the timer. */

@@ -3,7 +3,7 @@ package io.distric.workflow.state;
 import java.util.List;
 
 /**
- * The result of the dry run of a move.
+ * The result of the dry run of a move or a repair.
  *
  * @param effects what happens until the instance waits again; empty after a rejection
  */

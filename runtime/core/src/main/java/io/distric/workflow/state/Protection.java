@@ -91,10 +91,14 @@ public record Protection(
         .orElse(null);
   }
 
+  /** Returns a copy that has the same senders, but only some terms. */
+  public Protection only(List<Term> kept) {
+    return new Protection(workflow, step, kind, needs, separate, kept, null);
+  }
+
   /** Returns a copy that no version keeps. */
   public Protection unrepeatable() {
-    List<Term> results = List.of(new Term(Term.Aspect.RESULTS, step, 0));
-    return new Protection(workflow, step, kind, needs, separate, results, null);
+    return only(List.of(new Term(Term.Aspect.RESULTS, step, 0)));
   }
 
   /** Names the guard in messages. */

@@ -21,6 +21,12 @@ public record Term(Aspect aspect, String step, long hash) {
     TIMEOUT,
     /** A condition that reads the answer. */
     GATE,
+    /** A step that depends on the answer, also through other steps, or one around such a step. */
+    READER,
+    /** A task behind an approval that a move has weakened. Its step is a {@link Protection#key}. */
+    APPROVED,
+    /** A completed task behind an approval that a move has changed. Its step is such a key too. */
+    PARAMETERS,
     /** A step whose result is read by the other parts, directly or through further steps. */
     SOURCE,
     /** The defaults of the input of a child. */
@@ -33,6 +39,10 @@ public record Term(Aspect aspect, String step, long hash) {
     ALL_BESIDE
   }
 
+  boolean isTask() {
+    return aspect == Aspect.APPROVED || aspect == Aspect.PARAMETERS;
+  }
+
   /** Says what an operation does that changes this part. */
   String change() {
     return switch (aspect) {
@@ -40,6 +50,8 @@ public record Term(Aspect aspect, String step, long hash) {
       case SETTINGS -> "it changes the signals, the options or the input of '" + step + "'";
       case TIMEOUT -> "it changes the time-out of the optional wait '" + step + "'";
       case GATE -> "it changes or removes the condition of '" + step + "', which reads the answer";
+      case READER -> "it changes or removes '" + step + "', which depends on the answer";
+      case APPROVED, PARAMETERS -> "it changes a task behind the approval";
       case SOURCE -> "it changes step '" + step + "', on whose result the wait depends";
       case DEFAULTS -> "it changes the defaults of the input of '" + step + "'";
       case RESULTS -> "new results of tasks decide whether the wait runs";
