@@ -101,6 +101,8 @@ def test_should_find_and_repair_dead_letters(client):
     assert [cause["count"] for cause in letters.causes(search="share-")] == [3]
     assert skipped.id in ids(client.instances.list(workflow="share", needs_attention=True))
 
+    assert "skip" in [it["kind"] for it in skipped.preview_skip("divide")]
+    assert completed.preview_complete("divide", 1)
     skipped.skip("divide")
     completed.complete("divide", {"given": "all"})
 

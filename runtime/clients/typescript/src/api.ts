@@ -2669,7 +2669,7 @@ export interface components {
             explain: components["schemas"]["Explanations"];
         };
         Instance: {
-            /** @description only in the answer to the dry run of a move: what the move would do at once */
+            /** @description only in the answer to the dry run of a move or repair: what it would do at once */
             effects?: components["schemas"]["MoveEffect"][];
             /** @description only in answers to commands: place of the change in the log */
             position?: string;
@@ -3097,6 +3097,8 @@ export interface components {
             complete?: string;
             /** @description any JSON value */
             result?: unknown;
+            /** @description true: only lists the effects, like the query parameter; a node that has no dry run of repairs refuses this field */
+            dry_run?: boolean;
         };
         Restart: {
             /** @description the whole input of the new instance */
@@ -3104,10 +3106,10 @@ export interface components {
         };
         MoveEffect: {
             /** @enum {string} */
-            kind: "input" | "violation" | "timer" | "fire" | "skip" | "start" | "complete" | "fail" | "cancel" | "end" | "more";
+            kind: "input" | "parameters" | "violation" | "timer" | "fire" | "skip" | "start" | "complete" | "fail" | "cancel" | "end" | "more";
             /** @description such as reminders[1].pause; absent for the instance itself */
             step?: string;
-            /** @description name of the input or timer, violation, task type, error, or status at the end */
+            /** @description name of the input or timer, changed parameters with their approvals, violation, task type, error, or status at the end */
             detail?: string;
             /**
              * Format: date-time
@@ -5021,7 +5023,10 @@ export interface operations {
     };
     repairInstance: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description check the change and return its outcome, but do not apply it */
+                dry_run?: components["parameters"]["DryRun"];
+            };
             header?: never;
             path: {
                 /** @description workflow_instance_id */

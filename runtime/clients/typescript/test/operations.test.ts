@@ -97,6 +97,8 @@ test("dead letters are found, repaired, started again and discarded", async () =
   assert.equal((await deadLetters.causes({ search: "share-" }))[0]?.count, 4);
   assert.equal((await instances.list({ needs_attention: true }).toArray()).length, 4);
 
+  assert.ok((await skipped.previewSkip("divide")).some((it) => it.kind === "skip"));
+  assert.ok((await completed.previewComplete("divide", 1)).some((it) => it.kind === "complete"));
   await skipped.skip("divide");
   await completed.complete("divide", { given: "all" });
   const again = await restarted.restart({ people: 2 });

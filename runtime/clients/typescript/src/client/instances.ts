@@ -159,6 +159,16 @@ export class InstanceHandle<Output = Json> {
     return this.#repair({ complete: step, result }, options);
   }
 
+  /** Returns what `skip` would do at once, or throws its refusal. Changes nothing. */
+  previewSkip(step: string, options: CallOptions = {}): Promise<MoveEffect[]> {
+    return this.#previewRepair({ skip: step }, options);
+  }
+
+  /** Returns what `complete` would do at once, or throws its refusal. Changes nothing. */
+  previewComplete(step: string, result: unknown, options: CallOptions = {}): Promise<MoveEffect[]> {
+    return this.#previewRepair({ complete: step, result }, options);
+  }
+
   /** Starts a failed, compensated or cancelled instance again with a whole new input. Returns the new instance. */
   async restart(input: object, { signal }: CallOptions = {}): Promise<InstanceHandle<Output>> {
     const body = json({ input }, "restart");
@@ -168,6 +178,12 @@ export class InstanceHandle<Output = Json> {
 
   async #repair(repair: Schemas["Repair"], { signal }: CallOptions): Promise<Instance> {
     return this.#change({ method: "POST", path: `${this.#path}/repair`, body: json(repair, "repair"), signal });
+  }
+
+  async #previewRepair(repair: Schemas["Repair"], { signal }: CallOptions): Promise<MoveEffect[]> {
+    const body = json({ ...repair, dry_run: true }, "repair");
+    const request: Request = { method: "POST", path: `${this.#path}/repair`, body, repeatable: true, signal };
+    return (await this.#transport.call<Instance>(request)).effects ?? [];
   }
 
   #read(query: Query, wait: number, { signal }: CallOptions): Promise<Instance> {

@@ -82,6 +82,8 @@ class AsyncInstanceHandle:
         self.preview_move = calls.awaitable(handle.preview_move)
         self.skip = calls.awaitable(handle.skip)
         self.complete = calls.awaitable(handle.complete)
+        self.preview_skip = calls.awaitable(handle.preview_skip)
+        self.preview_complete = calls.awaitable(handle.preview_complete)
         self.restart = calls.wrapped(handle.restart, self._other)
         self._handle = handle
         self._calls = calls

@@ -115,6 +115,14 @@ class InstanceHandle:
         """Gives a failed task or child workflow a result, and continues the instance."""
         return self._repair({"complete": step, "result": result})
 
+    def preview_skip(self, step: str) -> list[MoveEffect]:
+        """Returns what `skip` would do at once, or raises its refusal. Changes nothing."""
+        return self._preview_repair({"skip": step})
+
+    def preview_complete(self, step: str, result: object) -> list[MoveEffect]:
+        """Returns what `complete` would do at once, or raises its refusal. Changes nothing."""
+        return self._preview_repair({"complete": step, "result": result})
+
     def restart(self, input: object) -> "InstanceHandle":
         """Starts a failed, compensated or cancelled instance again with a whole new input.
 
@@ -127,6 +135,11 @@ class InstanceHandle:
     def _repair(self, repair: dict[str, object]) -> Instance:
         body = json_body(repair, "repair")
         return self._change(Request("POST", f"{self._path}/repair", body=body))
+
+    def _preview_repair(self, repair: dict[str, object]) -> list[MoveEffect]:
+        body = json_body({**repair, "dry_run": True}, "repair")
+        request = Request("POST", f"{self._path}/repair", body=body, repeatable=True)
+        return list(self._transport.call(request).get("effects", ()))
 
     def _read(self, wait: float | None, *, decimals: bool) -> Instance:
         request = Request("GET", self._path, {"position": self._position}, wait=wait)

@@ -80,6 +80,41 @@ final class RepairTest {
   }
 
   @Test
+  void shouldListAndAuditARepairThatChangesAnApprovedTask() throws Exception {
+    // given
+    apply(
+        """
+        workflow payout {
+          wait ok: signal("approved") with { roles: ["finance"] }
+          task payee: core.fail after ok
+          task pay: core.echo { iban: payee.result.iban }
+        }
+        """);
+    String id = start("payout", Map.of());
+    run(0, "instance signal " + id + " approved");
+    assertEquals(Status.FAILED, client.instance(id).await(LONG).status());
+    String repair = "instance retry " + id + " --complete payee --body {\"iban\":\"B\"}";
+
+    // when
+    String listed = run(0, repair + " --dry-run").out();
+    run(2, "instance retry " + id + " --dry-run");
+    Status unchanged = client.instance(id).get().status();
+    run(0, repair);
+
+    // then
+    assertEquals(
+        List.of(
+            "parameters pay (iban; behind the approval 'ok')",
+            "complete payee",
+            "start pay (core.echo)"),
+        listed.lines().toList());
+    assertEquals(Status.FAILED, unchanged);
+    LocalCluster.await(
+        "the audit log names the task",
+        () -> node.get("/api/v1/audit").body().contains("changes the parameters of 'pay' (iban"));
+  }
+
+  @Test
   void shouldSkipAStepSupplyAResultAndShowWhatATaskWasSent() throws Exception {
     // given
     apply(

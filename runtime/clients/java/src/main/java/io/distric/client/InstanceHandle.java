@@ -182,10 +182,42 @@ public final class InstanceHandle {
 
   /** Gives a failed task or child workflow a result, and continues the failed instance. */
   public Instance complete(String step, @Nullable Object result) {
+    return call(Request.post("/instances/{}/repair", id).json(completion(step, result)));
+  }
+
+  /**
+   * Returns what {@link #skip} would do at once, and changes nothing.
+   *
+   * @throws ProblemException if the repair would be refused
+   */
+  public List<MoveEffect> previewSkip(String step) {
+    Map<String, @Nullable Object> body = new LinkedHashMap<>();
+    body.put("skip", step);
+    return previewRepair(body);
+  }
+
+  /**
+   * Returns what {@link #complete} would do at once, and changes nothing.
+   *
+   * @throws ProblemException if the repair would be refused
+   */
+  public List<MoveEffect> previewComplete(String step, @Nullable Object result) {
+    return previewRepair(completion(step, result));
+  }
+
+  private static Map<String, @Nullable Object> completion(String step, @Nullable Object result) {
     Map<String, @Nullable Object> body = new LinkedHashMap<>();
     body.put("complete", step);
     body.put("result", result);
-    return call(Request.post("/instances/{}/repair", id).json(body));
+    return body;
+  }
+
+  private List<MoveEffect> previewRepair(Map<String, @Nullable Object> body) {
+    // A node of an older release would ignore the query parameter, and repair the instance.
+    body.put("dry_run", true);
+    Request request = Request.post("/instances/{}/repair", id).json(body);
+    return transport.call(
+        request.withoutEffect(), json -> json.objects("effects", MoveEffect::new));
   }
 
   /**

@@ -93,6 +93,8 @@ final class ApiContractTest {
         instance.previewMove(Move.to("latest").run(List.of("s")).andRetry()),
         instance.skip("s"),
         instance.complete("s", 1),
+        instance.previewSkip("s"),
+        instance.previewComplete("s", 1),
         instance.restart(Map.of()),
         client.instances().signal("w", "b", new Signal("s", 1, "k")),
         client.instances().list(filter).pageSize(1).from("c").page(),

@@ -235,17 +235,30 @@ public final class Instances {
 
   /** Skips a failed step of a dead letter or supplies its result, and continues the instance. */
   public Changed<InstanceRecord> repair(UUID id, Repair repair, Client client) throws IOException {
+    Command retry = new Command.RetryInstance(id, null, client.requester(), repair);
+    return gateway.confirmed(() -> submit(repairable(id), retry, id));
+  }
+
+  /**
+   * Returns the effects that {@link #repair} would have, and changes nothing.
+   *
+   * @throws RefusedException if the repair would be refused
+   */
+  List<MoveEffect> previewRepair(UUID id, Repair repair, Client client) throws IOException {
+    Command.RetryInstance retry = new Command.RetryInstance(id, null, client.requester(), repair);
     return gateway.confirmed(
-        () -> {
-          InstanceRecord failed = outermost(id, "repair");
-          OptionalInt partition = queries.deadLetterPartition(id);
-          if (partition.isEmpty()) {
-            throw refused(
-                failed, "cannot be repaired, because it is not in the list of dead letters");
-          }
-          Command retry = new Command.RetryInstance(id, null, client.requester(), repair);
-          return submit(partition.getAsInt(), retry, id);
-        });
+        () -> effects(queries.previewRepair(repairable(id), retry, clock.millis())));
+  }
+
+  /** Returns the partition of a dead letter. */
+  private int repairable(UUID id) throws IOException {
+    InstanceRecord failed = outermost(id, "repair");
+    return queries
+        .deadLetterPartition(id)
+        .orElseThrow(
+            () ->
+                refused(
+                    failed, "cannot be repaired, because it is not in the list of dead letters"));
   }
 
   /**
@@ -404,13 +417,16 @@ public final class Instances {
     return gateway.confirmed(
         () -> {
           Move move = prepare(local(id), to, options, client);
-          MovePreview preview =
+          return effects(
               queries
                   .previewMoves(move.partition, List.of(move.command), clock.millis())
-                  .getFirst();
-          RefusedException.ifPresent(WorkflowMoves.problem(preview.outcome()).orElse(null));
-          return preview.effects();
+                  .getFirst());
         });
+  }
+
+  private static List<MoveEffect> effects(MovePreview preview) {
+    RefusedException.ifPresent(WorkflowMoves.problem(preview.outcome()).orElse(null));
+    return preview.effects();
   }
 
   private record Move(int partition, Command.MoveInstance command) {}

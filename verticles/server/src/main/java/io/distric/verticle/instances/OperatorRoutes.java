@@ -21,6 +21,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -42,6 +43,8 @@ record OperatorRoutes(
 
   /** Maximum number of steps in the parameter {@code run}. */
   private static final int STEPS_MAX = 100;
+
+  private static final String DRY_RUN = "dry_run";
 
   @Override
   public void bind(Handlers handlers) {
@@ -72,7 +75,7 @@ record OperatorRoutes(
     OptionalLong to = WorkflowMoves.parseVersion(call.request().getParam("to"));
     MoveOptions options =
         new MoveOptions(stepsToRun(call.request()), Parameters.flag(call.request(), "retry"));
-    if (Parameters.flag(call.request(), "dry_run")) {
+    if (Parameters.flag(call.request(), DRY_RUN)) {
       threads.json(call, () -> preview(within(call, id), to, options, call.client()));
     } else {
       threads.json(
@@ -88,13 +91,17 @@ record OperatorRoutes(
 
   private void repair(Call call) {
     UUID id = PathIds.parse(call.pathParam("id"));
+    boolean dryRun = Parameters.flag(call.request(), DRY_RUN);
     JsonBody.read(
         call,
         BYTES_MAX,
-        Set.of("skip", "complete", "result"),
+        Set.of("skip", "complete", "result", DRY_RUN),
         threads,
         body -> {
           Repair repair = repair(body);
+          if (isDryRun(body) || dryRun) {
+            return preview(call, within(call, id), repair);
+          }
           Changed<InstanceRecord> changed =
               instances.repair(within(call, id), repair, call.client());
           warnings.ofRepair(changed.value(), repair).ifPresent(call.warnings()::add);
@@ -105,8 +112,26 @@ record OperatorRoutes(
         });
   }
 
+  /** Nodes of older releases ignore the query parameter, but refuse this field. */
+  private static boolean isDryRun(JsonBody body) {
+    if (body.fields().fields().getOrDefault(DRY_RUN, Value.Bool.of(false))
+        instanceof Value.Bool(boolean dryRun)) {
+      return dryRun;
+    }
+    throw RefusedException.badParameter("\"dry_run\" must be true or false", DRY_RUN);
+  }
+
+  private JsonText preview(Call call, UUID id, Repair repair) throws IOException {
+    List<MoveEffect> effects = instances.previewRepair(id, repair, call.client());
+    InstanceRecord failed = instances.find(id);
+    warnings.ofRepair(failed, repair).ifPresent(call.warnings()::add);
+    AuditedActions.describe(call, List.of("done: dry run of a repair of instance " + id));
+    return MoveEffectJson.add(answers.json(failed), effects);
+  }
+
   private static Repair repair(JsonBody body) {
-    Set<String> keys = body.fields().fields().keySet();
+    Set<String> keys = new HashSet<>(body.fields().fields().keySet());
+    keys.remove(DRY_RUN);
     if (keys.equals(Set.of("skip"))) {
       return new Repair(body.text("skip"), null);
     }

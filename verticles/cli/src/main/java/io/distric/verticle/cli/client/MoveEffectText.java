@@ -14,8 +14,8 @@ final class MoveEffectText {
 
   private MoveEffectText() {}
 
-  /** Prints the answer to the dry run of one move. */
-  static void print(Terminal terminal, OutputOption output, List<MoveEffect> effects) {
+  /** Prints the answer to the dry run of one move or repair. */
+  static void print(Terminal terminal, OutputOption output, List<MoveEffect> effects, String done) {
     effects.forEach(
         effect ->
             terminal.print(
@@ -24,8 +24,10 @@ final class MoveEffectText {
         .err()
         .println(
             effects.isEmpty()
-                ? "the instance can be moved; no step would start or end, and no timer would change"
-                : "the instance can be moved; nothing was changed");
+                ? "the instance can be "
+                    + done
+                    + "; no step would start or end, and no timer would change"
+                : "the instance can be " + done + "; nothing was changed");
   }
 
   static String line(MoveEffect effect) {

@@ -4,6 +4,7 @@ import io.distric.client.InstanceHandle;
 import io.distric.client.Move;
 import io.distric.client.json.Json;
 import io.distric.client.model.Instance;
+import io.distric.client.model.MoveEffect;
 import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.cli.session.Terminal;
 import java.io.IOException;
@@ -73,18 +74,35 @@ final class RepairOptions {
     return retry ? move.andRetry() : move;
   }
 
-  Instance retry(InstanceHandle instance, DataOption data, Terminal terminal)
+  boolean isRepair() {
+    return skip != null || complete != null;
+  }
+
+  /** Returns the effects of a repair. */
+  List<MoveEffect> preview(InstanceHandle instance, DataOption data, Terminal terminal)
       throws CliException, IOException {
+    checkRepair(data);
+    return complete == null
+        ? instance.previewSkip(Objects.requireNonNull(skip))
+        : instance.previewComplete(complete, Json.raw(data.read(terminal)));
+  }
+
+  private void checkRepair(DataOption data) throws CliException {
     if (complete != null && !data.isGiven()) {
       throw CliException.usage("--complete needs the result of the step in --body or --file");
     }
     if (skip != null && data.isGiven()) {
       throw CliException.usage("a skipped step has no result; use --complete instead of --skip");
     }
+    if (to != null && isRepair()) {
+      throw CliException.usage("a repair does not change the version; move the instance first");
+    }
+  }
+
+  Instance retry(InstanceHandle instance, DataOption data, Terminal terminal)
+      throws CliException, IOException {
+    checkRepair(data);
     if (to != null) {
-      if (skip != null || complete != null) {
-        throw CliException.usage("a repair does not change the version; move the instance first");
-      }
       terminal.printError(
           "warning: a retry ignores --to; for another version, run 'distric instance move ID"
               + " --retry'");

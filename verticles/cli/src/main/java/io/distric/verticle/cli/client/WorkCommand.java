@@ -9,6 +9,7 @@ import io.distric.client.ProblemException;
 import io.distric.client.Signal;
 import io.distric.client.json.Json;
 import io.distric.client.model.Instance;
+import io.distric.client.model.MoveEffect;
 import io.distric.client.model.Task;
 import io.distric.client.model.View;
 import io.distric.verticle.cli.session.AnswerJson;
@@ -105,7 +106,9 @@ public final class WorkCommand implements CliCommand {
       description = "For move: all open instances of the workflow in --workflow.")
   private boolean all;
 
-  @Option(names = "--dry-run", description = "For move: only print what would happen.")
+  @Option(
+      names = "--dry-run",
+      description = "For move, --skip and --complete: only print what would happen.")
   private boolean dryRun;
 
   /** {@code instance} or {@code task}. */
@@ -141,6 +144,11 @@ public final class WorkCommand implements CliCommand {
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
     repair.check(verb == Verb.move, verb == Verb.retry);
+    if (dryRun && !all && repair.isRepair()) {
+      List<MoveEffect> effects = repair.preview(instance(node.client()), data, terminal);
+      MoveEffectText.print(terminal, output, effects, "repaired");
+      return ExitCode.OK;
+    }
     if (all || (dryRun && (verb != Verb.move || id == null))) {
       return moveAll(terminal);
     }
@@ -164,7 +172,7 @@ public final class WorkCommand implements CliCommand {
 
   private void move(Terminal terminal, InstanceHandle instance) {
     if (dryRun) {
-      MoveEffectText.print(terminal, output, instance.previewMove(repair.move()));
+      MoveEffectText.print(terminal, output, instance.previewMove(repair.move()), "moved");
     } else {
       show(terminal, instance.move(repair.move()));
     }
@@ -174,8 +182,8 @@ public final class WorkCommand implements CliCommand {
     String workflow = filter.onlyWorkflow("instance move --all");
     if (isTask() || verb != Verb.move || !all || id != null || workflow == null) {
       throw CliException.usage(
-          "--all and --dry-run are only for this command: distric instance move --workflow ID --all"
-              + " [--to VERSION] [--dry-run]");
+          "--all is only for 'distric instance move --workflow ID --all'; --dry-run is only for a"
+              + " move, and for a retry with --skip or --complete");
     }
     WorkflowInstances instances =
         new WorkflowInstances(terminal, output, node.client().instances());
