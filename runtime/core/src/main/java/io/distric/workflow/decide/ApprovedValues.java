@@ -97,7 +97,7 @@ final class ApprovedValues {
       BitSet anew,
       Requester sender,
       Guards.Verdict earlier) {
-    if (anew.isEmpty()) {
+    if (anew.isEmpty() || !decision.context.has(EngineFeature.APPROVED_VALUES)) {
       return earlier;
     }
     InstanceState next = HeldAnswers.dropped(decision, failed, anew);
@@ -293,8 +293,7 @@ final class ApprovedValues {
   }
 
   private static List<Protection> guards(Protections all, @Nullable SortedSet<String> keys) {
-    return Stream.ofNullable(keys)
-        .flatMap(Set::stream)
+    return (keys == null ? Stream.<String>empty() : keys.stream())
         .flatMap(key -> Stream.ofNullable(all.get(key)))
         .map(it -> it.only(List.of()))
         .toList();

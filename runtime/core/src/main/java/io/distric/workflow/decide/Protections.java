@@ -400,9 +400,13 @@ final class Protections {
 
   /** Returns the guards ahead that depend on the result of a step, also through other steps. */
   List<Protection> dependingOn(InstanceState instance, PlanNode step) {
-    return protections(
-        outermost.stream()
-            .filter(it -> it.sources.contains(step.id()) && !hasPassed(instance, it)));
+    Stream<Guarded> reading =
+        outermost.stream().filter(it -> it.sources.contains(step.id()) && !hasPassed(instance, it));
+    List<Protection> own = inStep(step.ordinal());
+    Stream<Protection> answered =
+        overriddenBy(Set.of(Protection.key(root.workflow, step.id())))
+            .filter(it -> !own.contains(it));
+    return Stream.concat(protections(reading).stream(), answered).distinct().toList();
   }
 
   /** Returns the guards that another version weakens, or that its steps do not wait for. */

@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -50,7 +51,7 @@ final class ValueFlow {
   /** For each value: the values that read it. */
   private final Map<String, List<Source>> readers = new TreeMap<>();
 
-  /** For each step: the loops, blocks and child steps directly around it. */
+  /** For each step and output field: the loops, blocks and child steps directly around it. */
   private final Map<String, Set<String>> around = new TreeMap<>();
 
   /** The opposite of {@link #around}. */
@@ -201,6 +202,10 @@ final class ValueFlow {
         value.data.put("", new Part(Mix.mix(0, child.workflow()), Part.NONE.reads));
         if (inner != null) {
           child.params().forEach(it -> addField(inner, INPUT, it.key(), value.key, place, it));
+          // A child can pass its input on to its output without a step.
+          for (Expr.Entry field : inner.source.output()) {
+            nest(value.key, Protection.key(inner.workflow, OUTPUT + "." + field.key()));
+          }
         }
       }
       case Step.Fail _ -> {}
@@ -263,10 +268,13 @@ final class ValueFlow {
 
   private void nest(String outer, WorkflowPlan inner) {
     for (PlanNode node : inner.nodes) {
-      String key = Protection.key(inner.workflow, node.id());
-      around.computeIfAbsent(key, _ -> new TreeSet<>()).add(outer);
-      inside.computeIfAbsent(outer, _ -> new TreeSet<>()).add(key);
+      nest(outer, Protection.key(inner.workflow, node.id()));
     }
+  }
+
+  private void nest(String outer, String key) {
+    around.computeIfAbsent(key, _ -> new TreeSet<>()).add(outer);
+    inside.computeIfAbsent(outer, _ -> new TreeSet<>()).add(key);
   }
 
   private Part part(Place place, List<Expr> expressions) {
@@ -347,7 +355,8 @@ final class ValueFlow {
 
   /** Returns some values, and all on which they depend. */
   SortedSet<String> origins(Collection<String> keys) {
-    return closure(keys, key -> Stream.ofNullable(values.get(key)).flatMap(Source::allReads));
+    return closure(
+        keys, key -> Optional.ofNullable(values.get(key)).stream().flatMap(Source::allReads));
   }
 
   /** Returns some steps, and the loops, blocks and child steps around them. */

@@ -30,6 +30,7 @@ final class AnswerReadersTest {
       """
       workflow judge { fail stop: "refused" if input.ok == false  task note: t.note after stop }
       workflow relay { task inner: t.echo { ok: input.ok }  output { ok: inner.result.ok } }
+      workflow pass { task other: t.other  output { ok: input.ok } }
       workflow ask { %s  task said: t.echo { ok: ok.result.ok }  output { yes: said.result.ok } }
       """
           .formatted(ASK);
@@ -57,6 +58,7 @@ final class AnswerReadersTest {
           ASK workflow no: judge { ok: ok.result.ok }                      |               | no
           ASK workflow verdict: relay { ok: ok.result.ok } FAIL            |               | no
           ASK workflow verdict: relay { ok: ok.result.ok } FAIL            | inner false   | inner
+          ASK workflow verdict: pass { ok: ok.result.ok } FAIL             | other         | verdict
           workflow c: ask  task verdict: t.echo { ok: c.result.yes } FAIL  |               | no
           workflow c: ask  task verdict: t.echo { ok: c.result.yes } FAIL  | said false    | said
           """)
@@ -138,6 +140,21 @@ final class AnswerReadersTest {
 
     // then
     assertRefused(APPROVAL_AVOIDED, "a step that reads the answer", retried);
+  }
+
+  @Test
+  void shouldNotCancelAnOptionalChildThatPassesARefusalOn() {
+    // given
+    String steps = "ASK workflow verdict: slow { ok: ok.result.ok } with { optional: true } FAIL";
+    String slow = "workflow slow { wait w: signal(\"approved\")  output { ok: input.ok } }";
+    GuardRig rig = new GuardRig(workflows(steps) + slow).started();
+    assertEquals(DONE, rig.signal(rig.world.instance(), MARIA, "{'ok':false}"));
+
+    // when
+    String cancelled = rig.cancel(rig.waiting().id(), OTTO);
+
+    // then
+    assertRefused(APPROVAL_AVOIDED, "the approval 'ok'", cancelled);
   }
 
   @Test

@@ -123,8 +123,9 @@ final class ApprovedValuesTest {
   void shouldDropTheHeldAnswerToAnApprovalThatARetryRepeats(String approval) {
     // given
     String steps =
-        "task payee: t.look  %s  wait p: 1h after ok  task pay: t.pay { to: payee.result } after p";
-    MoveRig rig = new MoveRig(workflows(steps.formatted(approval)), "{}");
+        "task payee: t.look  WAIT  wait p: 1h after ok  task pay: t.pay { to: payee.result } after"
+            + " p";
+    MoveRig rig = new MoveRig(workflows(steps.replace("WAIT", approval)), "{}");
     rig.world.failing.put("pay 1", "declined");
     approve(rig, MARIA);
     approve(rig, TOM);
@@ -270,8 +271,8 @@ final class ApprovedValuesTest {
   void shouldLetEachOperatorRepeatOnlyALookupThatTheApproverCannotHaveSeen(
       String after, boolean allowed) {
     // given
-    String steps = "ASK task payee: t.look %s  task pay: t.pay { to: payee.result } after ok";
-    MoveRig rig = MoveRig.failing(workflows(steps.formatted(after)), "{}", "pay 1");
+    String steps = "ASK task payee: t.look AFTER  task pay: t.pay { to: payee.result } after ok";
+    MoveRig rig = MoveRig.failing(workflows(steps.replace("AFTER", after)), "{}", "pay 1");
     approve(rig, MARIA);
 
     // when
