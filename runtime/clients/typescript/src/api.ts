@@ -5275,6 +5275,8 @@ export interface operations {
                 failed_from?: components["parameters"]["FailedFrom"];
                 /** @description only those that failed before this time */
                 failed_before?: components["parameters"]["FailedBefore"];
+                /** @description true: in the order of creation, which is the order to retry them in */
+                oldest_first?: boolean;
                 /** @description maximum number of rows in a page */
                 limit?: components["parameters"]["Limit"];
                 /** @description value of next in the previous page */

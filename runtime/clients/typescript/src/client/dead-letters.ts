@@ -34,9 +34,12 @@ export class DeadLetters {
     return (await this.#transport.call<Schemas["DeadLetterCauses"]>(request)).causes;
   }
 
-  /** Lists the dead letters, the last failure first. `limit` is the size of a page. */
-  list(filter: DeadLetterFilter & { limit?: number } = {}, { signal }: CallOptions = {}): Listing<DeadLetter> {
-    checkNames(filter, { ...FILTERS, limit: true });
+  /** Lists the dead letters, the last failure first, or with `oldest_first` by creation. `limit` is the size of a page. */
+  list(
+    filter: DeadLetterFilter & { limit?: number; oldest_first?: boolean } = {},
+    { signal }: CallOptions = {},
+  ): Listing<DeadLetter> {
+    checkNames(filter, { ...FILTERS, limit: true, oldest_first: true });
     return new Listing(async (cursor) => {
       const request: Request = { method: "GET", path: "/dead-letters/instances", query: { ...filter, cursor }, signal };
       const { instances, next } = await this.#transport.call<Schemas["DeadLetterPage"]>(request);

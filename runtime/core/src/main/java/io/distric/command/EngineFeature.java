@@ -121,6 +121,12 @@ public enum EngineFeature {
   /** Instances with the same business key wait for, skip or replace each other. */
   BUSINESS_KEYS(5),
 
+  /**
+   * A retry waits for its business key instead of being refused, and a bulk action retries the
+   * oldest dead letter first.
+   */
+  QUEUED_RETRIES(8),
+
   /** The engine accepts each {@link PlannedTime} of a schedule once. */
   SCHEDULES(5),
 

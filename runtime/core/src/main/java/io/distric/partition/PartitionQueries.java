@@ -137,6 +137,22 @@ public final class PartitionQueries implements InstanceQueries {
   }
 
   @Override
+  public List<DeadLetter> oldestDeadLetters(DeadLetter.Creation after, int limit) {
+    return machines.stream()
+        .flatMap(machine -> machine.read(lists -> lists.oldestDeadLetters(after, limit)).stream())
+        .sorted(Comparator.comparing(DeadLetter::creation))
+        .limit(limit)
+        .toList();
+  }
+
+  @Override
+  public Optional<DeadLetter> deadLetter(UUID instance) {
+    return machines.stream()
+        .flatMap(machine -> machine.read(lists -> lists.deadLetter(instance)).stream())
+        .findFirst();
+  }
+
+  @Override
   public List<InstanceRecord> openBefore(InstanceFilter filter, UUID before, int limit) {
     return open(filter, before, limit).descendingMap().values().stream().limit(limit).toList();
   }

@@ -18,6 +18,7 @@ import io.distric.workflow.state.OpenStep;
 import io.distric.workflow.state.OpenSteps;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -97,6 +98,16 @@ public final class InstanceLists {
   public List<DeadLetter> deadLetters(
       DeadLetterFilter filter, DeadLetter.Position after, int limit) {
     return state.deadLetters.newest(filter, after, limit);
+  }
+
+  /** Returns the dead letters that were created next after one, the oldest first. */
+  public List<DeadLetter> oldestDeadLetters(DeadLetter.Creation after, int limit) {
+    return state.deadLetters.oldest(after, limit);
+  }
+
+  /** Returns the dead letter with an id, if there is one. */
+  public Optional<DeadLetter> deadLetter(UUID instance) {
+    return state.deadLetters.find(instance);
   }
 
   /** Returns one group of dead letters for each cause. */

@@ -52,6 +52,16 @@ public interface InstanceQueries {
     return List.of();
   }
 
+  /** Returns the dead letters that were created next after one, the oldest first. */
+  default List<DeadLetter> oldestDeadLetters(DeadLetter.Creation after, int limit) {
+    return List.of();
+  }
+
+  /** Returns the dead letter with an id, if there is one. */
+  default Optional<DeadLetter> deadLetter(UUID instance) {
+    return Optional.empty();
+  }
+
   /** Returns the open instances with the highest ids below one that match, the highest first. */
   default List<InstanceRecord> openBefore(InstanceFilter filter, UUID before, int limit) {
     return List.of();

@@ -151,7 +151,7 @@ final class BusinessKeyTest {
   }
 
   @Test
-  void shouldRetryAFailedInstanceOnlyIfNoOtherOneRuns() {
+  void shouldLetARetryWaitWhileAnotherInstanceRuns() {
     // given
     Applied first = start("k", OnRunning.WAIT, 1);
     Applied second = start("k", OnRunning.WAIT, 1);
@@ -159,14 +159,16 @@ final class BusinessKeyTest {
     Command retry = new Command.RetryInstance(failed, null);
 
     // when
-    Applied refused = rig.apply(retry);
+    Applied queued = rig.apply(retry);
+    Status waiting = find(failed).status();
     UUID running = rig.engine.withKey("ship", "k");
     InstanceRecord state = find(instance(second));
-    rig.apply(new Command.CancelInstance(instance(second), "stop", true, Requester.UNKNOWN));
-    Applied retried = rig.apply(retry);
+    Applied retried =
+        rig.apply(new Command.CancelInstance(instance(second), "stop", true, Requester.UNKNOWN));
 
     // then
-    assertEquals(Outcome.Reason.NOT_POSSIBLE, EngineRig.refusal(refused));
+    assertEquals(List.of(), queued.assignments());
+    assertEquals(Status.PENDING, waiting);
     assertEquals(Status.RUNNING, state.status());
     assertEquals(instance(second), running);
     assertEquals(failed, only(retried).instance());

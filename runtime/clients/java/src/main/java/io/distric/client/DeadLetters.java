@@ -102,7 +102,15 @@ public final class DeadLetters {
         .where(filter.conditions());
   }
 
-  /** Retries up to 1000 instances. */
+  /** Lists the dead letters in the order of their creation, which is the order to retry them in. */
+  public Listing<DeadLetter> listOldestFirst(Filter filter) {
+    return list(filter.where("oldest_first", "true"));
+  }
+
+  /**
+   * Retries up to 1000 instances. Those with one business key continue in the order of their
+   * creation.
+   */
   public List<OperationResult> retry(List<String> instanceIds) {
     return change(Request.post("/dead-letters/retry"), instanceIds);
   }

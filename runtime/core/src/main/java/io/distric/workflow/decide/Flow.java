@@ -175,7 +175,7 @@ final class Flow {
     if (now
         || !instance.context.has(EngineFeature.UNDO_AFTER_CANCELLATION)
         || instance.phase == Phase.ON_FAILURE
-        || instance.phase.isPending()
+        || (instance.phase.isPending() && !Starts.isQueuedRetry(instance))
         || (repeated && !instance.context.has(EngineFeature.REPEATED_CANCELLATION))) {
       abort(instance, Status.CANCELLED, cause);
     } else if (earlier == null) {

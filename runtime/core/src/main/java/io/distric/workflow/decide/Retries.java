@@ -89,13 +89,16 @@ final class Retries {
     if (next != null) {
       UnrecordedAnswer.add(state.values, decision, failed.header, verdict);
       Resets resets = new Resets(decision.context, next);
-      Flow.retry(decision.draft(undoes ? resets.undos(false) : resets.unfinishedAnd(anew)));
+      Starts.retry(
+          decision.draft(undoes ? resets.undos(false) : resets.unfinishedAnd(anew)), state.keys);
     }
   }
 
   /** Returns the rejection of a retry if other instances have the business key, or null. */
   @Nullable Outcome keyInUse(InstanceState failed) {
-    if (Resets.hasUndone(failed) || state.keys.mayStart(failed.header)) {
+    if (state.has(EngineFeature.QUEUED_RETRIES)
+        || Resets.hasUndone(failed)
+        || state.keys.mayStart(failed.header)) {
       return null;
     }
     String key = "'" + failed.header.fields.text(TaggedFields.Field.BUSINESS_KEY) + "'";

@@ -8,6 +8,7 @@ import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.Lineage;
+import java.util.Arrays;
 import java.util.Objects;
 
 /** Starts new instances. Some of them wait for a time, or for others with their business key. */
@@ -102,8 +103,33 @@ final class Starts {
   }
 
   private static void start(InstanceDraft instance) {
+    boolean retried = isQueuedRetry(instance);
     instance.phase = Phase.MAIN;
-    Flow.start(instance);
+    if (retried) {
+      Flow.retry(instance);
+    } else {
+      Flow.start(instance);
+    }
+  }
+
+  /**
+   * Continues a retried instance, or lets it wait for its business key. In the queue, it has the
+   * place of its creation. It replaces no other instance, and undo tasks never wait.
+   */
+  static void retry(InstanceDraft instance, BusinessKeys keys) {
+    if (instance.phase == Phase.MAIN && !keys.mayStart(instance.header)) {
+      instance.phase = Phase.QUEUED;
+      instance.emit(Status.PENDING, null, null);
+    } else {
+      Flow.retry(instance);
+    }
+  }
+
+  /** Returns whether a waiting instance has steps from before its retry. */
+  static boolean isQueuedRetry(InstanceDraft instance) {
+    return instance.phase.isPending()
+        && instance.context.has(EngineFeature.QUEUED_RETRIES)
+        && Arrays.stream(instance.tasks).anyMatch(Objects::nonNull);
   }
 
   /** Starts the next instance with the same key, after this one has been applied. */

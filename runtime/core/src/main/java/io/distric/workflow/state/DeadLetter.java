@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A workflow instance that ended as {@code failed}, and was neither retried nor discarded.
  *
+ * @param sequence number of the instance in its partition, in the order of creation
  * @param step id of the step that failed; empty if no step did, for example after a deadline
  * @param error failure of the instance
  * @param createdAt start in milliseconds since the epoch
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record DeadLetter(
     UUID instance,
+    long sequence,
     String workflow,
     long version,
     String step,
@@ -67,6 +69,27 @@ public record DeadLetter(
     }
   }
 
+  /** The place of a dead letter in the order of creation. An id has only the millisecond of it. */
+  public record Creation(UUID instance, long sequence) implements Comparable<Creation> {
+    /** Comes before all dead letters. */
+    public static final Creation START = new Creation(InstanceIds.lowestAt(0), 0);
+
+    private static final Comparator<Creation> ORDER =
+        Comparator.<Creation>comparingLong(it -> InstanceIds.createdAt(it.instance))
+            .thenComparingLong(Creation::sequence)
+            .thenComparing(Creation::instance);
+
+    @Override
+    public int compareTo(Creation other) {
+      return ORDER.compare(this, other);
+    }
+  }
+
+  /** Returns its place in the order of creation. */
+  public Creation creation() {
+    return new Creation(instance, sequence);
+  }
+
   /** Returns why the instance failed. */
   public Cause cause() {
     return new Cause(workflow, step, error.code());
@@ -86,6 +109,7 @@ public record DeadLetter(
     InstanceHeader header = failed.header;
     return new DeadLetter(
         header.id(),
+        header.sequence,
         header.plan.workflow,
         header.plan.version,
         failed.failedTask < 0 ? "" : header.plan.node(failed.failedTask).id(),

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,6 +30,7 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
       new TreeMap<>(Comparator.comparingLong(Age::endedAt).thenComparingLong(Age::sequence));
 
   private final SortedIds ids = new SortedIds();
+  private final NavigableSet<DeadLetter.Creation> byCreation = new TreeSet<>();
 
   /** The index for lists and counts. No set is empty. */
   private final SortedMap<DeadLetter.Cause, NavigableSet<DeadLetter.Position>> byCause =
@@ -111,6 +113,7 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
     DeadLetter letter = DeadLetter.of(failed);
     instances.put(failed);
     ids.add(failed.high, failed.low);
+    byCreation.add(letter.creation());
     byAge.put(Age.of(failed), letter.instance());
     byCause.computeIfAbsent(letter.cause(), _ -> new TreeSet<>()).add(letter.position());
   }
@@ -127,6 +130,7 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
       ids.remove(failed.high, failed.low);
       byAge.remove(Age.of(failed));
       DeadLetter letter = DeadLetter.of(failed);
+      byCreation.remove(letter.creation());
       Set<DeadLetter.Position> others = Objects.requireNonNull(byCause.get(letter.cause()));
       others.remove(letter.position());
       if (others.isEmpty()) {
@@ -148,6 +152,21 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
     return SortedMerge.highest(List.of(ids.before(id)), limit).stream()
         .map(found -> DeadLetter.of(Objects.requireNonNull(instances.get(found))))
         .toList();
+  }
+
+  /** Returns the dead letters that were created next after one, the oldest first. */
+  public List<DeadLetter> oldest(DeadLetter.Creation after, int limit) {
+    List<DeadLetter> found = new ArrayList<>();
+    Iterator<DeadLetter.Creation> all = byCreation.tailSet(after, false).iterator();
+    while (found.size() < limit && all.hasNext()) {
+      found.add(DeadLetter.of(Objects.requireNonNull(instances.get(all.next().instance()))));
+    }
+    return found;
+  }
+
+  /** Returns the dead letter with an id, if there is one. */
+  public Optional<DeadLetter> find(UUID instance) {
+    return Optional.ofNullable(instances.get(instance)).map(DeadLetter::of);
   }
 
   /** Returns one group for each cause that matches. */

@@ -28,6 +28,11 @@ sealed interface BulkOperation {
     };
   }
 
+  /** Returns whether it continues dead letters. */
+  default boolean retries() {
+    return this instanceof Retry || (this instanceof Move move && move.options().retry());
+  }
+
   /** Returns whether it can answer an approval or weaken a guard, which the audit log records. */
   default boolean meetsGuards() {
     return !(this instanceof Pause || this instanceof Resume || this instanceof Discard);

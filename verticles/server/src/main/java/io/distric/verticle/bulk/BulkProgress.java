@@ -2,6 +2,7 @@ package io.distric.verticle.bulk;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
+import io.distric.workflow.state.DeadLetter;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -19,8 +20,7 @@ final class BulkProgress {
   private long unchanged;
   private BulkTally tally = new BulkTally();
 
-  /** The instances with lower ids are left. */
-  private UUID reached;
+  private BulkPosition reached;
 
   /** The instances that were selected, and whose outcome is not stored yet. */
   private List<Target> inflight = List.of();
@@ -49,7 +49,7 @@ final class BulkProgress {
   record Target(UUID id, long failedAt) {}
 
   BulkProgress(UUID before) {
-    this.reached = before;
+    this.reached = new BulkPosition(before, null);
   }
 
   State state() {
@@ -91,7 +91,7 @@ final class BulkProgress {
     return tally;
   }
 
-  UUID reached() {
+  BulkPosition reached() {
     return reached;
   }
 
@@ -99,11 +99,12 @@ final class BulkProgress {
     return inflight;
   }
 
-  void counted(long matching) {
+  void counted(long matching, boolean oldestFirst) {
     total = matching;
+    reached = new BulkPosition(reached.before(), oldestFirst ? DeadLetter.Creation.START : null);
   }
 
-  void selected(List<Target> targets, int needless, UUID last) {
+  void selected(List<Target> targets, int needless, BulkPosition last) {
     inflight = List.copyOf(targets);
     unchanged += needless;
     reached = last;
@@ -129,7 +130,7 @@ final class BulkProgress {
 
   byte[] toBytes() {
     WireWriter out = new WireWriter(512);
-    out.uuid(reached);
+    out.uuid(reached.before());
     out.text(state.name());
     out.text(message);
     LongStream.of(endedAt, total, done, unchanged).forEach(out::signed);
@@ -139,6 +140,11 @@ final class BulkProgress {
       out.varint(target.failedAt);
     }
     tally.writeTo(out);
+    DeadLetter.Creation after = reached.after();
+    if (after != null) {
+      out.uuid(after.instance());
+      out.varint(after.sequence());
+    }
     return out.toByteArray();
   }
 
@@ -153,6 +159,10 @@ final class BulkProgress {
     progress.unchanged = in.signed();
     progress.inflight = in.list(1, () -> new Target(in.uuid(), in.varint()));
     progress.tally = BulkTally.read(in);
+    if (in.remaining() > 0) {
+      DeadLetter.Creation after = new DeadLetter.Creation(in.uuid(), in.varint());
+      progress.reached = new BulkPosition(progress.reached.before(), after);
+    }
     return progress;
   }
 }

@@ -4,6 +4,7 @@ import io.distric.access.NamePatterns;
 import io.distric.api.InstanceRecord;
 import io.distric.verticle.instances.DeadLetterSelection;
 import io.distric.verticle.instances.Reasons;
+import io.distric.verticle.instances.RetryOrder;
 import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.state.DeadLetter;
 import java.io.IOException;
@@ -17,8 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the instances of a bulk action in the order of their ids, the highest first. An instance
- * keeps its id when it fails or is retried, so it is found only once.
+ * Finds the instances of a bulk action in the order of a {@link BulkPosition}. An instance keeps
+ * its place in this order when it fails or is retried, so it is found only once.
  *
  * @param allowed the workflows that the sender may use
  */
@@ -29,14 +30,14 @@ record BulkSelection(
   /**
    * A part of the instances. It can be empty although others follow.
    *
-   * @param reached the instances with lower ids are left; null: none is left
+   * @param reached the instances that are left; null: none is left
    */
-  record Part(List<InstanceRecord> instances, @Nullable UUID reached) {}
+  record Part(List<InstanceRecord> instances, @Nullable BulkPosition reached) {}
 
   /** Counts the instances with ids below one. */
   long count(UUID before) throws IOException {
     long count = 0;
-    for (UUID reached = before; reached != null; ) {
+    for (BulkPosition reached = new BulkPosition(before, null); reached != null; ) {
       Part part = next(reached, COUNT_STEP);
       count += part.instances.size();
       reached = part.reached;
@@ -46,16 +47,32 @@ record BulkSelection(
 
   /** Returns whether there is no instance with an id below one. */
   boolean isEmpty(UUID before) throws IOException {
-    Part part = next(before, COUNT_STEP);
+    Part part = next(new BulkPosition(before, null), COUNT_STEP);
     while (part.instances.isEmpty() && part.reached != null) {
       part = next(part.reached, COUNT_STEP);
     }
     return part.instances.isEmpty();
   }
 
-  /** Returns at most {@code limit} instances with ids below one. */
-  Part next(UUID before, int limit) throws IOException {
-    List<UUID> candidates = candidates(before, limit);
+  /** Returns at most {@code limit} of the next instances. */
+  Part next(BulkPosition from, int limit) throws IOException {
+    DeadLetter.Creation after = from.after();
+    if (after == null) {
+      List<UUID> ids = candidates(from.before(), limit);
+      return new Part(selected(ids), ids.isEmpty() ? null : new BulkPosition(ids.getLast(), null));
+    }
+    List<DeadLetter> letters =
+        RetryOrder.oldest(after, queries)
+            .takeWhile(letter -> letter.instance().compareTo(from.before()) < 0)
+            .filter(this::mayMatch)
+            .limit(limit)
+            .toList();
+    return new Part(
+        selected(letters.stream().map(DeadLetter::instance).toList()),
+        letters.isEmpty() ? null : new BulkPosition(from.before(), letters.getLast().creation()));
+  }
+
+  private List<InstanceRecord> selected(List<UUID> candidates) throws IOException {
     Map<UUID, InstanceRecord> found = new LinkedHashMap<>();
     // The resume of a parent does not end the own pause of its child.
     boolean resumes = request.operation() instanceof BulkOperation.Resume;
@@ -68,8 +85,7 @@ record BulkSelection(
         }
       }
     }
-    return new Part(
-        List.copyOf(found.values()), candidates.isEmpty() ? null : candidates.getLast());
+    return List.copyOf(found.values());
   }
 
   /**
@@ -110,16 +126,20 @@ record BulkSelection(
   }
 
   private Stream<UUID> deadLetters(UUID before) {
-    DeadLetterSelection failure = request.failure();
-    String workflow = request.filter().workflow();
     return Stream.iterate(
             queries.deadLettersBefore(before, COUNT_STEP),
             step -> !step.isEmpty(),
             step -> queries.deadLettersBefore(step.getLast().instance(), COUNT_STEP))
         .flatMap(List::stream)
-        .filter(letter -> workflow == null || workflow.equals(letter.workflow()))
-        .filter(letter -> failure == null || failure.matches(letter))
+        .filter(this::mayMatch)
         .map(DeadLetter::instance);
+  }
+
+  private boolean mayMatch(DeadLetter letter) {
+    DeadLetterSelection failure = request.failure();
+    String workflow = request.filter().workflow();
+    return (workflow == null || workflow.equals(letter.workflow()))
+        && (failure == null || failure.matches(letter));
   }
 
   private boolean matches(InstanceRecord instance) throws IOException {

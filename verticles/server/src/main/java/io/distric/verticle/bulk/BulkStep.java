@@ -3,17 +3,23 @@ package io.distric.verticle.bulk;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
+import io.distric.command.EngineFeature;
+import io.distric.verticle.instances.RetryOrder;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.workflow.state.MoveEffect;
 import io.distric.workflow.state.Signal;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +51,10 @@ record BulkStep(
 
   Result run(BulkSelection selection) throws IOException, InterruptedException {
     if (progress.total() < 0) {
-      progress.counted(selection.count(order.before()));
+      boolean oldestFirst =
+          request.operation().retries()
+              && commands.queries().supports(EngineFeature.QUEUED_RETRIES);
+      progress.counted(selection.count(order.before()), oldestFirst);
       var _ = store.put(progress);
       return new Result(0, false);
     }
@@ -69,7 +78,7 @@ record BulkStep(
     int size = commands.batchSize(request.operation(), limit);
     List<BulkProgress.Target> targets = new ArrayList<>();
     int needless = 0;
-    UUID reached = progress.reached();
+    BulkPosition reached = progress.reached();
     // Instances that are left out cost no write to the log.
     for (int read = 0; targets.isEmpty() && read < BATCH_MAX; read++) {
       BulkSelection.Part part = selection.next(reached, size);
@@ -91,29 +100,51 @@ record BulkStep(
   }
 
   private void act() throws InterruptedException {
-    List<BulkProgress.Target> targets = progress.inflight();
-    List<Future<List<MoveEffect>>> results;
-    // The commands wait at the same time, so that they share log entries.
+    Map<UUID, FutureTask<List<MoveEffect>>> results = new LinkedHashMap<>();
+    progress.inflight().forEach(target -> results.put(target.id(), new FutureTask<>(task(target))));
+    List<List<UUID>> groups =
+        request.operation().retries()
+            ? RetryOrder.groups(results.keySet(), commands.queries())
+            : results.keySet().stream().map(List::of).toList();
+    // The groups wait at the same time, so that their commands share log entries.
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      results = threads.invokeAll(targets.stream().map(this::task).toList());
+      var _ =
+          threads.invokeAll(
+              groups.stream()
+                  .map(it -> Executors.callable(() -> runInOrder(it, results)))
+                  .toList());
     }
     int done = 0;
     List<BulkProgress.Target> open = new ArrayList<>();
     String why = "";
-    for (int i = 0; i < targets.size(); i++) {
-      UUID id = targets.get(i).id();
-      Problem problem = problem(results.get(i));
-      if (problem == null) {
+    for (BulkProgress.Target target : progress.inflight()) {
+      Future<List<MoveEffect>> result = Objects.requireNonNull(results.get(target.id()));
+      Problem problem = result.isDone() ? problem(result) : null;
+      if (!result.isDone()) {
+        open.add(target);
+      } else if (problem == null) {
         done++;
-        progress.tally().addEffects(id, results.get(i).resultNow());
+        progress.tally().addEffects(target.id(), result.resultNow());
       } else if (isTemporary(problem)) {
-        open.add(targets.get(i));
+        open.add(target);
         why = problem.detail();
       } else {
-        progress.tally().refuse(id, problem);
+        progress.tally().refuse(target.id(), problem);
       }
     }
     progress.acted(done, open, why);
+  }
+
+  /** Stops at a command that has to be sent again, because the next ones must not overtake it. */
+  private static void runInOrder(List<UUID> group, Map<UUID, FutureTask<List<MoveEffect>>> tasks) {
+    for (UUID id : group) {
+      FutureTask<List<MoveEffect>> task = Objects.requireNonNull(tasks.get(id));
+      task.run();
+      Problem problem = problem(task);
+      if (problem != null && isTemporary(problem)) {
+        return;
+      }
+    }
   }
 
   private Callable<List<MoveEffect>> task(BulkProgress.Target target) {

@@ -16,11 +16,15 @@ import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.Routes;
 import io.distric.workflow.state.DeadLetter;
 import io.distric.workflow.state.DeadLetterGroup;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,34 +75,59 @@ record DeadLetterRoutes(DeadLetters deadLetters, BlockingReads threads) implemen
   private void instances(Call call) {
     DeadLetterSelection filter = DeadLetterSelection.of(Conditions.of(call.request()));
     int limit = Parameters.pageLimit(call.request());
-    DeadLetter.Position after = position(Parameters.after(call.request()));
-    threads.json(call, () -> instances(filter, call.workflows(), after, limit));
+    String cursor = Parameters.after(call.request());
+    NamePatterns allowed = call.workflows();
+    if (Parameters.flag(call.request(), "oldest_first")) {
+      DeadLetter.Creation after =
+          position(
+              cursor,
+              DeadLetter.Creation.START,
+              (number, id) -> new DeadLetter.Creation(id, number));
+      Predicate<DeadLetter> shown = it -> allowed.allows(it.workflow()) && filter.matches(it);
+      threads.json(
+          call,
+          () ->
+              page(
+                  deadLetters.oldest(after).filter(shown).limit(limit + 1).toList(),
+                  limit,
+                  DeadLetter::sequence));
+    } else {
+      DeadLetter.Position after =
+          position(cursor, DeadLetter.Position.START, DeadLetter.Position::new);
+      threads.json(
+          call,
+          () ->
+              page(
+                  deadLetters.list(filter, allowed, after, limit + 1),
+                  limit,
+                  DeadLetter::failedAt));
+    }
   }
 
   /** Returns the position of the last dead letter on the previous page. */
-  private static DeadLetter.Position position(String cursor) {
+  private static <P> P position(String cursor, P start, BiFunction<Long, UUID, P> create) {
     if (cursor.isEmpty()) {
-      return DeadLetter.Position.START;
+      return start;
     }
     try {
       int space = cursor.indexOf(' ');
-      long failedAt = Long.parseLong(cursor.substring(0, Math.max(0, space)));
-      return new DeadLetter.Position(failedAt, UUID.fromString(cursor.substring(space + 1)));
+      long number = Long.parseLong(cursor.substring(0, Math.max(0, space)));
+      return create.apply(number, UUID.fromString(cursor.substring(space + 1)));
     } catch (IllegalArgumentException invalid) {
       throw RefusedException.badCursor(cursor);
     }
   }
 
-  private JsonText instances(
-      DeadLetterSelection filter, NamePatterns allowed, DeadLetter.Position after, int limit) {
+  private static JsonText page(
+      List<DeadLetter> letters, int limit, ToLongFunction<DeadLetter> cursorNumber) {
     JsonText out = new JsonText(4096).object();
     return PageJson.end(
         out,
         "instances",
-        deadLetters.list(filter, allowed, after, limit + 1).stream(),
+        letters.stream(),
         limit,
         letter -> write(out, letter),
-        letter -> letter.failedAt() + " " + letter.instance());
+        letter -> cursorNumber.applyAsLong(letter) + " " + letter.instance());
   }
 
   private static void write(JsonText out, DeadLetter letter) {

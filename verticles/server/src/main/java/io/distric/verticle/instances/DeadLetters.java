@@ -18,13 +18,16 @@ import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists dead letters, and retries and discards many at once. Those of workflows that are not {@code
@@ -33,6 +36,12 @@ import java.util.stream.Stream;
  */
 public final class DeadLetters {
   private static final int SEARCH_STEP = 1024;
+  private static final CommandResult HELD_BACK =
+      new CommandResult.Refused(
+          ProblemCode.NOT_READY.retry(
+              "an older instance with the same business key may not have been retried; repeat the"
+                  + " request",
+              1));
 
   private final PartitionGateway gateway;
   private final InstanceQueries queries;
@@ -67,6 +76,11 @@ public final class DeadLetters {
         : matching(selection, allowed, after).limit(limit).toList();
   }
 
+  /** Returns the dead letters that were created next after one, the oldest first. */
+  Stream<DeadLetter> oldest(DeadLetter.Creation after) {
+    return RetryOrder.oldest(after, queries);
+  }
+
   /** Reads in steps, so that a search does not delay the log entries. */
   private Stream<DeadLetter> matching(
       DeadLetterSelection selection, NamePatterns allowed, DeadLetter.Position after) {
@@ -79,15 +93,20 @@ public final class DeadLetters {
         .filter(letter -> allowed.allows(letter.workflow()) && selection.matches(letter));
   }
 
-  /** Continues each instance at its failed step. */
+  /** Continues each instance at its failed step, in the {@link RetryOrder}. */
   public Changed<Map<UUID, Optional<Problem>>> retry(
       Set<UUID> ids, NamePatterns allowed, Client client) {
-    return each(ids, allowed, id -> new Command.RetryInstance(id, null, client.requester()));
+    return each(
+        ids,
+        allowed,
+        () -> RetryOrder.groups(ids, queries),
+        id -> new Command.RetryInstance(id, null, client.requester()));
   }
 
   /** Removes instances from the dead letters. */
   public Changed<Map<UUID, Optional<Problem>>> discard(Set<UUID> ids, NamePatterns allowed) {
-    return each(ids, allowed, Command.DiscardDeadLetter::new);
+    return each(
+        ids, allowed, () -> ids.stream().map(List::of).toList(), Command.DiscardDeadLetter::new);
   }
 
   /** Removes one instance from the dead letters, and returns the position after this change. */
@@ -99,8 +118,12 @@ public final class DeadLetters {
     return gateway.submit(partition, new Command.DiscardDeadLetter(id));
   }
 
+  /** Sends the commands of each of the {@code groups} one after the other. */
   private Changed<Map<UUID, Optional<Problem>>> each(
-      Set<UUID> ids, NamePatterns allowed, Function<UUID, Command> command) {
+      Set<UUID> ids,
+      NamePatterns allowed,
+      Supplier<List<List<UUID>>> groups,
+      Function<UUID, Command> command) {
     Optional<Problem> unconfirmed =
         ids.stream().allMatch(id -> partition(id, allowed).isPresent())
             ? Optional.empty()
@@ -109,15 +132,37 @@ public final class DeadLetters {
     Map<UUID, OptionalInt> partitions = new LinkedHashMap<>();
     ids.forEach(id -> partitions.put(id, partition(id, allowed)));
     Map<UUID, CompletableFuture<CommandResult>> sent = new LinkedHashMap<>();
-    partitions.forEach(
-        (id, partition) ->
-            partition.ifPresent(p -> sent.put(id, gateway.send(p, List.of(command.apply(id))))));
+    for (List<UUID> group : groups.get()) {
+      CompletableFuture<CommandResult> last = null;
+      for (UUID id : group) {
+        OptionalInt partition = Objects.requireNonNull(partitions.get(id));
+        if (partition.isPresent()) {
+          last = sendAfter(last, partition.getAsInt(), command.apply(id));
+          sent.put(id, last);
+        }
+      }
+    }
     Map<UUID, Optional<Problem>> outcomes = new LinkedHashMap<>();
     for (UUID id : ids) {
       CompletableFuture<CommandResult> result = sent.get(id);
       outcomes.put(id, result == null ? unconfirmed.or(() -> missing(id)) : problem(result.join()));
     }
     return new Changed<>(outcomes, gateway.latest());
+  }
+
+  /** A command must not overtake an earlier one that the client will repeat. */
+  private CompletableFuture<CommandResult> sendAfter(
+      @Nullable CompletableFuture<CommandResult> earlier, int partition, Command command) {
+    if (earlier == null) {
+      return gateway.send(partition, List.of(command));
+    }
+    return earlier.thenCompose(
+        result ->
+            problem(result)
+                    .filter(it -> it.outcomeUnknown() || it.retryAfterSeconds() > 0)
+                    .isEmpty()
+                ? gateway.send(partition, List.of(command))
+                : CompletableFuture.completedFuture(HELD_BACK));
   }
 
   private OptionalInt partition(UUID id, NamePatterns allowed) {

@@ -1,7 +1,6 @@
 package io.distric.verticle.cli.client;
 
 import io.distric.client.DeadLetters;
-import io.distric.client.Page;
 import io.distric.client.model.DeadLetter;
 import io.distric.client.model.OperationResult;
 import io.distric.verticle.cli.session.AnswerJson;
@@ -26,7 +25,7 @@ import picocli.CommandLine.Parameters;
       "Shows, retries or discards failed workflow instances.",
       "list: groups them by workflow, task and error code.",
       "show: lists the instances.",
-      "redrive: retries instances. discard: removes them from this list.",
+      "redrive: retries instances, the oldest first. discard: removes them from this list.",
       "redrive and discard print a result for each instance, and can be repeated after an"
           + " interruption."
     })
@@ -118,27 +117,27 @@ public final class DeadLetterCommand implements CliCommand {
 
   private int change(Terminal terminal, DeadLetters letters)
       throws CliException, InterruptedException {
+    List<String> selected = ids.isEmpty() ? matching(letters) : ids;
     int size = Math.min(BATCH, rate);
     boolean refused = false;
-    if (!ids.isEmpty()) {
-      for (int from = 0; from < ids.size(); from += size) {
-        List<String> some = ids.subList(from, Math.min(ids.size(), from + size));
-        refused |= change(terminal, letters, some);
-      }
-      return refused ? ExitCode.FAILED : ExitCode.OK;
+    for (int from = 0; from < selected.size(); from += size) {
+      List<String> some = selected.subList(from, Math.min(selected.size(), from + size));
+      refused |= change(terminal, letters, some);
     }
+    return refused ? ExitCode.FAILED : ExitCode.OK;
+  }
+
+  private List<String> matching(DeadLetters letters) throws CliException {
     if (!all && filter().equals(DeadLetters.Filter.ALL)) {
       throw CliException.usage(
           "no instances are selected; add their ids from 'distric dead-letter show', or --workflow,"
               + " --step, --error-code or --all");
     }
 
-    // Instances that fail again are listed before the cursor, so each one is changed once.
-    for (Page<DeadLetter> page : letters.list(filter()).pageSize(size).pages()) {
-      List<String> found = page.items().stream().map(DeadLetter::instanceId).toList();
-      refused |= !found.isEmpty() && change(terminal, letters, found);
-    }
-    return refused ? ExitCode.FAILED : ExitCode.OK;
+    // The ids are read first, so that the command ends although new instances keep failing.
+    return letters.listOldestFirst(filter()).pageSize(1000).stream()
+        .map(DeadLetter::instanceId)
+        .toList();
   }
 
   /** Changes some instances and prints the results. Returns whether one was refused. */

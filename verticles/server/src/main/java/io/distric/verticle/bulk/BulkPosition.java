@@ -1,0 +1,14 @@
+package io.distric.verticle.bulk;
+
+import io.distric.workflow.state.DeadLetter;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The instances that a bulk action has not reached.
+ *
+ * @param before they have lower ids than this one
+ * @param after they are dead letters that were created after this one, and the oldest one is next;
+ *     null: the highest id is next
+ */
+record BulkPosition(UUID before, DeadLetter.@Nullable Creation after) {}
