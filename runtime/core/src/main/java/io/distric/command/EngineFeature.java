@@ -111,6 +111,10 @@ public enum EngineFeature {
 
   /** Operators can pause task types, connections, schedules, workflows and instances. */
   PAUSES(7),
+
+  /** An instance that waits for the business key of a paused one waits for that pause too. */
+  PAUSED_QUEUES(8),
+
   /** Connections can have the settings {@code rate} and {@code running}. */
   CONNECTION_LIMITS(7),
   /** A schedule can have {@code L} for the last day of the month. */

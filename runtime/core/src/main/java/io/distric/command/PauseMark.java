@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cause the paused work; one of them if several pauses apply
  * @param stopped true: the instance starts nothing, and its timers do not fire. False: only some of
- *     its tasks or nested instances wait
+ *     its tasks or nested instances wait, or an instance that has its business key
  * @param since engine time from which the time limits of the instance have not been extended yet
  * @param own the pause of this very instance, or null
  */

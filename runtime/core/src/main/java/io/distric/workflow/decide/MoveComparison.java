@@ -163,7 +163,12 @@ final class MoveComparison {
     if (old.phase == InstanceState.Phase.MAIN || old.phase.isPending()) {
       PauseMark pause = moved.header.pause;
       long clock = pause == null ? now : pause.since();
-      timer(place(record), "deadline", old.header.deadline, moved.header.deadline, clock);
+      // The copy lacks the other instances with the business key, and so the mark that they give.
+      long from =
+          old.phase == InstanceState.Phase.QUEUED && pause == null
+              ? PauseMarks.deadline(old.header, now)
+              : old.header.deadline;
+      timer(place(record), "deadline", from, moved.header.deadline, clock);
     }
     for (PlanNode node : moved.header.plan.nodes) {
       TaskState to = moved.tasks[node.ordinal()];

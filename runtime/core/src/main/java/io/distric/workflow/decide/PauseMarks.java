@@ -79,8 +79,14 @@ final class PauseMarks {
       decision.change(
           state.open,
           new OpenInstances.Rescheduled(
-              instance, instance.with(instance.header.marked(mark, deadline(instance)))));
+              instance,
+              instance.with(
+                  instance.header.marked(
+                      mark, deadline(instance.header, decision.context.now())))));
       decision.change(state.pauses, new Pauses.Affected(neighbours(instance, mark)));
+      decision.change(
+          state.pauses,
+          new Pauses.Affected(new PausedQueues(state).affectedByMark(instance, mark)));
 
       decision.followUps.add(new FollowUp.ApplyPauses(instance.header.id(), old));
     } else if (hasMisplacedTask(instance)) {
@@ -117,6 +123,10 @@ final class PauseMarks {
   /** Returns since when an instance waits for a pause that has reached it late. */
   private long waitsSince(InstanceState instance, PauseMark mark) {
     if (!mark.stopped()) {
+      PauseMark ahead = new PausedQueues(state).markAhead(instance);
+      if (ahead != null) {
+        return ahead.since();
+      }
       for (UUID id : nested(instance)) {
         InstanceState nested = state.instances.get(id);
         if (nested != null && nested.header.pause != null) {
@@ -140,7 +150,7 @@ final class PauseMarks {
     return cause == null ? null : new PauseMark(cause, stop != null, decision.context.now(), own);
   }
 
-  /** Returns the first pause for which a task or a nested instance waits, or null. */
+  /** Returns the first pause for which a task, a nested instance or the holder of its key waits. */
   private Pause.@Nullable Target awaitedByPart(InstanceState instance) {
     for (int ordinal = 0; ordinal < instance.tasks.length; ordinal++) {
       Pause.Target cause = wantsToStart(instance.tasks[ordinal]) ? heldBy(instance, ordinal) : null;
@@ -154,7 +164,8 @@ final class PauseMarks {
         return nested.header.pause.cause();
       }
     }
-    return null;
+    PauseMark ahead = new PausedQueues(state).markAhead(instance);
+    return ahead == null ? null : ahead.cause();
   }
 
   /** Returns the pause of the type or the connection of a task, or null. */
@@ -193,14 +204,15 @@ final class PauseMarks {
         && Objects.equals(one.own(), other.own());
   }
 
-  /** The time for a deadline counts only from the planned start of the instance. */
-  private long deadline(InstanceState instance) {
-    InstanceHeader header = instance.header;
+  /**
+   * Returns the deadline after a mark that ends now. The time counts only from the planned start.
+   */
+  static long deadline(InstanceHeader header, long now) {
     if (header.pause == null || header.deadline == Long.MAX_VALUE) {
       return header.deadline;
     }
     long since = Math.max(header.pause.since(), header.start.notBefore());
-    return header.deadline + Math.max(0, decision.context.now() - since);
+    return header.deadline + Math.max(0, now - since);
   }
 
   /** Returns the instances whose marks depend on the mark of one. */

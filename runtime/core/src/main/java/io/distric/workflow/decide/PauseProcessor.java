@@ -3,12 +3,14 @@ package io.distric.workflow.decide;
 import io.distric.command.Command;
 import io.distric.command.Pause;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.Outcome;
 import io.distric.workflow.state.Pauses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -101,8 +103,11 @@ final class PauseProcessor {
   /** Lets a review follow each change of an instance, as long as there are pauses. */
   void addReviews(Decision decision) {
     if (state.pauses.isInUse()) {
-      decision.drafts.forEach(
-          it -> decision.followUps.add(new FollowUp.ReviewPauses(it.id(), true)));
+      for (InstanceDraft draft : decision.drafts) {
+        decision.followUps.add(new FollowUp.ReviewPauses(draft.id(), true));
+        decision.change(
+            state.pauses, new Pauses.Affected(new PausedQueues(state).affectedBy(draft)));
+      }
     }
   }
 
@@ -161,11 +166,18 @@ final class PauseProcessor {
   /** Reviews an instance whose timer is due. Returns whether this has changed the instance. */
   @SuppressWarnings("ReferenceEquality") // states are immutable: a change replaces the object
   boolean changesBeforeTimer(InstanceState instance) {
-    if (!state.pauses.isSpreading()) {
+    // A queue has no marks yet if the pause in front of it is older than the engine level.
+    boolean unmarked =
+        state.pauses.isInUse() && new PausedQueues(state).markAhead(instance) != null;
+    if (!state.pauses.isSpreading() && !unmarked) {
       return false;
     }
     if (instance.header.timesOutAt() <= state.now) {
       reviewNested(instance);
+      for (InstanceHeader other : new PausedQueues(state).ahead(instance)) {
+        Optional.ofNullable(state.instances.get(other.id())).ifPresent(this::reviewNested);
+        review(other.id());
+      }
     }
     review(instance.header.id());
     return state.instances.get(instance.high, instance.low) != instance;

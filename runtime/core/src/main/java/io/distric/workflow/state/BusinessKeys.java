@@ -178,6 +178,16 @@ public final class BusinessKeys {
             < limit.parallel();
   }
 
+  /** Returns the instances that have started with the same key, the oldest first. */
+  public List<InstanceHeader> started(InstanceHeader like, int max) {
+    return headers(between(like, Stage.STARTED, Stage.STARTED, max));
+  }
+
+  /** Returns the instances that wait for others with the same key, the oldest first. */
+  public List<UUID> queued(InstanceHeader like, int max) {
+    return between(like, Stage.QUEUED, Stage.QUEUED, max);
+  }
+
   /**
    * Returns the instances that a new one replaces, oldest first.
    *

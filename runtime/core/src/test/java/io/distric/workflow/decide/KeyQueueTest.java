@@ -4,10 +4,13 @@ import static io.distric.workflow.decide.StartRig.instance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.command.Command;
+import io.distric.command.Pause;
 import io.distric.workflow.EngineRig;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Retries and pauses in the queue of a business key. */
 final class KeyQueueTest {
@@ -61,6 +64,52 @@ final class KeyQueueTest {
     // then
     assertEquals("cancelled", EngineRig.finished(cancelled).status().word());
     assertEquals(List.of("a 3", "b 3"), rig.world.effects);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"TASK_TYPE", "INSTANCE"})
+  void shouldHoldTheDeadlinesOfAQueueBehindPausedWork(Pause.Kind kind) {
+    // given
+    Pause.Target type = new Pause.Target(Pause.Kind.TASK_TYPE, "second");
+    if (kind == Pause.Kind.TASK_TYPE) {
+      rig.world.run(new Command.PauseWork(type, "", "ann"));
+    }
+    UUID first = instance(rig.send("{'n':1}"));
+    UUID second = instance(rig.send("{'n':2}"));
+    Pause.Target target = kind == Pause.Kind.TASK_TYPE ? type : Pause.Target.of(first);
+    rig.world.run(new Command.PauseWork(target, "", "ann"));
+    rig.send("{'n':3}");
+
+    // when: a pause that ends just before the deadline, and one that outlasts it
+    minutes(9);
+    rig.world.run(new Command.ResumeWork(target));
+    rig.world.run(new Command.PauseWork(Pause.Target.of(second), "", "ann"));
+    minutes(30);
+    rig.world.rig.engine = rig.world.rig.restored();
+    rig.world.run(new Command.ResumeWork(Pause.Target.of(second)));
+    minutes(3);
+
+    // then
+    assertEquals(List.of("a 1", "b 1", "a 2", "b 2", "a 3", "b 3"), rig.world.effects);
+    assertEquals(0, rig.world.rig.engine.gauges().deadLetters());
+    assertEquals(0, rig.world.rig.engine.pauses().waitingInstances());
+  }
+
+  @Test
+  void shouldReleaseTheQueueWhenThePausedInstanceIsCancelled() {
+    // given
+    UUID first = instance(rig.send("{'n':1}"));
+    rig.send("{'n':2}");
+    rig.send("{'n':3}");
+    rig.world.run(new Command.PauseWork(Pause.Target.of(first), "", "ann"));
+    int during = rig.world.rig.engine.pauses().waitingInstances();
+
+    // when
+    rig.world.run(new Command.CancelInstance(first, "stop", true, GuardRig.OTTO));
+
+    // then
+    assertEquals(3, during);
+    assertEquals(0, rig.world.rig.engine.pauses().waitingInstances());
   }
 
   private UUID failed(int n) {
