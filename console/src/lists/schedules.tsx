@@ -5,10 +5,10 @@ import { api, type Schema } from '../shell/api.ts';
 import { usePages } from '../shell/load.ts';
 import { href, navigate } from '../shell/router.ts';
 import { may } from '../shell/session.ts';
-import { Button } from '../ui/controls.tsx';
+import { Button, Field } from '../ui/controls.tsx';
 import { FormDialog } from '../ui/dialog.tsx';
 import { Empty, Loaded, notify } from '../ui/feedback.tsx';
-import { Time } from '../ui/format.tsx';
+import { parseTime, Time } from '../ui/format.tsx';
 import { Page } from '../ui/page.tsx';
 import { Status } from '../ui/status.tsx';
 import { Table, type Column } from '../ui/table.tsx';
@@ -27,6 +27,7 @@ const COLUMNS: Column<Schedule>[] = [
   { title: 'Overlap', width: 76, cell: (it) => it.overlap },
   { title: 'Origin', width: 76, cell: (it) => it.origin },
   { title: 'Last run', width: 156, cell: (it) => <Time at={it.last_run} /> },
+  { title: 'Skipped', width: 76, right: true, cell: (it) => it.skipped_runs },
   { title: 'Next run', width: 156, cell: (it) => (it.paused ? <Status of="paused" /> : <Time at={it.next_runs[0]} />) },
 ];
 
@@ -68,8 +69,10 @@ export function SchedulesPage() {
 
 function RunDialog({ schedule, onClose }: { schedule: Schedule; onClose: () => void }) {
   const [key] = useState(idempotencyKey);
+  const [past, setPast] = useState('');
   async function run(): Promise<void> {
-    const request = { path: { id: schedule.schedule_id }, headers: { 'Idempotency-Key': key } };
+    const query = past ? { planned_at: parseTime(past) } : {};
+    const request = { path: { id: schedule.schedule_id }, query, headers: { 'Idempotency-Key': key } };
     const [started] = (await api('post', '/api/v1/schedules/{id}/run', request)).instances;
     if (started) navigate(['instances', started]);
     else notify('The node has accepted the request, but started no instance.');
@@ -77,6 +80,9 @@ function RunDialog({ schedule, onClose }: { schedule: Schedule; onClose: () => v
   return (
     <FormDialog title={`Run schedule ${schedule.schedule_id} now`} action="Run now" onSubmit={run} onClose={onClose}>
       <p>This starts the workflow {schedule.workflow} once. The planned times stay as they are.</p>
+      <Field label="For a past time (optional)">
+        <input type="datetime-local" value={past} onInput={(event) => setPast(event.currentTarget.value)} />
+      </Field>
     </FormDialog>
   );
 }

@@ -3264,6 +3264,13 @@ export interface components {
              * @description only in reads: the last planned time at which it started its workflow; null: never
              */
             last_run?: string | null;
+            /** @description only in reads: number of planned times that started no instance */
+            skipped_runs?: number;
+            /**
+             * Format: date-time
+             * @description only in reads: the last of these times; null: none
+             */
+            last_skipped?: string | null;
             /** @description only in reads */
             paused?: boolean;
             pause?: components["schemas"]["Pause"];
@@ -7524,7 +7531,10 @@ export interface operations {
     };
     runSchedule: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description run for this past time instead of the current one; with overlap, the run waits for the others */
+                planned_at?: string;
+            };
             header?: {
                 /** @description a repeated request with the same key starts nothing, and gets the first receipt */
                 "Idempotency-Key"?: string;

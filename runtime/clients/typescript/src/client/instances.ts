@@ -231,11 +231,15 @@ export class Instances {
     return this.#transport.call({ method: "GET", path: path`/workflows/${workflow}/graph`, signal });
   }
 
-  /** Starts the workflow of a schedule at once, also if the schedule is paused. */
-  async runSchedule(schedule: string, { id, signal }: Pick<SendOptions, "id" | "signal"> = {}): Promise<Receipt> {
+  /** Starts the workflow of a schedule at once, also if the schedule is paused. `plannedAt` can be a past time. */
+  async runSchedule(
+    schedule: string,
+    { id, plannedAt, signal }: Pick<SendOptions, "id" | "signal"> & { plannedAt?: Date | undefined } = {},
+  ): Promise<Receipt> {
+    const query = { planned_at: plannedAt?.toISOString() };
     const headers = { "Idempotency-Key": printable("the id", id ?? randomUUID()) };
     const target = path`/schedules/${schedule}/run`;
-    return this.#transport.call({ method: "POST", path: target, headers, repeatable: true, signal });
+    return this.#transport.call({ method: "POST", path: target, query, headers, repeatable: true, signal });
   }
 
   /** Moves the open instances of a workflow. Check `error` in each result. */

@@ -250,10 +250,16 @@ class Instances:
         graph: WorkflowGraph = self._transport.call(request)
         return graph
 
-    def run_schedule(self, schedule: str, *, id: str | None = None) -> Receipt:
-        """Starts the workflow of a schedule at once. Calls with the same `id` have one effect."""
+    def run_schedule(
+        self, schedule: str, *, id: str | None = None, planned_at: datetime | None = None
+    ) -> Receipt:
+        """Starts the workflow of a schedule at once, for the current time or a past one.
+
+        Calls with the same `id` have one effect.
+        """
         target, headers = path("/schedules/{}/run", schedule), {ID_HEADER: id_or_new(id)}
-        request = Request("POST", target, headers=headers, repeatable=True)
+        query = {"planned_at": planned_at}
+        request = Request("POST", target, query, headers=headers, repeatable=True)
         receipt: Receipt = self._transport.call(request)
         return receipt
 

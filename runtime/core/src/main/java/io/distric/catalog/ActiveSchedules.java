@@ -35,8 +35,8 @@ public record ActiveSchedules(
   /**
    * A schedule.
    *
-   * @param changedAt time of its last change in milliseconds since the epoch. Workflows are not
-   *     started for earlier times
+   * @param changedAt last change of its cron expression or zone, in milliseconds since the epoch.
+   *     Workflows are not started for earlier times
    */
   public record ActiveSchedule(Schedule schedule, CronTimes times, long changedAt) {}
 
@@ -53,7 +53,7 @@ public record ActiveSchedules(
     Map<String, Long> changes = new HashMap<>();
     items
         .page(ItemKind.SCHEDULE, "", Integer.MAX_VALUE)
-        .forEach(item -> changes.put(item.key().id(), item.updatedAt()));
+        .forEach(item -> changes.put(item.key().id(), item.timedAt()));
     List<ActiveSchedule> schedules = new ArrayList<>();
     for (Schedule schedule : model.schedules()) {
       CronTimes times = new CronTimes(schedule.cron(), schedule.zone());

@@ -134,6 +134,9 @@ public enum EngineFeature {
   /** The engine accepts each {@link PlannedTime} of a schedule once. */
   SCHEDULES(5),
 
+  /** The engine counts the planned times of a schedule that started no instance. */
+  SKIPPED_RUNS(8),
+
   /** The engine stores the positions of sources, and accepts each of their records once. */
   SOURCE_POSITIONS(5),
 

@@ -20,6 +20,7 @@ import io.distric.workflow.state.InstanceCounts;
 import io.distric.workflow.state.MovePreview;
 import io.distric.workflow.state.OpenStep;
 import io.distric.workflow.state.Pauses;
+import io.distric.workflow.state.PlannedTimes;
 import io.distric.workflow.state.SentSignal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -285,9 +286,9 @@ public final class PartitionQueries implements InstanceQueries {
   }
 
   @Override
-  public SortedMap<String, Long> plannedTimes() {
+  public PlannedTimes.Runs runsOf(String schedule) {
     // The first partition runs all schedules.
-    return machines.getFirst().engine().plannedTimes();
+    return machines.getFirst().engine().plannedTimes().runs(schedule);
   }
 
   @Override

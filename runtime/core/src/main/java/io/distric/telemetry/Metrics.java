@@ -123,6 +123,9 @@ public final class Metrics {
   /** Gauge: open workflow instances that wait for the end of a pause, by tag {@link #PARTITION}. */
   public static final String INSTANCES_PAUSED = "distric.instances.paused";
 
+  /** Counter: planned times of schedules that started no instance. */
+  public static final String SCHEDULE_RUNS_SKIPPED = "distric.schedule.runs.skipped";
+
   /** Counter: results of the signals and cancellations of rules, by tag {@link #STATUS}. */
   public static final String SIGNALS = "distric.signals";
 

@@ -13,6 +13,7 @@ import io.distric.workflow.state.InstanceCounts;
 import io.distric.workflow.state.MovePreview;
 import io.distric.workflow.state.OpenStep;
 import io.distric.workflow.state.Pauses;
+import io.distric.workflow.state.PlannedTimes;
 import io.distric.workflow.state.SentSignal;
 import java.io.IOException;
 import java.util.Collections;
@@ -173,9 +174,9 @@ public interface InstanceQueries {
     return List.of();
   }
 
-  /** Returns for each schedule the last planned time at which it started its workflow. */
-  default SortedMap<String, Long> plannedTimes() {
-    return Collections.emptySortedMap();
+  /** Returns the past runs of a schedule. */
+  default PlannedTimes.Runs runsOf(String schedule) {
+    return new PlannedTimes.Runs(0, 0, 0);
   }
 
   /** Describes the finished instances that this node does not have; empty if it has all. */

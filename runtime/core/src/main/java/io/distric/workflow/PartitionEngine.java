@@ -25,6 +25,7 @@ import io.distric.workflow.state.InstanceRecords;
 import io.distric.workflow.state.MovePreview;
 import io.distric.workflow.state.Outcome;
 import io.distric.workflow.state.Pauses;
+import io.distric.workflow.state.PlannedTimes;
 import io.distric.workflow.state.SentSignal;
 import io.distric.workflow.state.SnapshotFormat;
 import io.distric.workflow.state.StateView;
@@ -318,12 +319,9 @@ public final class PartitionEngine {
         .map(known -> new SentSignal(known.receipt().instances().getFirst(), known.bodyHash()));
   }
 
-  /**
-   * Returns for each schedule the last planned time at which it started a workflow, in milliseconds
-   * since the epoch. Any thread.
-   */
-  public SortedMap<String, Long> plannedTimes() {
-    return state.planned.all();
+  /** Returns the planned times of schedules that have passed. Any thread. */
+  public PlannedTimes plannedTimes() {
+    return state.planned;
   }
 
   /** Returns the pauses, whose methods say which of them any thread may call. Any thread. */

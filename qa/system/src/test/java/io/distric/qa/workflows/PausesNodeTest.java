@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +89,30 @@ final class PausesNodeTest {
       assertEquals(List.of(), client.pauses().list().toList());
       assertTrue(
           node.get("/api/v1/audit").body().contains("pause workflow greet (reason 'repair')"));
+    }
+  }
+
+  @Test
+  void shouldRunAScheduleForAPastTime() throws Exception {
+    try (LocalNode node = start()) {
+      // given
+      Client client = client(node);
+      String command =
+          "schedule run monthly --idempotency-key k --planned-at 2020-02-29T03:00:00+01:00";
+
+      // when
+      String id = run(node, command).strip();
+
+      // then
+      assertTrue(String.valueOf(client.instance(id).await(WAIT).input()).contains("2020-02-29"));
+      assertEquals(id, run(node, command).strip());
+      assertThrows(
+          ProblemException.class,
+          () -> client.instances().runSchedule("monthly", "k", Instant.EPOCH));
+      assertThrows(
+          ProblemException.class,
+          () -> client.instances().runSchedule("monthly", null, Instant.now().plus(WAIT)));
+      assertEquals(0, client.catalog().schedules().get("monthly").skippedRuns());
     }
   }
 

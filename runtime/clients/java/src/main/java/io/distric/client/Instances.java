@@ -8,6 +8,7 @@ import io.distric.client.model.Receipt;
 import io.distric.client.model.Task;
 import io.distric.client.model.WorkflowGraph;
 import io.distric.client.model.WorkflowSummary;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -35,8 +36,22 @@ public final class Instances {
    * @param idempotencyKey a repetition with this key starts nothing; null: a random key
    */
   public Receipt runSchedule(String schedule, @Nullable String idempotencyKey) {
+    return runSchedule(schedule, idempotencyKey, null);
+  }
+
+  /**
+   * Starts the workflow of a schedule at once, as if it were planned for a past time.
+   *
+   * @param idempotencyKey a repetition with this key starts nothing; null: a random key
+   * @param plannedAt null: the current time
+   */
+  public Receipt runSchedule(
+      String schedule, @Nullable String idempotencyKey, @Nullable Instant plannedAt) {
     String key = idempotencyKey == null ? UUID.randomUUID().toString() : idempotencyKey;
-    return transport.call(Request.post("/schedules/{}/run", schedule).id(key), Receipt::new);
+    Request request =
+        Request.post("/schedules/{}/run", schedule)
+            .query("planned_at", plannedAt == null ? null : plannedAt.toString());
+    return transport.call(request.id(key), Receipt::new);
   }
 
   /** Sends a signal to the open instance of a workflow that has a business key. */

@@ -4,13 +4,19 @@ import io.distric.catalog.change.CatalogOutcome.ChangeType;
 import io.distric.catalog.change.CatalogOutcome.ItemChange;
 import io.distric.catalog.item.CatalogItem;
 import io.distric.catalog.item.ItemKey;
+import io.distric.catalog.item.ItemKind;
 import io.distric.catalog.log.CatalogItems;
 import io.distric.catalog.log.ItemNotes;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Value;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The items that a change creates, updates and deletes, with their new versions. Also keeps the
@@ -87,9 +93,21 @@ final class ItemEdits {
       ItemKey key, Optional<CatalogItem> existing, String origin, long created, String content) {
     long version = existing.map(item -> item.version() + 1).orElse(notes.firstVersion(key));
     notes.created(key);
-    edits.put(key, Optional.of(new CatalogItem(key, version, origin, created, now, content)));
+    long timedAt =
+        existing.filter(old -> hasSameTimes(old, content)).map(CatalogItem::timedAt).orElse(now);
+    edits.put(
+        key, Optional.of(new CatalogItem(key, version, origin, created, now, content, timedAt)));
     changes.add(
         new ItemChange(key, existing.isEmpty() ? ChangeType.CREATED : ChangeType.UPDATED, version));
+  }
+
+  /** A schedule keeps its missed times as long as its cron expression and its zone are the same. */
+  private static boolean hasSameTimes(CatalogItem old, String content) {
+    return old.key().kind() == ItemKind.SCHEDULE
+        && Json.trusted(old.content().getBytes(StandardCharsets.UTF_8))
+            instanceof Value.Fields(var before)
+        && Json.trusted(content.getBytes(StandardCharsets.UTF_8)) instanceof Value.Fields(var after)
+        && Stream.of("cron", "zone").allMatch(it -> Objects.equals(before.get(it), after.get(it)));
   }
 
   void remove(CatalogItem item) {

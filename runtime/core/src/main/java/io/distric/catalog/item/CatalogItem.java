@@ -8,12 +8,30 @@ package io.distric.catalog.item;
  * @param createdAt milliseconds since the epoch
  * @param updatedAt milliseconds since the epoch
  * @param content canonical JSON
+ * @param timedAt for a schedule, the last change of its cron expression or zone; else {@code
+ *     updatedAt}
  */
 public record CatalogItem(
-    ItemKey key, long version, String origin, long createdAt, long updatedAt, String content) {
+    ItemKey key,
+    long version,
+    String origin,
+    long createdAt,
+    long updatedAt,
+    String content,
+    long timedAt) {
+  /** Creates an item whose last change is also that of its planned times. */
+  public CatalogItem(
+      ItemKey key, long version, String origin, long createdAt, long updatedAt, String content) {
+    this(key, version, origin, createdAt, updatedAt, content, updatedAt);
+  }
+
+  /** Returns the item with another {@link #timedAt}. */
+  public CatalogItem timedAt(long time) {
+    return new CatalogItem(key, version, origin, createdAt, updatedAt, content, time);
+  }
 
   /** Returns the item with another content. */
   public CatalogItem with(String other) {
-    return new CatalogItem(key, version, origin, createdAt, updatedAt, other);
+    return new CatalogItem(key, version, origin, createdAt, updatedAt, other, timedAt);
   }
 }

@@ -28,6 +28,7 @@ import io.distric.workflow.state.InstanceIds;
 import io.distric.workflow.state.KeyHistory;
 import io.distric.workflow.state.LastingIds;
 import io.distric.workflow.state.Outcome;
+import io.distric.workflow.state.PlannedTimes;
 import io.distric.workflow.state.SourcePositions;
 import io.distric.workflow.state.StartRule;
 import java.time.Instant;
@@ -134,7 +135,8 @@ final class AcceptMessageProcessor {
     Outcome.Accepted receipt = receipt(context, message, ids, events, starts);
     decision.outcome = receipt;
     if (planned != null) {
-      decision.change(state.planned, planned);
+      boolean skipped = context.has(EngineFeature.SKIPPED_RUNS) && starts.created().isEmpty();
+      decision.change(state.planned, new PlannedTimes.Passed(planned, skipped));
     }
     SourceProcessor.accept(decision, state, source);
     // The receipt of a message with signals is not complete yet.

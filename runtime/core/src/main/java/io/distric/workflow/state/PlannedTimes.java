@@ -11,16 +11,31 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * For each schedule, the last planned time at which it started a workflow. A time is accepted only
- * once, whichever leader proposes it. Only the apply thread changes it; any thread may read it.
+ * For each schedule, its last planned time, and the times that started nothing. A time is accepted
+ * only once, whichever leader proposes it. Only the apply thread changes it; any thread may read
+ * it.
  */
-public final class PlannedTimes implements StatePart<PlannedTime> {
+public final class PlannedTimes implements StatePart<PlannedTimes.Passed> {
 
   /** If there are more schedules, the one with the earliest time is forgotten. */
   private static final int SCHEDULES_MAX = 100_000;
 
   /** Times in milliseconds since the epoch, by the id of the schedule. */
   private final ConcurrentSkipListMap<String, Long> last = new ConcurrentSkipListMap<>();
+
+  /** Has only the schedules that have skipped a time. */
+  private final ConcurrentSkipListMap<String, Runs> skipping = new ConcurrentSkipListMap<>();
+
+  /** A planned time was accepted. */
+  public record Passed(PlannedTime time, boolean skipped) {}
+
+  /**
+   * The past of a schedule. Times are planned ones, in milliseconds since the epoch; 0: none.
+   *
+   * @param lastRun the last time that started an instance
+   * @param skipped number of times that started none
+   */
+  public record Runs(long lastRun, long skipped, long lastSkipped) {}
 
   public boolean accepts(PlannedTime time) {
     Long before = last.get(time.schedule());
@@ -33,11 +48,30 @@ public final class PlannedTimes implements StatePart<PlannedTime> {
   }
 
   @Override
-  public void apply(PlannedTime time) {
+  public void apply(Passed passed) {
+    PlannedTime time = passed.time;
+    Runs old = runs(time.schedule());
+    if (passed.skipped) {
+      skipping.put(time.schedule(), new Runs(old.lastRun, old.skipped + 1, time.at()));
+    } else if (old.skipped > 0) {
+      skipping.put(time.schedule(), new Runs(time.at(), old.skipped, old.lastSkipped));
+    }
     last.put(time.schedule(), time.at());
     if (last.size() > SCHEDULES_MAX) {
-      last.remove(Collections.min(last.entrySet(), Map.Entry.comparingByValue()).getKey());
+      String oldest = Collections.min(last.entrySet(), Map.Entry.comparingByValue()).getKey();
+      last.remove(oldest);
+      skipping.remove(oldest);
     }
+  }
+
+  /** Returns the past of a schedule. */
+  public Runs runs(String schedule) {
+    return skipping.getOrDefault(schedule, new Runs(last.getOrDefault(schedule, 0L), 0, 0));
+  }
+
+  /** Returns the number of skipped times of all schedules. */
+  public long skipped() {
+    return skipping.values().stream().mapToLong(Runs::skipped).sum();
   }
 
   /** Returns a view, which changes with later times. */
@@ -47,12 +81,29 @@ public final class PlannedTimes implements StatePart<PlannedTime> {
 
   @Override
   public Copy copy() {
-    return Copy.sharing(new TreeMap<>(all()), WireWriter::signed);
+    SortedMap<String, Runs> runs = new TreeMap<>();
+    last.keySet().forEach(schedule -> runs.put(schedule, runs(schedule)));
+    return Copy.sharing(runs, PlannedTimes::write);
+  }
+
+  private static void write(WireWriter out, Runs runs) {
+    if (runs.skipped == 0) {
+      out.signed(runs.lastRun);
+      return;
+    }
+    out.signed(Math.max(runs.lastRun, runs.lastSkipped));
+    out.signed(runs.lastRun);
+    out.varint(runs.skipped);
+    out.signed(runs.lastSkipped);
   }
 
   @Override
   public void restore(SnapshotReader snapshot) throws IOException {
     WireReader in = new WireReader(snapshot.record());
-    last.put(in.text(), in.signed());
+    String schedule = in.text();
+    last.put(schedule, in.signed());
+    if (in.remaining() > 0) {
+      skipping.put(schedule, new Runs(in.signed(), in.varint(), in.signed()));
+    }
   }
 }

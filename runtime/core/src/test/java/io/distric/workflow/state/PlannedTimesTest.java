@@ -39,11 +39,42 @@ final class PlannedTimesTest {
     assertEquals(List.of(), earlier.assignments());
     assertEquals(1, other.assignments().size());
     assertEquals(1, next.assignments().size());
-    assertEquals(Map.of("nightly", 1001L, "hourly", 999L), rig.engine.plannedTimes());
+    assertEquals(Map.of("nightly", 1001L, "hourly", 999L), rig.engine.plannedTimes().all());
+  }
+
+  @Test
+  void shouldCountSkippedTimesAndKeepTheLastRun() {
+    // given
+    Applied first = rig.apply(skipping(1000));
+
+    // when
+    rig.apply(skipping(2000), skipping(3000));
+    rig.engine = rig.restored();
+    PlannedTimes.Runs during = rig.engine.plannedTimes().runs("nightly");
+    rig.complete(only(first), "{}");
+    rig.apply(planned("nightly", 3000, "again"), skipping(4000));
+
+    // then
+    assertEquals(new PlannedTimes.Runs(1000, 2, 3000), during);
+    assertEquals(new PlannedTimes.Runs(4000, 2, 3000), rig.engine.plannedTimes().runs("nightly"));
+    assertEquals(2, rig.engine.plannedTimes().skipped());
+  }
+
+  private static Command skipping(long at) {
+    TaggedFields limit =
+        TaggedFields.NONE
+            .with(TaggedFields.Field.BUSINESS_KEY, "k")
+            .with(TaggedFields.Field.KEY_LIMIT, "skip 1");
+    Command.Run run =
+        new Command.Run("rule", "report", 1, EngineRig.bytes("{}"), Options.NONE, limit);
+    return planned("nightly", at, EngineRig.message("client", "m" + at, List.of(run), List.of()));
   }
 
   private static Command planned(String schedule, long at, String id) {
-    Command.AcceptMessage message = EngineRig.message(id, "report", "{}", Options.NONE);
+    return planned(schedule, at, EngineRig.message(id, "report", "{}", Options.NONE));
+  }
+
+  private static Command planned(String schedule, long at, Command.AcceptMessage message) {
     String planned = new PlannedTime(schedule, at).toText();
     return new Command.AcceptMessage(
         message.client(),

@@ -13,6 +13,7 @@ import io.distric.tracing.LogIds;
 import io.distric.tracing.Tracing;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -81,6 +82,10 @@ final class CoordinateMeters {
     gauge(Metrics.DEAD_LETTER_BYTES, machine, it -> it.gauges().deadLetterBytes());
     gauge(Metrics.PAUSES, machine, it -> it.engine().pauses().named().size());
     gauge(Metrics.INSTANCES_PAUSED, machine, it -> it.engine().pauses().waitingInstances());
+    FunctionCounter.builder(
+            Metrics.SCHEDULE_RUNS_SKIPPED, machine, it -> it.engine().plannedTimes().skipped())
+        .tag(Metrics.PARTITION, partition)
+        .register(registry);
     gauge(Metrics.SIGNALS_KEPT, machine, it -> it.gauges().keptSignals());
     gauge(Metrics.SIGNALS_KEPT_BYTES, machine, it -> it.gauges().keptSignalBytes());
     gauge(Metrics.DEDUP_BYTES, machine, it -> it.gauges().dedupBytes());

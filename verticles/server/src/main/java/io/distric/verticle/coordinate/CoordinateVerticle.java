@@ -249,7 +249,7 @@ public final class CoordinateVerticle extends VerticleBase {
     EvaluatedBatch due =
         schedules.due(
             catalogs.get(),
-            machine.engine().plannedTimes(),
+            machine.engine().plannedTimes().all(),
             id -> pauses.find(Pause.Kind.SCHEDULE, id) != null,
             clock.scheduleTime());
     if (due != null) {

@@ -10,6 +10,7 @@ import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.FieldChanges;
+import io.distric.command.KeyLimit;
 import io.distric.command.PlannedTime;
 import io.distric.command.Requester;
 import io.distric.command.SenderRoles;
@@ -63,12 +64,19 @@ public final class ScheduledRuns {
 
   private static final long WINDOW_MILLIS = TimeUnit.HOURS.toMillis(1);
 
+  /** A time counts as missed if it is sent later than this. */
+  private static final long LATE_MILLIS = TimeUnit.SECONDS.toMillis(5);
+
   private final int partition;
 
   /** Schedules for which {@link #next} has times. */
   private ActiveSchedules known = ActiveSchedules.NONE;
 
   private final Map<String, Next> next = new HashMap<>();
+
+  /** For each schedule, the times up to this one were missed. */
+  private final Map<String, Long> missedUntil = new HashMap<>();
+
   private final JsonHash hash = new JsonHash();
 
   ScheduledRuns(int partition) {
@@ -123,7 +131,11 @@ public final class ScheduledRuns {
       if (time == null || !time.isOf(schedule, from)) {
         time = new Next(schedule.cron(), schedule.zone(), from, after(active, from), 0);
       }
-      if (messages.size() < MESSAGES_MAX && time.isDue(now, nanos) && !paused.test(schedule.id())) {
+      boolean pauses = time.at() <= now && paused.test(schedule.id());
+      if (schedule.runsEachMissedTime() && (pauses || time.at() < now - LATE_MILLIS)) {
+        missedUntil.put(schedule.id(), now);
+      }
+      if (messages.size() < MESSAGES_MAX && time.isDue(now, nanos) && !pauses) {
         time = time.sent(nanos);
         // The engine refuses times that are earlier than the last accepted one. So if each missed
         // time counts, the next one is not sent until this one is accepted.
@@ -145,17 +157,27 @@ public final class ScheduledRuns {
   }
 
   /**
-   * Creates a run outside of the planned times. Its message has the current time as planned time.
+   * Creates a run outside of the planned times.
    *
    * @param messageId a repetition with this id starts nothing
+   * @param past its planned time; null: the current time
    */
   public static Manual manual(
-      ActiveCatalog catalog, Schedule schedule, Requester client, String messageId, long now)
+      ActiveCatalog catalog,
+      Schedule schedule,
+      Requester client,
+      String messageId,
+      @Nullable Instant past,
+      long now)
       throws MalformedMessage, InvalidStartException {
-    byte[] payload = ScheduledRule.message(schedule, now);
-    // The payload of a repetition has another time.
+    long planned = past == null ? now : past.toEpochMilli();
+    byte[] payload = ScheduledRule.message(schedule, planned);
+    List<Command.Run> runs = runs(catalog, payload, planned);
+    // The payload of a repetition has another current time.
     byte[] identity =
-        new JsonText(64).object().name("schedule").text(schedule.id()).endObject().toBytes();
+        past == null
+            ? new JsonText(64).object().name("schedule").text(schedule.id()).endObject().toBytes()
+            : payload;
     TaggedFields fields =
         TaggedFields.NONE
             .with(TaggedFields.Field.MANUAL_RUN, "")
@@ -167,12 +189,12 @@ public final class ScheduledRuns {
             new JsonHash().of(identity, 0, identity.length),
             null,
             null,
-            now,
+            planned,
             catalog.version(),
             List.of(),
             payload,
             FieldChanges.NONE,
-            runs(catalog, payload, now),
+            past == null ? runs : queued(runs),
             List.of(),
             fields);
     return new Manual(batch(0, catalog, List.of(message), now));
@@ -185,6 +207,7 @@ public final class ScheduledRuns {
       Set<String> ids = new HashSet<>();
       schedules.schedules().forEach(schedule -> ids.add(schedule.schedule().id()));
       next.keySet().retainAll(ids);
+      missedUntil.keySet().retainAll(ids);
     }
   }
 
@@ -215,6 +238,9 @@ public final class ScheduledRuns {
     List<Command.Run> runs = List.of();
     try {
       runs = runs(catalog, payload, planned);
+      if (schedule.runsEachMissedTime() && planned <= missedUntil.getOrDefault(schedule.id(), 0L)) {
+        runs = queued(runs);
+      }
     } catch (MalformedMessage | InvalidStartException e) {
       // The message is sent without runs, so that the engine regards this time as done.
       LOG.error(
@@ -249,6 +275,26 @@ public final class ScheduledRuns {
     view.readJson(payload, 0, payload.length, planned, null);
     matcher.match(view, matches);
     return MatchedRuns.of(matches, catalog, planned);
+  }
+
+  /** Runs for past times come in quick succession, and must not skip or replace each other. */
+  private static List<Command.Run> queued(List<Command.Run> runs) {
+    return runs.stream().map(ScheduledRuns::queued).toList();
+  }
+
+  private static Command.Run queued(Command.Run run) {
+    KeyLimit limit = KeyLimit.of(run.fields());
+    if (limit == null) {
+      return run;
+    }
+    String waits = new KeyLimit(KeyLimit.OnRunning.WAIT, limit.parallel()).toText();
+    return new Command.Run(
+        run.ruleId(),
+        run.workflow(),
+        run.version(),
+        run.input(),
+        run.options(),
+        run.fields().with(TaggedFields.Field.KEY_LIMIT, waits));
   }
 
   private static Stream<Entry.Definition> definitions(ActiveCatalog catalog, Command.Run run) {

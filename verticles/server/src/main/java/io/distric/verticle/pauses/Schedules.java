@@ -12,8 +12,11 @@ import io.distric.verticle.coordinate.ScheduledRuns;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.workflow.InstanceQueries;
+import io.distric.workflow.state.PlannedTimes;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Runs schedules outside of their planned times, and knows their last runs. Thread-safe. */
 final class Schedules {
@@ -30,17 +33,23 @@ final class Schedules {
     this.catalog = catalog;
   }
 
-  /** Returns the last planned time at which a schedule started its workflow; 0: never. */
-  long lastRun(String schedule) {
-    return queries.plannedTimes().getOrDefault(schedule, 0L);
+  PlannedTimes.Runs runs(String schedule) {
+    return queries.runsOf(schedule);
   }
 
   /**
    * Starts the workflow of a schedule with its parameters and options.
    *
    * @param messageId a repetition with this id starts nothing, and gets the first receipt
+   * @param past the planned time of the run; null: the current time
    */
-  Receipt run(String id, Client client, String messageId) {
+  Receipt run(String id, Client client, String messageId, @Nullable Instant past) {
+    if (past != null && (past.isAfter(clock.instant()) || past.isBefore(Instant.EPOCH))) {
+      throw RefusedException.badParameter(
+          "schedule '%s' cannot run for %s; planned_at must be between 1970 and the current time"
+              .formatted(id, past),
+          "planned_at");
+    }
     ActiveCatalog active = catalog.get();
     Schedule schedule =
         active.model().schedules().stream()
@@ -52,7 +61,8 @@ final class Schedules {
                         ProblemCode.ITEM_NOT_FOUND.problem("there is no schedule '" + id + "'")));
     try {
       ScheduledRuns.Manual run =
-          ScheduledRuns.manual(active, schedule, client.requester(), messageId, clock.millis());
+          ScheduledRuns.manual(
+              active, schedule, client.requester(), messageId, past, clock.millis());
       return gateway.accept(Addresses.coordinate(0), run::withReplyTo);
     } catch (MalformedMessage | InvalidStartException e) {
       throw new RefusedException(

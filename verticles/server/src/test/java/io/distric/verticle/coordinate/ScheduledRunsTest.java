@@ -26,6 +26,7 @@ import io.distric.protocol.EvaluatedBatch;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,25 @@ final class ScheduledRunsTest {
     assertEquals(List.of("2026-10-24T13:51:00Z"), first);
     assertNull(unknown, "the first time may still be accepted");
     assertEquals(List.of("2026-10-24T13:52:00Z"), next);
+  }
+
+  @Test
+  void shouldQueueMissedTimesAndSkipOnlyLaterOnes() {
+    // given: the resume comes just after the second time
+    ActiveCatalog catalog = catalog("* * * * *", "{ missed: \"each\", overlap: \"skip\" }");
+    Map<String, Long> accepted = new HashMap<>();
+    List<String> limits = new ArrayList<>();
+
+    // when
+    for (String now : List.of("13:52:01", "13:52:02", "13:53:00")) {
+      Command.AcceptMessage sent =
+          due(catalog, accepted, "2026-10-24T" + now + "Z").messages().getFirst();
+      accepted.put("nightly", sent.receivedAt());
+      limits.add(sent.runs().getFirst().fields().textOrEmpty(Field.KEY_LIMIT));
+    }
+
+    // then
+    assertEquals(List.of("wait 1", "wait 1", "skip 1"), limits);
   }
 
   @Test

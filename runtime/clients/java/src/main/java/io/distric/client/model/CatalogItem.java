@@ -43,6 +43,11 @@ public record CatalogItem(JsonMap json) implements View {
     return json.findTime("last_run");
   }
 
+  /** For a schedule that was read: the number of planned times that started no instance. */
+  public long skippedRuns() {
+    return json.containsKey("skipped_runs") ? json.number("skipped_runs") : 0;
+  }
+
   /** For a schedule that was read: its pause. */
   public Optional<Pause> pause() {
     return json.findObject("pause").map(Pause::new);
