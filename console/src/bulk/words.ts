@@ -45,6 +45,7 @@ export const isMove = (kind: Kind) => kind === 'move' || kind === 'move_and_retr
 export const EFFECTS: Record<string, string> = {
   input: 'an input changes',
   violation: 'the input does not fit',
+  key: 'the old business key stays',
   timer: 'a timer changes',
   fire: 'a timer fires at once',
   skip: 'is skipped',

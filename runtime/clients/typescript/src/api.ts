@@ -3106,10 +3106,10 @@ export interface components {
         };
         MoveEffect: {
             /** @enum {string} */
-            kind: "input" | "parameters" | "violation" | "timer" | "fire" | "skip" | "start" | "complete" | "fail" | "cancel" | "end" | "more";
+            kind: "input" | "parameters" | "violation" | "key" | "timer" | "fire" | "skip" | "start" | "complete" | "fail" | "cancel" | "end" | "more";
             /** @description such as reminders[1].pause; absent for the instance itself */
             step?: string;
-            /** @description name of the input or timer, changed parameters with their approvals, violation, task type, error, or status at the end */
+            /** @description name of the input or timer, changed parameters with their approvals, violation, kept business key, task type, error, or status at the end */
             detail?: string;
             /**
              * Format: date-time

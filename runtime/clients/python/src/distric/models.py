@@ -234,7 +234,7 @@ class LogLine(TypedDict):
 
 
 MoveEffect = TypedDict("MoveEffect", {
-    "kind": "Literal['input', 'parameters', 'violation', 'timer', 'fire', 'skip', 'start', 'complete', 'fail', 'cancel', 'end', 'more']",
+    "kind": "Literal['input', 'parameters', 'violation', 'key', 'timer', 'fire', 'skip', 'start', 'complete', 'fail', 'cancel', 'end', 'more']",
     "step": "NotRequired[str]",
     "detail": "NotRequired[str]",
     "from": "NotRequired[str]",

@@ -10,6 +10,7 @@ import io.distric.command.TaggedFields;
 import io.distric.command.ViolationText;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.ChildPlans;
+import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.DefinitionTable;
@@ -97,6 +98,7 @@ final class MoveComparison {
         timers(old, open);
       }
       if (moved != null) {
+        key(old.header, moved.header, trial.level);
         skippedInStoppedRuns(old, moved, trial);
       }
     }
@@ -156,6 +158,27 @@ final class MoveComparison {
             it ->
                 effects.add(
                     new MoveEffect(Kind.VIOLATION, place, it.pointer() + " " + it.reason())));
+  }
+
+  /** Senders know an instance by its key, and its partition depends on it, so the key stays. */
+  private void key(InstanceHeader old, InstanceHeader moved, int level) {
+    String declared = DeclaredKey.of(moved.plan, level, language, moved.startValues());
+    boolean differs =
+        !Objects.equals(declared, DeclaredKey.of(old.plan, level, language, old.startValues()))
+            && !Objects.equals(declared, old.start.key());
+    if (differs && old.plan.body == null) {
+      String place = place(Objects.requireNonNull(before.get(old.id())));
+      String detail =
+          "keeps "
+              + keyText(old.start.key())
+              + ", where a new instance would get "
+              + keyText(declared);
+      effects.add(new MoveEffect(Kind.KEY, place, detail));
+    }
+  }
+
+  private static String keyText(@Nullable String key) {
+    return key == null ? "no key" : "the key '" + key + "'";
   }
 
   private void timers(InstanceState old, InstanceState moved) {

@@ -20,6 +20,8 @@ public record MoveEffect(Kind kind, String step, String detail, long from, long 
     PARAMETERS,
     /** The input violates its declaration. The detail says how. */
     VIOLATION,
+    /** The new version would compute another business key, but the instance keeps its own. */
+    KEY,
     /** A timer gets another time. The detail names the timer. */
     TIMER,
     /** A timer gets a time that has passed, so that it fires at once. */

@@ -87,8 +87,9 @@ final class BulkTally {
     Set<List<String>> counted = new HashSet<>();
     for (MoveEffect effect : found) {
       String step = shortened(ELEMENT.matcher(effect.step()).replaceAll(""), NAME_LENGTH_MAX);
-      String detail =
-          shortened(PARTICULARS.matcher(effect.detail()).replaceAll("…"), NAME_LENGTH_MAX);
+      // Each instance has a key of its own.
+      String text = effect.kind() == MoveEffect.Kind.KEY ? "" : effect.detail();
+      String detail = shortened(PARTICULARS.matcher(text).replaceAll("…"), NAME_LENGTH_MAX);
       Group one = new Group(effect.kind().word(), step, detail, 1, List.of(instance));
       if (effects.size() >= EFFECTS_MAX && !effects.containsKey(one.key())) {
         one = new Group(MoveEffect.Kind.MORE.word(), "", "other effects", 1, one.examples);

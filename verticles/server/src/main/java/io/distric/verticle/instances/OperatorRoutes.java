@@ -78,9 +78,29 @@ record OperatorRoutes(
     if (Parameters.flag(call.request(), DRY_RUN)) {
       threads.json(call, () -> preview(within(call, id), to, options, call.client()));
     } else {
-      threads.json(
-          call, () -> answers.json(instances.move(within(call, id), to, options, call.client())));
+      threads.json(call, () -> move(call, within(call, id), to, options));
     }
+  }
+
+  /** Warns of a business key that stays, because the moved instance does not show this effect. */
+  private JsonText move(Call call, UUID id, OptionalLong to, MoveOptions options)
+      throws IOException {
+    List<MoveEffect> effects;
+    try {
+      effects = instances.previewMove(id, to, options, call.client());
+    } catch (RefusedException refused) {
+      // This node may lag behind. The leader decides whether the move is possible.
+      effects = List.of();
+    }
+    JsonText moved = answers.json(instances.move(id, to, options, call.client()));
+    for (MoveEffect effect : effects) {
+      if (effect.kind() == MoveEffect.Kind.KEY) {
+        String subject = effect.step().isEmpty() ? "the instance" : "'" + effect.step() + "'";
+        call.warnings()
+            .add(subject + " " + effect.detail() + "; rules that use the new key do not find it");
+      }
+    }
+    return moved;
   }
 
   private JsonText preview(UUID id, OptionalLong to, MoveOptions options, Client client)

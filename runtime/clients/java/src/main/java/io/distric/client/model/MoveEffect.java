@@ -12,9 +12,9 @@ import java.util.Optional;
 public record MoveEffect(JsonMap json) implements View {
 
   /**
-   * One of {@code input}, {@code parameters}, {@code violation}, {@code timer}, {@code fire},
-   * {@code skip}, {@code start}, {@code complete}, {@code fail}, {@code cancel}, {@code end} and
-   * {@code more}.
+   * One of {@code input}, {@code parameters}, {@code violation}, {@code key}, {@code timer}, {@code
+   * fire}, {@code skip}, {@code start}, {@code complete}, {@code fail}, {@code cancel}, {@code end}
+   * and {@code more}.
    */
   public String kind() {
     return json.text("kind");
@@ -26,8 +26,8 @@ public record MoveEffect(JsonMap json) implements View {
   }
 
   /**
-   * The name of the input or timer, the changed parameters, the violation, the task type, the error
-   * or the status.
+   * The name of the input or timer, the changed parameters, the violation, the kept key, the task
+   * type, the error or the status.
    */
   public Optional<String> detail() {
     return json.findText("detail");
