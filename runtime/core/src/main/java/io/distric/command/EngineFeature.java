@@ -382,6 +382,9 @@ public enum EngineFeature {
    */
   SAFE_MOVES(7),
 
+  /** A move can change the type of a task that has had no attempt, or remove it. */
+  MOVES_BEFORE_ATTEMPTS(8),
+
   /** A retry can have a {@link Repair}, and an ended instance can start with a changed input. */
   REPAIRS(7),
 

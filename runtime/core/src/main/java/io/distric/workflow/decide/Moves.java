@@ -175,6 +175,10 @@ final class Moves {
         continue;
       }
       PlanNode node = find(plan, old);
+      if (state.has(EngineFeature.MOVES_BEFORE_ATTEMPTS)
+          && UntriedTasks.mayBecome(old, task, node)) {
+        continue;
+      }
       String step = "step '" + old.id() + "' ";
       if (node == null) {
         return step + "has started, but does not exist in that version";
@@ -263,7 +267,7 @@ final class Moves {
     int failedTask = -1;
     for (PlanNode node : plan.nodes) {
       PlanNode old = find(instance.header.plan, node);
-      if (old != null) {
+      if (old != null && !UntriedTasks.isDropped(old, instance.tasks[old.ordinal()], node)) {
         TaskState task = instance.tasks[old.ordinal()];
         // A new position makes the old entry in the ready queue invalid.
         boolean ready = open && task != null && task.stage() == Stage.READY;
