@@ -38,7 +38,13 @@ final class ApiContractTest {
       Client client = Client.builder().url(node.url()).build().after("position");
 
       // when
-      read(List.of(messages(client), instances(client), catalog(client), operations(client)));
+      read(
+          List.of(
+              messages(client),
+              instances(client),
+              repairs(client),
+              catalog(client),
+              operations(client)));
 
       // then
       assertTrue(accessors.size() > 150, accessors.toString());
@@ -87,15 +93,6 @@ final class ApiContractTest {
         instance.cancelNow("r"),
         instance.pause("r"),
         instance.resume(),
-        instance.retry(),
-        instance.retryFrom("s"),
-        instance.move("latest"),
-        instance.previewMove(Move.to("latest").run(List.of("s")).andRetry()),
-        instance.skip("s"),
-        instance.complete("s", 1),
-        instance.previewSkip("s"),
-        instance.previewComplete("s", 1),
-        instance.restart(Map.of()),
         client.instances().signal("w", "b", new Signal("s", 1, "k")),
         client.instances().list(filter).pageSize(1).from("c").page(),
         client.instances().tasks(filter).page(),
@@ -121,6 +118,20 @@ final class ApiContractTest {
         client.deadLetters().list(letters).page(),
         client.deadLetters().retry(List.of("i")),
         client.deadLetters().discard(List.of("i")));
+  }
+
+  private static List<?> repairs(Client client) {
+    InstanceHandle instance = client.instance("i");
+    return List.of(
+        instance.retry(),
+        instance.retryFrom("s"),
+        instance.move("latest"),
+        instance.previewMove(Move.to("latest").run(List.of("s")).andRetry()),
+        instance.skip("s"),
+        instance.complete("s", 1),
+        instance.previewSkip("s"),
+        instance.previewComplete("s", 1),
+        instance.restart(Map.of()));
   }
 
   private static List<?> catalog(Client client) {

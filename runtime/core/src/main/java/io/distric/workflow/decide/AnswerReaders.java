@@ -11,6 +11,7 @@ import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.Term;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -114,7 +115,7 @@ final class AnswerReaders {
   }
 
   /** Returns whether the instance could go on after a refusal if some steps are skipped. */
-  boolean dependOn(Set<String> skipped) {
+  boolean dependOn(Collection<String> skipped) {
     return !Collections.disjoint(decisive, skipped);
   }
 

@@ -185,8 +185,11 @@ final class ApprovedValues {
               note(before.place(task), changes.of(task), approvals, true);
               if (!added.isEmpty() && isDropped(task, next.flow())) {
                 String change =
-                    "it replaces '%s' by '%s'"
-                        .formatted(before.place(task), after.place(added.getFirst()));
+                    "it replaces '"
+                        + before.place(task)
+                        + "' by '"
+                        + after.place(added.getFirst())
+                        + "'";
                 list(before.place(task), "replaced", approvals);
                 withRoles(approvals).forEach(it -> lost.add(new Loss(it, change)));
               }
@@ -309,7 +312,7 @@ final class ApprovedValues {
   }
 
   private static String text(String place, Change change) {
-    return "it changes " + String.join(", ", change.names()) + " of the task '" + place + "'";
+    return "it changes the task '" + place + "' (" + String.join(", ", change.names()) + ")";
   }
 
   private void lose(Change change, String text, List<Protection> approvals) {

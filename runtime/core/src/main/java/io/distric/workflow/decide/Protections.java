@@ -17,6 +17,7 @@ import io.distric.workflow.state.Term;
 import io.distric.workflow.state.Term.Aspect;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -333,7 +334,7 @@ final class Protections {
   }
 
   /** Returns the guards whose refusal has no effect if some steps are skipped. */
-  Stream<Protection> overriddenBy(Set<String> skipped) {
+  Stream<Protection> overriddenBy(Collection<String> skipped) {
     return readers.entrySet().stream()
         .filter(it -> it.getValue().dependOn(skipped))
         .flatMap(it -> Stream.ofNullable(get(it.getKey())));
@@ -404,7 +405,7 @@ final class Protections {
         outermost.stream().filter(it -> it.sources.contains(step.id()) && !hasPassed(instance, it));
     List<Protection> own = inStep(step.ordinal());
     Stream<Protection> answered =
-        overriddenBy(Set.of(Protection.key(root.workflow, step.id())))
+        overriddenBy(List.of(Protection.key(root.workflow, step.id())))
             .filter(it -> !own.contains(it));
     return Stream.concat(protections(reading).stream(), answered).distinct().toList();
   }

@@ -144,9 +144,9 @@ final class ValueFlow {
       steps.put(each.workflow, byId);
     }
     for (WorkflowPlan each : plans.values()) {
-      addSteps(new Place(each, Map.of()), Part.NONE);
+      addSteps(new Place(each, Collections.emptyMap()), Part.NONE);
       if (!each.workflow.equals(plan.workflow)) {
-        addChild(new Place(each, Map.of()));
+        addChild(new Place(each, Collections.emptyMap()));
       }
     }
     for (Source value : values.values()) {
@@ -258,7 +258,7 @@ final class ValueFlow {
     value.data.put(origin, part(place, List.of(entry.value())));
     link(plan, object, plan.workflow)
         .data
-        .put(field, new Part(0, new TreeSet<>(Set.of(value.key))));
+        .put(field, new Part(0, new TreeSet<>(List.of(value.key))));
   }
 
   private Source link(WorkflowPlan plan, String id, String name) {
@@ -329,7 +329,7 @@ final class ValueFlow {
   }
 
   private Map<String, Step> stepsOf(WorkflowPlan plan) {
-    return steps.getOrDefault(plan.workflow, Map.of());
+    return steps.getOrDefault(plan.workflow, Collections.emptyMap());
   }
 
   @Nullable Source get(String key) {
@@ -361,12 +361,12 @@ final class ValueFlow {
 
   /** Returns some steps, and the loops, blocks and child steps around them. */
   SortedSet<String> withOuter(Collection<String> keys) {
-    return closure(keys, key -> around.getOrDefault(key, Set.of()).stream());
+    return closure(keys, key -> around.getOrDefault(key, Collections.emptySet()).stream());
   }
 
   /** Returns some steps, and those in their loops, blocks and children. */
   SortedSet<String> withInner(Collection<String> keys) {
-    return closure(keys, key -> inside.getOrDefault(key, Set.of()).stream());
+    return closure(keys, key -> inside.getOrDefault(key, Collections.emptySet()).stream());
   }
 
   private static SortedSet<String> closure(

@@ -280,7 +280,7 @@ final class ApprovedValuesTest {
 
     // then
     if (!allowed) {
-      assertRefused(APPROVAL_AVOIDED, "it changes to of the task 'pay'", retried);
+      assertRefused(APPROVAL_AVOIDED, "it changes the task 'pay' (to)", retried);
       retried = retry(rig, "payee", MARIA);
     }
     assertEquals(DONE, retried);
