@@ -88,7 +88,7 @@ final class Interventions {
   }
 
   /**
-   * Returns the guards that are skipped, or that depend on a changed value.
+   * Returns the guards that are skipped or overridden, or that depend on a changed value.
    *
    * @param change says how the operation affects them
    */
