@@ -77,7 +77,7 @@ public final class TestWorld {
     read(workflows).forEach(it -> rig.workflows.put(it.id(), it));
   }
 
-  static List<Workflow> read(String workflows) {
+  public static List<Workflow> read(String workflows) {
     ReadResult read = new SourceReader().read(new SourceText("test.distric", workflows));
     assertEquals(List.of(), read.diagnostics());
     WorkflowConstants constants = new WorkflowConstants(read.model());

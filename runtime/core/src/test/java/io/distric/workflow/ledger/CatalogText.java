@@ -1,0 +1,129 @@
+package io.distric.workflow.ledger;
+
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Writes one version of random workflows. Each task sends its {@link Place} as {@code at}, and its
+ * values as {@code v}. Its undo sends the same expressions.
+ */
+final class CatalogText {
+
+  private final StringBuilder text = new StringBuilder();
+  private final int version;
+
+  private CatalogText(int version) {
+    this.version = version;
+  }
+
+  static String of(Collection<Step> all, int version, int fee) {
+    CatalogText writer = new CatalogText(version);
+    writer.line("", "const FEE = " + fee);
+    all.stream().filter(it -> it.kind == Step.Kind.WORKFLOW).forEach(writer::workflow);
+    return writer.text.toString();
+  }
+
+  private void workflow(Step workflow) {
+    line("", "workflow " + workflow.id + " {");
+    steps(workflow.steps, "  ", "${input.at}");
+    boolean compensates = version >= workflow.compensatesSince;
+    if (compensates || !workflow.onFailure.isEmpty()) {
+      line("  ", compensates ? "on failure { compensate" : "on failure {");
+      steps(workflow.onFailure, "    ", "${input.at}");
+      line("  ", "}");
+    }
+    line("", "}");
+  }
+
+  private void steps(List<Step> steps, String indent, String outer) {
+    for (Step step : steps) {
+      if (version >= step.existsSince) {
+        step(step, indent, outer + "/" + step.id);
+      }
+    }
+  }
+
+  private void step(Step step, String indent, String at) {
+    String id = step.id;
+    String optional = step.optional ? ", optional: true" : "";
+    switch (step.kind) {
+      case EFFECT, LOOKUP, PROBE -> task(step, indent, at);
+      case FOREACH -> {
+        String list = step.source == null ? "" : step.source.id + ".result.list ?? ";
+        String head = "foreach %s: item_%s in %s[\"a\", \"b\"]".formatted(id, id, list);
+        String options = "parallel: " + step.count + optional;
+        nested(step, indent, head, options, at + ":${item_" + id + "}");
+      }
+      case REPEAT -> {
+        String until =
+            step.source == null
+                ? id + ".round == 2"
+                : "(" + step.source.id + ".result.n ?? 1) == 1";
+        String head = "repeat " + id + ": until " + until;
+        nested(step, indent, head, "every: 1s, max: 2" + optional, at + ":${" + id + ".round}");
+      }
+      case BLOCK -> {
+        String options = "timeout: 10m, optional: true, undo_on: [\"paid\"]";
+        options += step.endsWithSteps ? ", ends_with_steps: true" : "";
+        nested(step, indent, "wait " + id + ": signal(\"paid\", \"closed\")", options, at);
+      }
+      case WORKFLOW -> {
+        String head = "workflow %s: %s { %s }".formatted(id, id, fields(step, at));
+        line(indent, head + after(step) + (step.optional ? " with { optional: true }" : ""));
+      }
+    }
+  }
+
+  private void nested(Step step, String indent, String head, String options, String at) {
+    String open = step.kind == Step.Kind.BLOCK ? " while {" : " {";
+    line(indent, head + after(step) + " with { " + options + " }" + open);
+    steps(step.steps, indent + "  ", at);
+    line(indent, "}");
+  }
+
+  private void task(Step task, String indent, String at) {
+    String form = version >= task.otherBodySince ? "new" : "";
+    String body = fields(task, at) + (form.isEmpty() ? "" : ", form: \"new\"");
+    String attempts = "retry: { attempts: " + task.count + " }";
+    String options = attempts + (task.optional ? ", optional: true" : "");
+    if (task.ownKey) {
+      options += ", idempotency_key: \"" + Request.ownKey(at, task.values, form) + "\"";
+    }
+    String line = "task %s: %s { %s }%s with { %s }";
+    line(indent, line.formatted(task.id, Request.MAKE, body, after(task), options));
+    if (version >= task.undoSince) {
+      String undo = fields(task, at);
+      undo += task.undoReadsResult ? ", id: \"${" + task.id + ".result.id ?? 0}\"" : "";
+      undo += version >= task.otherUndoSince ? ", form: \"new ${input.v}\"" : "";
+      String inner = line.formatted(task.undoId(), Request.UNDO, undo, "", attempts);
+      line(indent, "  undo { " + inner + " }");
+    }
+  }
+
+  private static String fields(Step step, String at) {
+    return "at: \"" + at + "\", v: \"" + step.values + "\"";
+  }
+
+  private String after(Step step) {
+    Set<String> ids = new LinkedHashSet<>();
+    addPredecessors(step, ids);
+    return ids.isEmpty() ? "" : " after " + String.join(", ", ids);
+  }
+
+  /** Replaces steps of later versions by their predecessors, so that the order stays the same. */
+  private void addPredecessors(Step step, Set<String> ids) {
+    for (Step before : step.after) {
+      if (version >= before.existsSince) {
+        ids.add(before.id);
+      } else {
+        addPredecessors(before, ids);
+      }
+    }
+  }
+
+  private void line(String indent, String line) {
+    text.append(indent).append(line).append('\n');
+  }
+}

@@ -1,0 +1,109 @@
+package io.distric.workflow.ledger;
+
+import io.distric.api.Event;
+import io.distric.api.InstanceRecord;
+import io.distric.api.Status;
+import io.distric.workflow.EngineRig;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** Compares what the engine reports about instances and waits with the {@link Ledger}. */
+final class Endings {
+
+  static final String COMPENSATION_FAILED = "compensation_failed";
+
+  /** The version of the outermost instance and all its child workflows. */
+  int version = 1;
+
+  /** Whether an undo may be impossible: after a move, an upgrade or {@code cancel --now}. */
+  boolean mayLackUndos;
+
+  private final Catalog catalog;
+  private final Ledger ledger;
+  private final Journal journal;
+  private final Map<UUID, Integer> runs = new HashMap<>();
+
+  /** The version in which each wait has first ended. */
+  private final Map<String, Integer> waitsEnded = new HashMap<>();
+
+  private boolean undoFailed;
+  private boolean compensationFailed;
+
+  Endings(Catalog catalog, Ledger ledger, Journal journal) {
+    this.catalog = catalog;
+    this.ledger = ledger;
+    this.journal = journal;
+  }
+
+  /** Returns the id of the step of an event, without the loops around it. */
+  static String stepId(Event.TaskChanged task) {
+    return task.step().substring(task.step().lastIndexOf('.') + 1);
+  }
+
+  /** Names the current run of an instance. Each run has at most one failure. */
+  String run(UUID instance) {
+    return instance + " " + runs.get(instance);
+  }
+
+  void read(Event event) {
+    if (event instanceof Event.InstanceChanged changed && changed.status() == Status.RUNNING) {
+      runs.merge(changed.instance(), 1, Integer::sum);
+    } else if (event instanceof Event.InstanceChanged changed && changed.status().terminal()) {
+      ledger.undosRepeated(run(changed.instance()));
+    } else if (event instanceof Event.TaskChanged task && task.status() == Status.COMPLETED) {
+      waitsEnded.putIfAbsent(stepId(task), version);
+    } else if (event instanceof Event.TaskChanged task && task.status() == Status.FAILED) {
+      undoFailed |= stepId(task).startsWith("undo_");
+    }
+  }
+
+  /** Checks the request of a task that is no undo. */
+  void sent(Request request) {
+    Step task = request.place().step();
+    if (compensationFailed && !task.inOnFailure) {
+      journal.broke(Rule.WENT_ON_IN_COMPENSATION, "the compensation has failed");
+    }
+    if (task.kind == Step.Kind.PROBE && task.source != null && request.values().equals("paid")) {
+      int ended = waitsEnded.getOrDefault(task.source.id, version);
+      expectNone(Rule.LEFT_BY_UNDO_ON, ledger.left(request.place().beside(task.source), ended));
+    }
+  }
+
+  /**
+   * Checks a workflow instance that has ended.
+   *
+   * @param now whether {@code cancel --now} has ended it
+   */
+  void ended(InstanceRecord instance, boolean now) {
+    Place place = Place.of(Request.field(EngineRig.text(instance.input()), "at"), catalog);
+    Event.Failure error = instance.error() == null ? new Event.Failure("", "") : instance.error();
+    boolean compensates = version >= place.step().compensatesSince;
+    boolean mayFail = undoFailed || mayLackUndos;
+    // A cancellation during the steps of on failure ends the instance at once.
+    boolean namesEffects =
+        mayFail && !place.step().onFailure.isEmpty() && error.message().contains("undo");
+    boolean cancelled = instance.status() == Status.CANCELLED && error.code().equals("cancelled");
+    if (instance.status() == Status.COMPENSATED
+        || (cancelled && compensates && !now && !namesEffects)) {
+      expectNone(Rule.LEFT_BY_COMPENSATION, ledger.left(place.text(), version));
+    } else if (instance.status() == Status.COMPLETED) {
+      expectNone(Rule.WENT_ON_FROM_UNDONE, ledger.missing(place));
+    } else if (error.code().equals(COMPENSATION_FAILED) && !mayFail) {
+      journal.broke(Rule.FAILED_WITHOUT_CAUSE, error.message());
+    }
+    if (instance.parent() == null) {
+      if (compensationFailed && instance.status() == Status.COMPLETED) {
+        journal.broke(Rule.WENT_ON_IN_COMPENSATION, "the instance has completed");
+      }
+      compensationFailed |= compensates && error.code().equals(COMPENSATION_FAILED);
+    }
+  }
+
+  private void expectNone(Rule rule, List<Effect> effects) {
+    if (!effects.isEmpty()) {
+      journal.broke(rule, effects);
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package io.distric.workflow.ledger;
+
+import io.distric.command.EngineFeature;
+import io.distric.qa.random.Cases;
+import io.distric.qa.random.Seed;
+import java.util.EnumSet;
+import org.junit.jupiter.api.Test;
+
+/** Checks each {@link Rule} under all operations. {@link Stories} says how to repeat a story. */
+final class LedgerSimulationTest {
+
+  private final long first = Seed.get() * 1_000_000;
+
+  @Test
+  void shouldKeepTheRulesOfEffects() {
+    new Stories(EngineFeature.LEVEL_MAX, EngineFeature.LEVEL_MAX, EnumSet.allOf(Repairing.class))
+        .expectNoFault(first, Cases.of(1000, 30_000));
+  }
+
+  @Test
+  void shouldKeepTheRulesOfEffectsForInstancesFromLevel7() {
+    new Stories(7, EngineFeature.LEVEL_MAX, EnumSet.allOf(Repairing.class))
+        .expectNoFault(first, Cases.of(300, 10_000));
+  }
+}

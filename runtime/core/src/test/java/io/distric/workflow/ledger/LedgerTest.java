@@ -1,0 +1,43 @@
+package io.distric.workflow.ledger;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.qa.random.Cases;
+import java.util.EnumSet;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the ledger itself with engine level 7, which has no record of effects. */
+final class LedgerTest {
+
+  private static final int LEVEL = 7;
+
+  /** The search begins at a story that has the fault, and goes on if the generator changes. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "a retry goes on after a compensation, RETRY_FROM, WENT_ON_IN_COMPENSATION, 707",
+    "a retry goes on from a refund, RETRY_FROM, WENT_ON_FROM_UNDONE, 2550",
+    "an undo gets a later constant, MOVE_TO_OTHER_CONSTANT, UNDONE_WITH_OTHER_VALUES, 14",
+    "a new undo is left out, MOVE_TO_NEW_UNDO, LEFT_BY_COMPENSATION, 54",
+    "a new undo changes the key of an effect, MOVE_TO_NEW_UNDO, NEW_KEY_FOR_SAME_EFFECT, 1050",
+    "a new compensate forgets an effect, MOVE_TO_COMPENSATE, LEFT_BY_COMPENSATION, 838",
+    "a retry goes on after a new compensate, MOVE_TO_COMPENSATE, WENT_ON_IN_COMPENSATION, 300",
+    "on failure sends one key with two bodies, RETRY, KEY_WITH_TWO_BODIES, 3",
+    "on failure keeps its key for a new failure, RETRY, OLD_KEY_FOR_NEW_FAILURE, 29",
+    "a task behind an undone one keeps its key, RETRY, OLD_KEY_BEHIND_UNDO, 424",
+    "a retry from a step drops what undo_on has to undo, RETRY_FROM, LEFT_BY_UNDO_ON, 1468"
+  })
+  void shouldFindTheFaultsOfLevel7(String fault, Repairing repair, Rule rule, long first) {
+    Stories stories = new Stories(LEVEL, LEVEL, EnumSet.of(Repairing.RETRY, repair));
+
+    assertTrue(stories.anyBreaks(rule, first, 20_000), fault);
+  }
+
+  /** The stories are fixed, because level 7 has rare faults that need no repair. */
+  @Test
+  void shouldRaiseNoFalseAlarmWithoutRepairs() {
+    new Stories(LEVEL, LEVEL, Set.of()).expectNoFault(0, Cases.of(500, 10_000));
+  }
+}

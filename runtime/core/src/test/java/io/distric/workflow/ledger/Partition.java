@@ -1,0 +1,44 @@
+package io.distric.workflow.ledger;
+
+import io.distric.command.Command;
+import io.distric.command.Entry;
+import io.distric.workflow.EngineRig;
+import io.distric.workflow.PartitionEngine;
+import io.distric.workflow.decide.Applied;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+
+/**
+ * An engine with its clock and its worker. Stories use it one after the other, because compiling
+ * their workflows takes longer than running them.
+ */
+final class Partition {
+
+  final PartitionEngine engine;
+  long now = EngineRig.START;
+
+  /** The number of the worker's session. */
+  int session;
+
+  private long index;
+
+  Partition(Catalog catalog) {
+    this.engine = new PartitionEngine(0, catalog);
+  }
+
+  Applied apply(Command command, List<Entry.Definition> definitions, long seed) {
+    var slots = new Entry.SlotReservation("w", "s" + session, List.of(), 100);
+    Entry entry = new Entry(now, seed, List.of(slots), definitions, List.of(command));
+    return engine.apply(++index, entry);
+  }
+
+  void load(byte[] snapshot) {
+    try {
+      engine.restore(new ByteArrayInputStream(snapshot));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package io.distric.workflow.ledger;
+
+/** The ways in which a story can go wrong. */
+enum Rule {
+  /** Two undos with different keys have reached one effect. */
+  UNDONE_TWICE,
+  /** An undo has other values than its effect. */
+  UNDONE_WITH_OTHER_VALUES,
+  /** An effect of {@code on failure} was undone. */
+  UNDONE_IN_ON_FAILURE,
+  /** An instance is compensated or cancelled, but an effect with an undo stands. */
+  LEFT_BY_COMPENSATION,
+  /** An {@code undo_on} has finished, but an effect with an undo stands. */
+  LEFT_BY_UNDO_ON,
+  /** A task has started, or the instance has completed, behind an effect that was undone. */
+  WENT_ON_FROM_UNDONE,
+  /** A task has started although a compensation is unfinished or has failed. */
+  WENT_ON_IN_COMPENSATION,
+  /** A compensation has failed although each undo was possible and has succeeded. */
+  FAILED_WITHOUT_CAUSE,
+  /** An effect that stands was sent again with another key. */
+  NEW_KEY_FOR_SAME_EFFECT,
+  /** A default key was sent with two bodies. */
+  KEY_WITH_TWO_BODIES,
+  /** The key of an undone effect was sent again. */
+  OLD_KEY_AFTER_UNDO,
+  /** A task behind an undone one was sent again with its key. */
+  OLD_KEY_BEHIND_UNDO,
+  /** A task of {@code on failure} has the key that it had for an earlier failure. */
+  OLD_KEY_FOR_NEW_FAILURE,
+  /** A key that the task sets itself was changed. */
+  OWN_KEY_CHANGED,
+  /** A request has another key than before the restore of a backup. */
+  NEW_KEY_AFTER_RESTORE,
+  /** A move has another outcome than its dry run. */
+  DRY_RUN_DIFFERS,
+  /** The instance does not end although all requests succeed. */
+  NO_END,
+  INTERNAL_ERROR
+}

@@ -1,0 +1,131 @@
+package io.distric.workflow.ledger;
+
+import static org.junit.jupiter.api.Assertions.fail;
+
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs numbered stories. The number decides everything in a story, so {@code
+ * -Ddistric.story=NUMBER} repeats one alone and prints it. {@code -Ddistric.stories=COUNT} sets how
+ * many run.
+ */
+final class Stories {
+
+  private static final int STORIES_PER_CATALOG = 50;
+
+  private final int firstLevel;
+  private final int lastLevel;
+  private final Set<Repairing> repairs;
+  private @Nullable Catalog catalog;
+  private @Nullable Partition partition;
+  private long catalogNumber;
+
+  private record Told(long number, Journal journal) {}
+
+  Stories(int firstLevel, int lastLevel, Set<Repairing> repairs) {
+    this.firstLevel = firstLevel;
+    this.lastLevel = lastLevel;
+    this.repairs = repairs;
+  }
+
+  /** Fails with the shortest story for each rule that a story has broken first. */
+  void expectNoFault(long from, int count) {
+    Long only = Long.getLong("distric.story");
+    long first = only != null ? only : from;
+    int stories = only != null ? 1 : Integer.getInteger("distric.stories", count);
+    Map<Rule, Integer> counts = new EnumMap<>(Rule.class);
+    Map<Rule, Told> shortest = new EnumMap<>(Rule.class);
+    prepare(first);
+    for (int i = 0; i < stories; i++) {
+      Told story = new Told(first + i, run(first + i));
+      if (!story.journal.broken.isEmpty()) {
+        Rule rule = story.journal.broken.iterator().next();
+        counts.merge(rule, 1, Integer::sum);
+        shortest.merge(rule, story, (a, b) -> length(a) <= length(b) ? a : b);
+      } else if (only != null) {
+        System.out.println(describe(story));
+      }
+    }
+    if (!counts.isEmpty()) {
+      StringBuilder text = new StringBuilder("of " + stories + " stories, these fail: " + counts);
+      shortest.forEach((rule, it) -> text.append("\n" + rule + ": -Ddistric.story=" + it.number));
+      shortest.forEach((rule, it) -> text.append("\n\n==== " + rule + ", " + describe(it)));
+      fail(text.toString());
+    }
+  }
+
+  /** Returns whether one of some stories breaks a rule. Does not depend on the seed. */
+  boolean anyBreaks(Rule rule, long first, int count) {
+    prepare(first);
+    for (long number = first; number < first + count; number++) {
+      Journal journal = run(number);
+      if (journal.broken.contains(rule)) {
+        System.out.println("==== " + rule + ", " + describe(new Told(number, journal)));
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Runs the earlier stories of a catalog, on whose engine the ids and times of a story depend. */
+  private void prepare(long story) {
+    for (long number = story - Math.floorMod(story, STORIES_PER_CATALOG);
+        number < story;
+        number++) {
+      run(number);
+    }
+  }
+
+  private Journal run(long number) {
+    Catalog workflows = catalog(number);
+    if (partition == null || Math.floorMod(number, STORIES_PER_CATALOG) == 0) {
+      partition = new Partition(workflows);
+    }
+    SplittableRandom random = new SplittableRandom(number);
+    Journal journal = new Story(workflows, partition, random, firstLevel, lastLevel).run();
+    if (firstLevel < lastLevel
+        || journal.broken.contains(Rule.NO_END)
+        || journal.broken.contains(Rule.INTERNAL_ERROR)) {
+      partition = null;
+    }
+    return journal;
+  }
+
+  private Catalog catalog(long story) {
+    long number = Math.floorDiv(story, STORIES_PER_CATALOG);
+    if (catalog == null || catalogNumber != number) {
+      SplittableRandom random = new SplittableRandom(number).split();
+      catalog = new Catalog(random, some(random));
+      catalogNumber = number;
+    }
+    return catalog;
+  }
+
+  /** Leaves out some of many repairs, so that the others meet more often. */
+  private Set<Repairing> some(SplittableRandom random) {
+    Set<Repairing> some = EnumSet.noneOf(Repairing.class);
+    some.addAll(repairs);
+    if (some.size() > 2) {
+      boolean moves = random.nextInt(3) > 0;
+      some.removeIf(it -> it.moves() ? !moves || random.nextBoolean() : random.nextInt(4) == 0);
+    }
+    return some;
+  }
+
+  private static int length(Told story) {
+    return story.journal.lines.size();
+  }
+
+  private String describe(Told story) {
+    StringBuilder text = new StringBuilder("-Ddistric.story=" + story.number + "\n");
+    for (int version : story.journal.versions) {
+      text.append("---- version " + version + "\n" + catalog(story.number).text(version));
+    }
+    return text + "---- story\n" + String.join("\n", story.journal.lines);
+  }
+}
