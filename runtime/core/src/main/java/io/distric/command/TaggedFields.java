@@ -100,6 +100,8 @@ public final class TaggedFields {
     EARLIER_INPUT(164, true),
     /** The inputs of the tasks of an ended instance, see {@code SentInputs}. */
     SENT_INPUTS(165),
+    /** The effects of an instance that stand, see {@code StandingEffects}. */
+    EFFECTS(180),
     /** The client that retries an instance by a new start. */
     RETRIED_BY(114),
     /** The approvals that an ended instance has not passed, see {@code Protection}. */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /** Reads and writes values of the rule language in binary form. */
-final class ValueCodec {
+public final class ValueCodec {
 
   private static final int DEPTH_MAX = 256;
 
@@ -31,7 +31,7 @@ final class ValueCodec {
 
   private ValueCodec() {}
 
-  static void write(WireWriter out, Value value) {
+  public static void write(WireWriter out, Value value) {
     switch (value) {
       case Value.Missing _ -> out.u8(MISSING);
       case Value.Null _ -> out.u8(NULL);
@@ -71,7 +71,7 @@ final class ValueCodec {
     }
   }
 
-  static Value read(WireReader in, int depth) {
+  public static Value read(WireReader in, int depth) {
     if (depth > DEPTH_MAX) {
       throw in.damaged("a value has more than " + DEPTH_MAX + " levels");
     }

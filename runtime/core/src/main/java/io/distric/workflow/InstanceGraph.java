@@ -131,7 +131,7 @@ final class InstanceGraph {
       return null;
     }
     return task.stage() == TaskState.Stage.READY
-        ? dryRuns.input(instance, work)
+        ? dryRuns.input(instance, node)
         : dryRuns.sentInput(instance, node);
   }
 }

@@ -125,8 +125,9 @@ final class ChildWorkflowTest {
     assertEquals("cancel_flight", only(undo).step());
     assertEquals(Status.FAILED, record.status());
     assertEquals(
-        "step 'hotel' could not undo its task: workflow 'hotel': stop; these tasks were not undone:"
-            + " book; it had failed by: workflow 'hotel': stop; these tasks were not undone: book",
+        "step 'hotel' could not undo its task: workflow 'hotel': step 'leave' could not undo its"
+            + " task: its instance has ended at once: stop; it had failed by: workflow 'hotel':"
+            + " stop",
         Objects.requireNonNull(record.error()).message());
   }
 

@@ -10,6 +10,7 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.TaskPolicy;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState.Phase;
+import io.distric.workflow.state.Request;
 import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.WorkerRef;
 
@@ -51,8 +52,10 @@ final class Attempts {
         retryable
             && instance.context.has(EngineFeature.UNDO_OF_EARLIER_ATTEMPTS)
             && instance.task(ordinal).mayHaveTakenEffect();
-    instance.mayHaveTakenEffect(
-        ordinal, earlier || known && TaskError.leavesEffectUnknown(exactCode));
+    boolean unknown = known && TaskError.leavesEffectUnknown(exactCode);
+    instance.mayHaveTakenEffect(ordinal, earlier || unknown);
+    Request.End answer = retryable ? Request.End.NO_EFFECT : Request.End.REFUSED;
+    Requests.ended(instance, instance.plan.node(ordinal), unknown ? Request.End.UNKNOWN : answer);
     TaskPolicy policy = instance.header.policy(ordinal);
     boolean mayRetry =
         instance.context.has(EngineFeature.RETRY_BY_ERROR_CODE)
@@ -106,6 +109,7 @@ final class Attempts {
             WORKER_LOST, "worker '" + at + "' was lost during attempt " + task.attempt());
     instance.decision.currentFailure = cause;
     instance.mayHaveTakenEffect(ordinal, true);
+    Requests.ended(instance, instance.plan.node(ordinal), Request.End.UNKNOWN);
     // A task that fails below keeps this delay for a retry by an operator, see earliestRetry.
     delayIfExclusive(instance, ordinal, leaseMillis + INTERRUPT_MILLIS);
     if (startsOnce(instance, ordinal)) {
@@ -147,6 +151,7 @@ final class Attempts {
 
   /** Handles an attempt that the worker did not start. This does not count as a failure. */
   static void released(InstanceDraft instance, int ordinal) {
+    Requests.ended(instance, instance.plan.node(ordinal), Request.End.NO_EFFECT);
     if (instance.phase == Phase.SETTLING) {
       instance.cancel(ordinal);
       Compensation.begin(instance);

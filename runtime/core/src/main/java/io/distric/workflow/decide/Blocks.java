@@ -4,7 +4,7 @@ import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Block;
-import io.distric.workflow.state.ChunkedList;
+import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.NestedRuns;
@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
  * Runs the steps of {@code wait … while}. The wait is an ordinary node. Its block is a second node,
  * which runs the steps as one nested instance. It stays open until the wait has ended, and until
  * the steps were stopped and, after a signal in {@code undo_on}, undone.
- *
- * <p>Instances inside a block are never held. The outer instance keeps each as a {@link StoppedRun}
- * while it may have to be undone, so that this also survives a failure and a retry.
  */
 final class Blocks {
 
@@ -31,10 +28,10 @@ final class Blocks {
   private static final String INTERRUPTED = "interrupted";
 
   /** Code of the failure of a block whose steps could not be undone after the end of its wait. */
-  private static final String NOT_UNDONE = "not_undone";
+  static final String NOT_UNDONE = "not_undone";
 
   /** Number of the only nested instance of a block. */
-  private static final int RUN = 0;
+  static final int RUN = 0;
 
   private Blocks() {}
 
@@ -48,12 +45,10 @@ final class Blocks {
       ended.add(ordinal);
       return;
     }
-    NestedRuns runs = kept == null ? NestedRuns.of(ChunkedList.empty(), ChunkedList.empty()) : kept;
+    NestedRuns runs = kept == null ? NestedRuns.none() : kept;
     instance.tasks[ordinal] = TaskState.NEW.nested(runs, instance.context.now(), Long.MAX_VALUE);
     instance.emit(ordinal, Status.RUNNING, null, null);
-    if (runs.stopped().failedUndos() > 0) {
-      undo(instance, ordinal);
-    } else {
+    if (!instance.rules().repeatBlockUndo(instance, node)) {
       // The wait first takes a signal that has already arrived.
       instance.decision.followUps.add(new FollowUp.AdvanceBlock(instance.id(), ordinal));
     }
@@ -69,9 +64,7 @@ final class Blocks {
     String reason = "the wait '" + owner(instance, node) + "' has ended";
     if (!runs.open().isEmpty()) {
       runs.open().forEach(id -> instance.decision.followUps.add(new FollowUp.Stop(id, reason)));
-    } else if (needsUndo(instance, node)) {
-      undo(instance, ordinal);
-    } else {
+    } else if (!instance.rules().undoBlock(instance, node)) {
       instance.decision.followUps.add(new FollowUp.AdvanceBlock(instance.id(), ordinal));
     }
   }
@@ -84,13 +77,14 @@ final class Blocks {
     PlanNode node = instance.plan.node(ordinal);
     NestedRuns runs = NestedSteps.runs(instance, ordinal);
     Event.Failure failure = runs.failure();
-    if (needsUndo(instance, node)) {
-      undo(instance, ordinal);
-    } else if (instance.phase == Phase.SETTLING) {
+    if (instance.rules().undoBlock(instance, node)) {
+      return;
+    }
+    if (instance.phase == Phase.SETTLING) {
       instance.cancel(ordinal);
       Compensation.begin(instance);
     } else if (failure != null) {
-      Flow.failed(instance, ordinal, NestedSteps.withFailedUndo(runs, failure));
+      Flow.failed(instance, ordinal, NestedSteps.withFailedUndo(instance, node, failure));
     } else if (isOpen(instance, node)) {
       runSteps(instance, node, runs);
     } else {
@@ -118,19 +112,20 @@ final class Blocks {
 
   private static void finish(InstanceDraft instance, PlanNode node, NestedRuns runs) {
     int ordinal = node.ordinal();
-    if (hasFailedUndo(runs)) {
+    if (!instance.rules().closeBlock(instance, node)) {
       String message = "the steps of '" + owner(instance, node) + "' had to be undone";
       Event.Failure cause = new Event.Failure(NOT_UNDONE, message);
       store(instance, ordinal, runs.failed(cause));
       Flow.failed(instance, ordinal, cause);
       return;
     }
-    boolean mayBeUndone =
-        node.part() == PlanNode.Part.MAIN
-            && runs.stopped().lastAwaiting() >= 0
-            && (instance.header.compensates() || instance.header.isInBlock());
-    store(instance, ordinal, mayBeUndone ? runs : runs.with(runs.stopped().with(RUN, null)));
     Flow.completed(instance, ordinal, InstanceDraft.NOTHING);
+  }
+
+  /** Drops the state of the steps of a block, which cannot continue any more. */
+  static void forgetRun(InstanceDraft instance, int ordinal) {
+    NestedRuns runs = NestedSteps.runs(instance, ordinal);
+    store(instance, ordinal, runs.with(runs.stopped().with(RUN, null)));
   }
 
   /**
@@ -146,21 +141,6 @@ final class Blocks {
         instance, node.ordinal(), NestedSteps.runs(instance, node.ordinal()).ended(start.nested()));
     advance(instance, node.ordinal());
     return true;
-  }
-
-  /** Continues after the nested instance of an open block has ended, or has been undone. */
-  static void ended(InstanceDraft instance, PlanNode node, FollowUp.Ended end) {
-    NestedRuns before = NestedSteps.runs(instance, node.ordinal());
-    NestedRuns runs;
-    if (before.stopped().failedUndos() > 0) {
-      runs = NestedEnds.afterUndo(instance, node, before, end);
-    } else {
-      runs = LastRound.keep(NestedEnds.afterRun(instance, node, before, end), end);
-      boolean stopped = end.status() == Status.CANCELLED || hasFailedUndo(runs);
-      runs = stopped && hasEnded(instance, node) ? runs.failed(before.failure()) : runs;
-    }
-    store(instance, node.ordinal(), runs);
-    advance(instance, node.ordinal());
   }
 
   /** Ends a nested instance early, without undoing it. Running tasks with an undo may finish. */
@@ -182,14 +162,15 @@ final class Blocks {
     return instance.failedTask < 0 && error != null && error.code().equals(INTERRUPTED);
   }
 
-  /**
-   * Returns whether a step of {@code on_failure} has begun inside a block. Such a step stays as it
-   * is when its instance is undone later: a second run would have the keys of the first.
-   */
-  static boolean ranOnFailure(InstanceDraft instance, PlanNode node) {
-    return node.part() == PlanNode.Part.ON_FAILURE
-        && instance.header.isInBlock()
-        && instance.begun(node.ordinal());
+  /** Returns whether an instance has ended because of {@link #stop}. */
+  static boolean isInterruption(EffectRecord.Cause cause) {
+    return cause.step().isEmpty() && cause.failure().code().equals(INTERRUPTED);
+  }
+
+  /** Returns whether the wait of a block has got one of the signals in its undo_on. */
+  static boolean hasUndoSignal(InstanceDraft instance, PlanNode node) {
+    Block block = (Block) node.work();
+    return undoes(block, instance.tasks[block.owner()]);
   }
 
   /** Returns whether a wait around an instance has got one of the signals in its undo_on. */
@@ -209,52 +190,9 @@ final class Blocks {
     return false;
   }
 
-  /**
-   * Returns whether a block has failed only in its undo, which a retry repeats before it goes on.
-   */
-  static boolean failedInUndo(PlanNode node, NestedRuns runs) {
-    Event.Failure failure = runs.failure();
-    return node.work() instanceof Block
-        && failure != null
-        && failure.code().equals(NOT_UNDONE)
-        && runs.undoFailure() == null;
-  }
-
-  /** Returns whether a step has tasks, at any depth, that the end of a wait may have to undo. */
-  static boolean awaitsUndo(@Nullable TaskState task) {
-    NestedRuns runs = task == null ? null : task.runs();
-    for (int i = 0; runs != null && i < runs.stopped().byNumber().size(); i++) {
-      StoppedRun run = runs.stopped().get(i);
-      if (run != null
-          && (run.awaitsUndo() || run.steps().stream().anyMatch(it -> awaitsUndo(it.task())))) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static boolean needsUndo(InstanceDraft instance, PlanNode node) {
-    Block block = (Block) node.work();
-    NestedRuns runs = NestedSteps.runs(instance, node.ordinal());
-    StoppedRun run = runs.stopped().get(RUN);
-    // A move can have given a task of a completed block an undo.
-    return run != null
-        && (run.awaitsUndo() || run.hasCompleted())
-        && !hasFailedUndo(runs)
-        && undoes(block, instance.tasks[block.owner()]);
-  }
-
-  private static boolean undoes(Block block, @Nullable TaskState wait) {
+  static boolean undoes(Block block, @Nullable TaskState wait) {
     WorkerRef signal = wait == null || wait.stage() != Stage.COMPLETED ? null : wait.worker();
     return signal != null && block.undoOn().contains(signal.session());
-  }
-
-  private static void undo(InstanceDraft instance, int ordinal) {
-    Compensation.undoStopped(instance, ordinal, RUN);
-  }
-
-  private static boolean hasFailedUndo(NestedRuns runs) {
-    return runs.undoFailure() != null || runs.stopped().failedUndos() > 0;
   }
 
   private static boolean isActive(InstanceDraft instance, int ordinal) {
@@ -267,7 +205,7 @@ final class Blocks {
     return wait != null && wait.stage() == Stage.PAUSED;
   }
 
-  private static boolean hasEnded(InstanceDraft instance, PlanNode block) {
+  static boolean hasEnded(InstanceDraft instance, PlanNode block) {
     return instance.ended(((Block) block.work()).owner());
   }
 
@@ -275,7 +213,7 @@ final class Blocks {
     return instance.plan.node(((Block) block.work()).owner()).id();
   }
 
-  private static void store(InstanceDraft instance, int ordinal, NestedRuns runs) {
+  static void store(InstanceDraft instance, int ordinal, NestedRuns runs) {
     instance.tasks[ordinal] = instance.task(ordinal).with(runs);
   }
 }

@@ -3,39 +3,34 @@ package io.distric.workflow.decide;
 import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.command.EngineFeature;
-import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
-import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.Effect;
+import io.distric.workflow.state.EffectCounts;
+import io.distric.workflow.state.EffectRecord;
+import io.distric.workflow.state.EndedRun;
 import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.NestedRuns;
-import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
-import java.util.ArrayList;
-import java.util.List;
+import io.distric.workflow.state.TaskState.Stage;
+import io.distric.workflow.state.Undoing;
+import java.util.Comparator;
 import java.util.Objects;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Undoes the tasks of an instance that has failed or was cancelled, one after the other, the last
- * one first. If a task cannot be undone, compensation continues with the next one.
- *
- * <p>Completed nested instances, such as the elements of a loop, are held: they stay in the state
- * while their tasks may have to be undone.
- *
- * <p>With {@link EngineFeature#UNDO_OF_UNKNOWN_EFFECTS}, compensation first waits for running tasks
- * that can be undone. It also undoes tasks that may have had an effect although they returned no
- * result.
+ * Undoes the effects in the record of an instance that has failed or was cancelled, one after the
+ * other, the last one first. If an effect cannot be undone, compensation continues with the next
+ * one. It first waits for running tasks that can be undone.
  */
 final class Compensation {
 
   static final String COMPENSATION_FAILED = "compensation_failed";
   static final String CANCELLED = "cancelled";
-  private static final String RESULT_MISSING = "result_missing";
+  static final String RESULT_MISSING = "result_missing";
 
   /** Separates two failures in the message of an instance. Stored instances contain this text. */
-  private static final String EARLIER = "; it had failed by: ";
+  static final String EARLIER = "; it had failed by: ";
 
   private Compensation() {}
 
@@ -55,132 +50,6 @@ final class Compensation {
         && undo(node) >= 0;
   }
 
-  /** Starts compensation, or waits until the last running task has ended. */
-  static void begin(InstanceDraft instance) {
-    for (PlanNode node : instance.plan.nodes) {
-      if (mayFinish(instance, node)) {
-        enter(instance, Phase.SETTLING);
-        return;
-      }
-    }
-    if (Blocks.isStopping(instance)) {
-      reportFailedUndos(instance);
-      instance.finish(Blocks.isStopping(instance) ? Status.CANCELLED : Status.FAILED, null);
-      return;
-    }
-    if (instance.compensates() && next(instance) != null) {
-      enter(instance, Phase.COMPENSATION);
-      undoNext(instance);
-      return;
-    }
-    if (instance.compensates() || instance.context.has(EngineFeature.NESTED_RETRIES)) {
-      reportFailedUndos(instance);
-    }
-    NestedUndos.setStatus(instance);
-    end(instance);
-  }
-
-  private static void enter(InstanceDraft instance, Phase phase) {
-    instance.phase = phase;
-    if (!instance.compensating && instance.compensates() && !Blocks.isStopping(instance)) {
-      instance.compensating = true;
-      instance.emit(Status.COMPENSATING, null, instance.error);
-    }
-  }
-
-  /** Undoes the next task. If there is none, ends compensation. */
-  static void undoNext(InstanceDraft instance) {
-    PlanNode done = next(instance);
-    while (done != null && !canUndo(instance, done)) {
-      done = next(instance);
-    }
-    if (done == null) {
-      reportFailedUndos(instance);
-      if (undoesOnlyNested(instance)) {
-        NestedUndos.setStatus(instance);
-      }
-      end(instance);
-      return;
-    }
-    NestedRuns runs = instance.task(done.ordinal()).runs();
-    if (runs == null) {
-      instance.ready(undo(done));
-      return;
-    }
-    if (!runs.hasHeld() && runs.stopped().nextUndo() < 0) {
-      undoStopped(instance, done.ordinal(), runs.stopped().lastAwaiting());
-      return;
-    }
-    if (!runs.hasHeld()) {
-      repeatUndo(instance, done.ordinal(), runs);
-      return;
-    }
-    UUID nested = Objects.requireNonNull(runs.held().get(runs.held().size() - 1));
-    String reason = "workflow instance " + instance.id() + " is undone";
-    instance.decision.followUps.add(new FollowUp.Undo(nested, reason));
-  }
-
-  /** Returns whether a retry repeats undo tasks of child workflows that compensate on their own. */
-  private static boolean undoesOnlyNested(InstanceDraft instance) {
-    return !instance.compensates() && instance.context.has(EngineFeature.NESTED_RETRIES);
-  }
-
-  private static void repeatUndo(InstanceDraft instance, int ordinal, NestedRuns runs) {
-    int number = runs.stopped().nextUndo();
-    instance.tasks[ordinal] =
-        instance.task(ordinal).with(runs.with(runs.stopped().repeatingBelow(number)));
-    instance.decision.followUps.add(new FollowUp.RepeatUndo(instance.id(), ordinal, number, false));
-  }
-
-  /**
-   * Undoes an instance that has ended inside the block of a wait. Until its end is reported, its
-   * undo counts as failed.
-   */
-  static void undoStopped(InstanceDraft instance, int ordinal, int number) {
-    NestedRuns runs = NestedSteps.runs(instance, ordinal);
-    StoppedRun run = Objects.requireNonNull(runs.stopped().get(number));
-    Event.Failure open = new Event.Failure(COMPENSATION_FAILED, "the undo tasks have not ended");
-    runs = runs.with(runs.stopped().with(number, run.withUndoFailure(open)));
-    instance.tasks[ordinal] = instance.task(ordinal).with(runs.reopened(run.id()));
-    boolean first = run.undoFailure() == null;
-    instance.decision.followUps.add(new FollowUp.RepeatUndo(instance.id(), ordinal, number, first));
-  }
-
-  /** Returns whether an undo can start. If not, records that it has failed. */
-  private static boolean canUndo(InstanceDraft instance, PlanNode done) {
-    TaskState task = instance.task(done.ordinal());
-    NestedRuns runs = task.runs();
-    if (runs == null) {
-      boolean lacks = lacksResult(instance, done);
-      if (lacks) {
-        failUndo(instance, done);
-      }
-      return !lacks;
-    }
-    if (!runs.hasHeld()) {
-      return true;
-    }
-    UUID nested = runs.held().get(runs.held().size() - 1);
-    if (nested != null && instance.decision.instances.get(nested) != null) {
-      return true;
-    }
-    // This happens only after an internal error.
-    String message = "instance " + nested + " is missing; check its tasks, and undo them by hand";
-    instance.tasks[done.ordinal()] =
-        task.with(runs.released().leavingEffects(new Event.Failure(RESULT_MISSING, message)));
-    return false;
-  }
-
-  /** Continues after an undo that has failed. */
-  static void undoFailed(InstanceDraft instance, int ordinal, Event.Failure cause) {
-    if (instance.context.has(EngineFeature.UNDO_AFTER_FAILED_UNDO)) {
-      undoNext(instance);
-      return;
-    }
-    failCompensation(instance, ordinal, cause.message());
-    end(instance);
-  }
-
   /**
    * Returns whether the instance ends because of a request to cancel it, not because of a failure.
    */
@@ -192,188 +61,161 @@ final class Compensation {
         && error.code().equals(CANCELLED);
   }
 
-  /** Returns the ids of tasks that had an effect and were not undone. */
-  static List<String> notUndone(InstanceDraft instance) {
-    List<String> ids = new ArrayList<>();
+  /** Starts compensation, or waits until the last running task has ended. */
+  static void begin(InstanceDraft instance) {
     for (PlanNode node : instance.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
-      if (task != null && hasNestedEffects(instance, task)) {
-        ids.add(node.id());
-      }
-      if (task != null && undo(node) >= 0 && hadEffect(task)) {
-        TaskState undone = instance.tasks[undo(node)];
-        if (undone == null || undone.stage() != TaskState.Stage.COMPLETED) {
-          ids.add(node.id());
-        }
+      if (mayFinish(instance, node)) {
+        enter(instance, Phase.SETTLING);
+        return;
       }
     }
-    return ids;
+    instance.rules().compensate(instance);
+  }
+
+  /** Starts compensation if the instance has it, and if there is something to undo. */
+  static void compensate(InstanceDraft instance) {
+    EffectCounts counts = instance.record().counts();
+    if (!instance.compensates()
+        || Blocks.isStopping(instance)
+        || !(counts.hasUndos() || counts.compensated() > 0)) {
+      end(instance);
+      return;
+    }
+    instance.effects = instance.record().with(Undoing.UNFINISHED);
+    if (counts.pending() > 0) {
+      enter(instance, Phase.COMPENSATION);
+    }
+    undoNext(instance);
+  }
+
+  static void enter(InstanceDraft instance, Phase phase) {
+    instance.phase = phase;
+    if (!instance.compensating && instance.compensates() && !Blocks.isStopping(instance)) {
+      instance.compensating = true;
+      instance.emit(Status.COMPENSATING, null, instance.error);
+    }
+  }
+
+  /**
+   * Starts the next undo. If there is none, ends compensation. An instance that does not compensate
+   * itself only continues the unfinished compensations inside it.
+   */
+  static void undoNext(InstanceDraft instance) {
+    boolean all = instance.record().undoing().isUnfinished();
+    boolean started = false;
+    while (!started) {
+      Effect effect = all ? lastPending(instance.record()) : null;
+      EndedRun run = instance.record().ended().lastToUndo(all);
+      if (effect != null && (run == null || effect.order() > run.order())) {
+        started = Undos.start(instance, effect);
+      } else if (run != null) {
+        started = Undos.reopen(instance, run, all && !run.place().onFailure());
+      } else {
+        end(instance);
+        return;
+      }
+    }
+  }
+
+  private static @Nullable Effect lastPending(EffectRecord record) {
+    return record.own().stream()
+        .filter(Effect::awaitsUndo)
+        .max(Comparator.comparingInt(Effect::order))
+        .orElse(null);
   }
 
   private static void end(InstanceDraft instance) {
-    PlanNode earlier = instance.compensating ? EarlierEffects.remaining(instance) : null;
-    if (earlier != null && instance.error != null) {
-      String why =
-          "an effect from before a retry or a move may remain; check it, and undo it by hand";
-      failCompensation(instance, earlier.ordinal(), withEarlierFailure(why, instance.error));
+    boolean stopping = Blocks.isStopping(instance);
+    Event.Failure cause = cause(instance);
+    noteCause(instance, cause);
+    boolean failed = instance.record().hasFailedUndo();
+    if (failed) {
+      FailedUndos.report(instance, cause);
+    } else if (!stopping) {
+      setStatus(instance, cause);
     }
-    if (cancelled(instance)) {
+    if (stopping) {
+      instance.finish(failed ? Status.FAILED : Status.CANCELLED, null);
+    } else if (cancelled(instance)) {
       instance.finish(Status.CANCELLED, null);
     } else {
       Flow.beginOnFailure(instance);
     }
   }
 
-  /** Returns the ordinal of the step that undoes a task, or -1. */
-  private static int undo(PlanNode node) {
-    return node.work() instanceof PlanNode.RunTask task ? task.undo() : -1;
+  /** The error of a step also tells of the undos that have failed inside it. */
+  private static Event.Failure cause(InstanceDraft instance) {
+    Event.Failure error = Objects.requireNonNull(instance.error, "an ending instance has an error");
+    TaskState task = instance.failedTask < 0 ? null : instance.tasks[instance.failedTask];
+    NestedRuns runs = task == null ? null : task.runs();
+    return runs != null && error.code().equals(COMPENSATION_FAILED)
+        ? Objects.requireNonNullElse(runs.failure(), error)
+        : error;
   }
 
-  /** Returns whether a task may have had an effect, also if it is still running. */
-  private static boolean hadEffect(TaskState task) {
-    return task.stage() == TaskState.Stage.COMPLETED
-        || task.stage() == TaskState.Stage.RUNNING
-        || task.mayHaveTakenEffect();
+  /** Writes into the record why an instance ends. */
+  static void noteCause(InstanceDraft instance, Event.Failure cause) {
+    String step = instance.failedTask < 0 ? "" : instance.plan.node(instance.failedTask).id();
+    instance.effects = instance.record().withCause(new EffectRecord.Cause(cause, step));
   }
 
-  private static boolean hasNestedToUndo(InstanceDraft instance, TaskState task) {
-    NestedRuns runs = task.runs();
-    return runs != null
-        && (runs.hasHeld()
-            || runs.stopped().nextUndo() >= 0
-            || (runs.stopped().lastAwaiting() >= 0 && instance.compensates()));
-  }
-
-  /** Returns whether tasks of nested instances had an effect and were not undone. */
-  private static boolean hasNestedEffects(InstanceDraft instance, TaskState task) {
-    NestedRuns runs = task.runs();
-    if (runs == null) {
-      return false;
+  /**
+   * Decides whether an instance ends as {@code compensated}. Its retry then starts from the
+   * beginning. So an instance without {@code compensate} gets this status only if a child has
+   * compensated, and nothing else has had an effect.
+   */
+  private static void setStatus(InstanceDraft instance, Event.Failure cause) {
+    boolean announced = instance.compensating;
+    EffectRecord record = instance.record();
+    boolean own = record.undoing().isUnfinished();
+    boolean nested = record.counts().compensated() > 0;
+    instance.effects = own ? record.with(Undoing.FINISHED) : record;
+    instance.compensating = own || (nested && !leavesEffects(instance));
+    if (instance.compensating && !announced) {
+      instance.emit(Status.COMPENSATING, null, cause);
+    } else if (!instance.compensating && nested && instance.header.nesting == null) {
+      String step =
+          record.ended().list().stream()
+              .filter(run -> run.counts().compensated() > 0)
+              .findFirst()
+              .orElseThrow()
+              .place()
+              .step();
+      String note = "; tasks of '" + step + "' were undone, and other tasks were not";
+      instance.error = new Event.Failure(cause.code(), cause.message() + note, cause.details());
     }
-    if (runs.hasHeld() || runs.stopped().lastAwaiting() >= 0 || undoFailure(task) != null) {
-      return true;
-    }
-    for (UUID id : runs.open()) {
-      InstanceState open = instance.decision.instances.get(id);
-      if (open != null && !notUndone(new InstanceDraft(instance.decision, open)).isEmpty()) {
+  }
+
+  /** Returns whether a new start would repeat an effect or finished work, or miss a signal. */
+  static boolean leavesEffects(InstanceDraft instance) {
+    for (PlanNode node : instance.plan.nodes) {
+      TaskState task = instance.tasks[node.ordinal()];
+      if (task != null && node.part() == Part.MAIN && hasProgress(node, task)) {
         return true;
       }
     }
-    return false;
+    return instance.record().counts().uncompensated() > 0;
   }
 
-  /** Returns the step that ended last among the steps that still have to be undone. */
-  static @Nullable PlanNode next(InstanceDraft instance) {
-    PlanNode last = null;
-    int order = 0;
-    for (PlanNode node : instance.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
-      int undo = undo(node);
-      if (task == null || task.order() <= order || Blocks.ranOnFailure(instance, node)) {
-        continue;
-      }
-      boolean undoes = undo >= 0 && (!undoesOnlyNested(instance) || instance.tasks[undo] != null);
-      if (hasNestedToUndo(instance, task) || (undoes && !instance.begun(undo) && hadEffect(task))) {
-        last = node;
-        order = task.order();
-      }
-    }
-    return last;
-  }
-
-  /** Returns whether the undo of a task needs its result, but the task has none. */
-  private static boolean lacksResult(InstanceDraft instance, PlanNode done) {
-    if (instance.task(done.ordinal()).result() != null
-        || !(instance.plan.node(undo(done)).work() instanceof PlanNode.RunTask undo)) {
-      return false;
-    }
-    return undo.needed().stream()
-        .anyMatch(needed -> needed.evaluate(instance.scope()) == Value.Missing.MISSING);
-  }
-
-  private static void failUndo(InstanceDraft instance, PlanNode done) {
-    int undo = undo(done);
-    // Only a task that has a state can fail.
-    instance.tasks[undo] = TaskState.ready(null, 0);
-    instance.fail(
-        undo,
-        new Event.Failure(
-            RESULT_MISSING,
-            "task '"
-                + done.id()
-                + "' ended without a result, which its undo needs, but its effect may remain;"
-                + " check it and undo it by hand"));
-  }
-
-  /** Makes the first failure of an undo the error of the instance. */
-  private static void reportFailedUndos(InstanceDraft instance) {
-    int first = -1;
-    int failed = 0;
-    for (PlanNode node : instance.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
-      if (task != null && couldNotUndo(node, task) && !Blocks.ranOnFailure(instance, node)) {
-        failed += undoFailures(task);
-        first = first < 0 || task.order() < instance.task(first).order() ? node.ordinal() : first;
-      }
-    }
-    Event.Failure why = first < 0 ? null : undoFailure(instance.task(first));
-    Event.Failure earlier = instance.error;
-    if (why != null && earlier != null) {
-      if (instance.context.has(EngineFeature.NESTED_RETRIES)
-          && earlier.code().equals(COMPENSATION_FAILED)) {
-        earlier = earlierFailure(earlier);
-      }
-      String more = failed == 1 ? "" : "; " + (failed - 1) + " more could not either";
-      failCompensation(instance, first, withEarlierFailure(why.message() + more, earlier));
-    }
-  }
-
-  private static boolean couldNotUndo(PlanNode node, TaskState task) {
-    return node.part() == Part.UNDO
-        ? task.stage() == TaskState.Stage.FAILED
-        : task.runs() != null && undoFailure(task) != null;
-  }
-
-  private static Event.@Nullable Failure undoFailure(TaskState task) {
+  private static boolean hasProgress(PlanNode node, TaskState task) {
+    boolean completed = task.stage() == Stage.COMPLETED;
     NestedRuns runs = task.runs();
-    if (runs == null) {
-      return task.error();
-    }
-    return runs.undoFailure() == null ? runs.stopped().undoFailure() : runs.undoFailure();
+    return switch (node.work()) {
+      case PlanNode.RunTask _ -> completed;
+      case PlanNode.Wait wait -> completed && !wait.signals().isEmpty();
+      case PlanNode.RunNested _ ->
+          runs != null && (runs.results().size() > 0 || runs.stopped().haveEffects());
+      case PlanNode.Choose _, PlanNode.Fail _ -> false;
+    };
   }
 
-  private static int undoFailures(TaskState task) {
-    NestedRuns runs = task.runs();
-    return runs == null ? 1 : runs.stopped().failedUndos() + (runs.undoFailure() == null ? 0 : 1);
+  /** Returns the ordinal of the step that undoes a task, or -1. */
+  static int undo(PlanNode node) {
+    return node.work() instanceof PlanNode.RunTask task ? task.undo() : -1;
   }
 
   /** Appends the original failure of the instance to the message of a later one. */
   static String withEarlierFailure(String message, Event.Failure earlier) {
     return message + EARLIER + earlier.message();
-  }
-
-  /** Returns the failure of an undo without the original failure of its instance. */
-  static Event.Failure withoutEarlierFailure(Event.Failure last) {
-    int at = last.message().indexOf(EARLIER);
-    return new Event.Failure(
-        COMPENSATION_FAILED, at < 0 ? last.message() : last.message().substring(0, at));
-  }
-
-  /** Returns the original failure of an instance that was cancelled or has missed its deadline. */
-  static Event.Failure earlierFailure(Event.Failure last) {
-    int at = last.message().indexOf(EARLIER);
-    String message = at < 0 ? last.message() : last.message().substring(at + EARLIER.length());
-    return message.equals(Attempts.DEADLINE.message())
-        ? Attempts.DEADLINE
-        : new Event.Failure(CANCELLED, message);
-  }
-
-  private static void failCompensation(InstanceDraft instance, int ordinal, String why) {
-    String step = instance.plan.node(ordinal).id();
-    instance.compensating = false;
-    instance.error =
-        new Event.Failure(
-            COMPENSATION_FAILED, "step '" + step + "' could not undo its task: " + why);
-    instance.failedTask = ordinal;
   }
 }

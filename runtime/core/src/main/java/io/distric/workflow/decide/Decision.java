@@ -39,8 +39,8 @@ final class Decision {
   /** The changes other than {@link #drafts}, in order. They are applied before the drafts. */
   final List<Change<?>> changes = new ArrayList<>(1);
 
-  /** The tasks behind approvals that get other parameters. Only a dry run reads this. */
-  final List<MoveEffect> changedParameters = new ArrayList<>(0);
+  /** What a move or repair changes for later tasks and undos. Only a dry run reads this. */
+  final List<MoveEffect> consequences = new ArrayList<>(0);
 
   /** The task attempt that a worker has to start, or null. */
   @Nullable Assignment assignment;
@@ -49,6 +49,11 @@ final class Decision {
 
   /** Ordinal of the task that is being processed, or -1. If an internal error occurs, it fails. */
   int currentTask = -1;
+
+  /**
+   * The follow-up that is being processed, or null. An internal error must not lose its effects.
+   */
+  @Nullable FollowUp followUp;
 
   /**
    * The failure that is being processed, or null. If an internal error occurs, the message about it
@@ -120,6 +125,13 @@ final class Decision {
    */
   InstanceDraft draft(InstanceState instance) {
     InstanceDraft draft = new InstanceDraft(this, instance);
+    drafts.add(draft);
+    return draft;
+  }
+
+  /** Opens a nested instance that has ended. It is added to the state with the decision. */
+  InstanceDraft reopen(InstanceState instance) {
+    InstanceDraft draft = new InstanceDraft(this, instance, null);
     drafts.add(draft);
     return draft;
   }

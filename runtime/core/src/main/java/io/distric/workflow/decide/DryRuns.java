@@ -55,7 +55,7 @@ public final class DryRuns {
   }
 
   /** Computes the input of a task in the same way as for an assignment. */
-  public byte[] input(InstanceState instance, PlanNode.RunTask task) {
+  public byte[] input(InstanceState instance, PlanNode task) {
     return TaskInputs.of(draft(instance), task);
   }
 

@@ -5,15 +5,22 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.ReadParts;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.ChunkedList;
+import io.distric.workflow.state.CountedEffects;
+import io.distric.workflow.state.EffectRecord;
+import io.distric.workflow.state.EndedRun;
 import io.distric.workflow.state.NestedRuns;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,18 +37,18 @@ final class ElementLabels {
 
   private ElementLabels() {}
 
-  static ChunkedList<String> of(InstanceDraft instance, PlanNode.Foreach loop, List<Value> list) {
+  static ChunkedList<String> of(InstanceDraft instance, PlanNode node, List<Value> list) {
+    PlanNode.Foreach loop = (PlanNode.Foreach) node.work();
     WorkflowPlan.Body body = loop.body().body;
-    if (body == null || !instance.header.history.hasChanges()) {
+    Map<String, byte[]> recorded = recorded(instance, node);
+    if (body == null || (recorded.isEmpty() && !instance.header.history.hasChanges())) {
       return ChunkedList.empty();
     }
     ReadParts parts = loop.reads().variable(body.item());
     List<Value> elements = compared(parts, list);
     List<Value> first =
-        loop.in().evaluate(InstanceScope.first(instance)) instanceof Value.Items(var items)
-            ? compared(parts, items)
-            : List.of();
-    int[] numbers = equalElements(first, elements);
+        compared(parts, recorded.isEmpty() ? firstList(instance, loop) : list(instance, recorded));
+    int[] numbers = equalElements(first, elements, !recorded.isEmpty());
     addChangedElements(first, elements, numbers);
     Map<String, Integer> copies = new LinkedHashMap<>();
     List<@Nullable String> labels = new ArrayList<>();
@@ -49,7 +56,12 @@ final class ElementLabels {
       int number = numbers[i];
       if (number < 0) {
         String hash = IdempotencyKeys.hash(instance, elements.get(i));
-        labels.add(hash + "-" + copies.merge(hash, 1, Integer::sum));
+        String label = hash + "-" + copies.merge(hash, 1, Integer::sum);
+        boolean unused =
+            !recorded.isEmpty()
+                && !recorded.containsKey(label)
+                && !recorded.containsKey(Integer.toString(i));
+        labels.add(unused ? null : label);
       } else if (first.get(number).equals(elements.get(i))) {
         labels.add(number == i ? null : Integer.toString(number));
       } else {
@@ -63,6 +75,51 @@ final class ElementLabels {
     return ChunkedList.of(labels);
   }
 
+  /**
+   * Returns the elements of earlier runs by their labels. Returns none if the record does not have
+   * all that have sent a request.
+   */
+  private static Map<String, byte[]> recorded(InstanceDraft instance, PlanNode node) {
+    Map<String, byte[]> elements = new TreeMap<>();
+    EffectRecord record = instance.effects;
+    if (record == null
+        || record.counted().keySet().stream()
+            .anyMatch(path -> path.startsWith(node.id() + CountedEffects.INSIDE))) {
+      return elements;
+    }
+    for (EndedRun run : record.ended().list()) {
+      byte[] element = run.input();
+      if (run.place().step().equals(node.id())) {
+        if (element == null) {
+          return new TreeMap<>();
+        }
+        elements.put(run.place().label(), element);
+      }
+    }
+    return elements;
+  }
+
+  /** Returns the recorded elements with a number as label, and missing values between them. */
+  private static List<Value> list(InstanceDraft instance, Map<String, byte[]> recorded) {
+    List<Value> list = new ArrayList<>();
+    recorded.forEach(
+        (label, element) -> {
+          if (label.indexOf('-') < 0) {
+            int number = Integer.parseInt(label);
+            list.addAll(
+                Collections.nCopies(Math.max(0, number + 1 - list.size()), Value.Missing.MISSING));
+            list.set(number, instance.context.language().parse(element));
+          }
+        });
+    return list;
+  }
+
+  private static List<Value> firstList(InstanceDraft instance, PlanNode.Foreach loop) {
+    return loop.in().evaluate(InstanceScope.first(instance)) instanceof Value.Items(var items)
+        ? items
+        : List.of();
+  }
+
   /** Returns what a changed element was in the first run, as JSON; null for other elements. */
   static byte @Nullable [] firstElement(@Nullable String label) {
     int end = label == null ? -1 : label.indexOf(NestedRuns.LABEL_SEPARATOR);
@@ -74,25 +131,47 @@ final class ElementLabels {
   /** If no expression reads the elements, only their number matters. */
   private static List<Value> compared(ReadParts parts, List<Value> elements) {
     return elements.stream()
-        .map(element -> parts.paths().isEmpty() ? Value.Null.NULL : parts.keep(element))
+        .map(
+            element ->
+                parts.paths().isEmpty() && element != Value.Missing.MISSING
+                    ? Value.Null.NULL
+                    : parts.keep(element))
         .toList();
   }
 
-  /** Returns for each element the number of an equal one in the first list, or -1. */
-  private static int[] equalElements(List<Value> first, List<Value> elements) {
+  /**
+   * Returns for each element the number of an equal one in the first list, or -1.
+   *
+   * @param hasGaps whether the first list lacks elements. Among equal ones, the position decides
+   */
+  private static int[] equalElements(List<Value> first, List<Value> elements, boolean hasGaps) {
+    IntPredicate stays =
+        i ->
+            hasGaps
+                && i < first.size()
+                && i < elements.size()
+                && first.get(i).equals(elements.get(i));
     Map<Value, ArrayDeque<Integer>> unused = new LinkedHashMap<>();
-    for (int i = 0; i < first.size(); i++) {
-      unused.computeIfAbsent(first.get(i), _ -> new ArrayDeque<>(1)).add(i);
+    IntStream.range(0, first.size())
+        .filter(stays.negate())
+        .forEach(i -> unused.computeIfAbsent(first.get(i), _ -> new ArrayDeque<>(1)).add(i));
+    int[] numbers = new int[elements.size()];
+    for (int i = 0; i < numbers.length; i++) {
+      ArrayDeque<Integer> known = stays.test(i) ? null : unused.get(elements.get(i));
+      int other = known == null || known.isEmpty() ? -1 : known.remove();
+      numbers[i] = stays.test(i) ? i : other;
     }
-    return elements.stream()
-        .map(unused::get)
-        .mapToInt(known -> known == null || known.isEmpty() ? -1 : known.remove())
-        .toArray();
+    return numbers;
   }
 
   /** Uses the first field that is unique in each list, and has a value that both lists contain. */
   private static void addChangedElements(List<Value> first, List<Value> elements, int[] numbers) {
-    if (first.isEmpty() || !(first.getFirst() instanceof Value.Fields(var fields))) {
+    Value sample =
+        first.stream()
+            .filter(it -> it != Value.Missing.MISSING)
+            .findFirst()
+            .orElse(Value.Null.NULL);
+    if (!(sample instanceof Value.Fields(var fields))) {
       return;
     }
     BitSet used = new BitSet();
@@ -116,9 +195,10 @@ final class ElementLabels {
   /** Returns the positions of elements by a field; none if the field does not identify them all. */
   private static Map<Value, Integer> positions(List<Value> elements, String field) {
     Map<Value, Integer> positions = new LinkedHashMap<>();
-    for (Value element : elements) {
+    for (int i = 0; i < elements.size(); i++) {
+      Value element = elements.get(i);
       Value value = element instanceof Value.Fields(var fields) ? fields.get(field) : null;
-      if (value == null || positions.put(value, positions.size()) != null) {
+      if (element != Value.Missing.MISSING && (value == null || positions.put(value, i) != null)) {
         return new LinkedHashMap<>();
       }
     }

@@ -48,13 +48,14 @@ public final class EntryProcessor {
   private final EntryBudget budget;
   private final DecisionApplier applier;
 
-  /** See {@link Decision#changedParameters}. */
-  final List<MoveEffect> changedParameters = new ArrayList<>(0);
+  /** See {@link Decision#consequences}. */
+  final List<MoveEffect> consequences = new ArrayList<>(0);
 
   private final AcceptMessageProcessor accept;
   private final FollowUps followUps;
   private final PauseProcessor pauses;
   private final ArrayDeque<FollowUp> pending = new ArrayDeque<>(0);
+
   private boolean processesFollowUps;
 
   /** Number of follow-ups that were processed. */
@@ -114,7 +115,7 @@ public final class EntryProcessor {
           report(report.task(), null, d -> ReportProcessor.decide(d, report));
       case Command.CancelInstance cancel -> decide(d -> new Cancellations(state).decide(d, cancel));
       case Command.SendSignal signal -> decide(d -> new SignalProcessor(state).decide(d, signal));
-      case Command.RetryInstance retry -> decide(d -> new Retries(state).decide(d, retry));
+      case Command.RetryInstance retry -> retry(retry);
       case Command.MoveInstance move -> move(move);
       case Command.DiscardDeadLetter(UUID id) ->
           decide(d -> DeadLetterProcessor.discard(d, state, id));
@@ -140,7 +141,7 @@ public final class EntryProcessor {
     if (decision.fault != null) {
       return internalError(decision.fault);
     }
-    changedParameters.addAll(decision.changedParameters);
+    consequences.addAll(decision.consequences);
     apply(decision);
     return decision.outcome;
   }
@@ -152,6 +153,7 @@ public final class EntryProcessor {
     }
     pauses.addReviews(decision);
     applier.apply(decision);
+
     pending.addAll(decision.followUps);
     // The caller already runs the loop below, which processes them.
     if (processesFollowUps) {
@@ -221,7 +223,19 @@ public final class EntryProcessor {
     return new Guards(decision.context, state.definitions::get);
   }
 
+  private Outcome retry(Command.RetryInstance retry) {
+    deriveRecord(retry.instance());
+    return decide(d -> new Retries(state).decide(d, retry));
+  }
+
+  private void deriveRecord(UUID instance) {
+    if (state.has(EngineFeature.EFFECT_RECORD)) {
+      var _ = decide(d -> LegacyRecords.derive(d, state, instance));
+    }
+  }
+
   private Outcome move(Command.MoveInstance move) {
+    deriveRecord(move.instance());
     if (state.has(EngineFeature.SAFE_MOVES)) {
       return new SafeMoves(state).process(move, this::decide, this::decideOrFail);
     }
@@ -339,7 +353,7 @@ public final class EntryProcessor {
     } else if (decision.context.has(EngineFeature.FAILURE_AFTER_INTERNAL_ERROR)) {
       failAt(instance, decision.currentTask, null, decision, fault);
     } else {
-      abort(instance, INTERNAL, fault);
+      abort(instance, INTERNAL, decision, fault);
     }
   }
 
@@ -360,7 +374,8 @@ public final class EntryProcessor {
         ordinal < 0 ? "its deadline" : "step '" + instance.header.plan.node(ordinal).id() + "'";
     Event.Failure cause = internal(place, result != null, fault, broken.currentFailure);
     Decision decision =
-        decision(d -> Flow.failAfterInternalError(d.draft(instance), ordinal, result, cause));
+        decision(
+            d -> Flow.failAfterInternalError(rescued(d, instance, broken), ordinal, result, cause));
     if (decision.fault == null) {
       // The worker must stop the attempt, although the decision to stop it was discarded.
       if (ordinal >= 0 && broken.cancellations.contains(instance.header.taskId(ordinal))) {
@@ -376,10 +391,22 @@ public final class EntryProcessor {
       apply(decision);
       return;
     }
-    abort(instance, cause, fault);
+    abort(instance, cause, broken, fault);
   }
 
-  private void abort(InstanceState instance, Event.Failure cause, Throwable fault) {
+  /** Returns a draft that has the effects which an incomplete decision would have recorded. */
+  private static InstanceDraft rescued(Decision decision, InstanceState instance, Decision broken) {
+    InstanceDraft draft = decision.draft(instance);
+    if (broken.followUp instanceof FollowUp.HandOver report) {
+      HandOvers.add(draft, report.run(), report.end().nested());
+    } else if (broken.followUp instanceof FollowUp.Reopen reopen) {
+      Undos.abandon(draft, reopen.place(), INTERNAL.message());
+    }
+    return draft;
+  }
+
+  private void abort(
+      InstanceState instance, Event.Failure cause, Decision broken, Throwable fault) {
     try (LogIds _ = LogIds.of(instance.header.trace())) {
       LOG.error(
           "Workflow instance {} fails because of a bug, and its completed tasks are not undone: {}",
@@ -388,7 +415,7 @@ public final class EntryProcessor {
           fault);
     }
     Decision decision = newDecision();
-    Flow.abort(decision.draft(instance), Status.FAILED, cause);
+    Flow.abort(rescued(decision, instance, broken), Status.FAILED, cause);
     apply(decision);
   }
 

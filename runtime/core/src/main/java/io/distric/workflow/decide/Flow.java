@@ -51,7 +51,7 @@ final class Flow {
   static void retry(InstanceDraft instance) {
     if (instance.phase == Phase.COMPENSATION) {
       instance.emit(Status.COMPENSATING, null, instance.error);
-      Compensation.undoNext(instance);
+      instance.rules().undoNext(instance);
       return;
     }
     instance.emit(Status.RUNNING, null, null);
@@ -93,7 +93,7 @@ final class Flow {
     if (instance.phase == Phase.MAIN && !isOptional(instance, ordinal)) {
       failInstance(instance, ordinal, cause);
     } else if (instance.phase == Phase.COMPENSATION) {
-      Compensation.undoFailed(instance, ordinal, cause);
+      instance.rules().undoFailed(instance, ordinal, cause);
     } else {
       continueAfter(instance, ordinal);
     }
@@ -106,7 +106,7 @@ final class Flow {
     switch (instance.phase) {
       case MAIN -> startFollowers(instance, ordinal, Part.MAIN);
       case SETTLING -> Compensation.begin(instance);
-      case COMPENSATION -> Compensation.undoNext(instance);
+      case COMPENSATION -> instance.rules().undoNext(instance);
       case ON_FAILURE -> startFollowers(instance, ordinal, Part.ON_FAILURE);
       case HELD, DELAYED, QUEUED, STARTING ->
           throw new IllegalStateException(
@@ -196,17 +196,12 @@ final class Flow {
         earlier == null || Compensation.cancelled(instance)
             ? cause.message()
             : Compensation.withEarlierFailure(cause.message(), earlier);
-    boolean undoes =
-        instance.context.has(EngineFeature.REMAINING_EFFECTS_IN_ERROR)
-            ? instance.compensates() || instance.header.isInBlock()
-            : instance.context.has(EngineFeature.UNDO_AFTER_CANCELLATION) && instance.compensating;
-    List<String> notUndone = undoes ? Compensation.notUndone(instance) : List.of();
     instance.aborted = instance.phase != Phase.ON_FAILURE;
-    instance.leavesEffects = !notUndone.isEmpty();
+    List<String> notUndone = instance.rules().abort(instance, cause);
     String effects =
         notUndone.isEmpty() ? "" : "; these tasks were not undone: " + String.join(", ", notUndone);
     instance.error = new Event.Failure(cause.code(), message + effects, cause.details());
-    NestedUndos.collectFromOpen(instance);
+
     for (PlanNode node : instance.plan.nodes) {
       cancelIfOpen(instance, node);
     }
@@ -223,11 +218,9 @@ final class Flow {
   /** Starts the steps of {@code on_failure}, after compensation. */
   static void beginOnFailure(InstanceDraft instance) {
     instance.phase = Phase.ON_FAILURE;
-    for (PlanNode node : instance.plan.nodes) {
-      if (Blocks.ranOnFailure(instance, node)) {
-        finishAfterFailure(instance);
-        return;
-      }
+    if (!instance.rules().prepareOnFailure(instance)) {
+      finishAfterFailure(instance);
+      return;
     }
     begin(instance, Part.ON_FAILURE);
     finishIfAllEnded(instance, Part.ON_FAILURE);
@@ -271,6 +264,7 @@ final class Flow {
       // The resume calls startRunnable.
       return;
     }
+    Successors.supersede(instance);
     Event.Failure cause = failureBefore(instance, node);
     if (cause != null || !shouldRun(instance, node)) {
       instance.skip(

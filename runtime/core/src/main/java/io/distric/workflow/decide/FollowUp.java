@@ -3,6 +3,8 @@ package io.distric.workflow.decide;
 import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.command.PauseMark;
+import io.distric.workflow.state.EndedRun;
+import io.distric.workflow.state.RunPlace;
 import io.distric.workflow.state.StoppedRun;
 import java.util.List;
 import java.util.UUID;
@@ -28,7 +30,7 @@ sealed interface FollowUp {
   record Start(UUID instance, int ordinal, int number, UUID nested) implements FollowUp {}
 
   /**
-   * Tells the outer instance that a nested one has ended.
+   * The end of a nested instance.
    *
    * @param instance the outer instance
    * @param ordinal ordinal of the step that ran it
@@ -36,15 +38,11 @@ sealed interface FollowUp {
    * @param nested the instance that has ended
    * @param status how it ended
    * @param result its result as JSON if it has completed
-   * @param held whether it stays in the state, because its tasks may have to be undone
    * @param last for {@code repeat}: whether this was the last round, because the condition is true
    * @param steps the steps of a completed round or of a block, see {@link LastRound#steps}; else
    *     null
    * @param error its failure, or null
-   * @param leavesEffects whether some of its tasks should have been undone, but were not
-   * @param dropsEffects whether it has ended at once, after steps that may have had an effect
-   * @param undone idempotency keys of the instances and tasks that were undone, at any depth
-   * @param stopped its state if a retry can continue it or a wait can undo it, else null
+   * @param stopped the state that its step keeps, or null
    */
   record Ended(
       UUID instance,
@@ -53,14 +51,25 @@ sealed interface FollowUp {
       UUID nested,
       Status status,
       byte[] result,
-      boolean held,
       boolean last,
       byte @Nullable [] steps,
       Event.@Nullable Failure error,
-      boolean leavesEffects,
-      boolean dropsEffects,
-      List<String> undone,
-      @Nullable StoppedRun stopped)
+      @Nullable StoppedRun stopped) {}
+
+  /** Tells the outer instance that a nested one has ended, and gives it its record. */
+  record HandOver(Ended end, EndedRun run) implements FollowUp {
+    @Override
+    public UUID instance() {
+      return end.instance();
+    }
+  }
+
+  /**
+   * Opens a nested instance that has ended, see {@link Undos#reopen}.
+   *
+   * @param compensates whether it undoes all its effects
+   */
+  record Reopen(UUID instance, int ordinal, RunPlace place, UUID nested, boolean compensates)
       implements FollowUp {}
 
   /**
@@ -77,11 +86,28 @@ sealed interface FollowUp {
   /** Continues the block of a wait, see {@link Blocks#advance}. */
   record AdvanceBlock(UUID instance, int ordinal) implements FollowUp {}
 
-  /** Undoes the tasks of a nested instance that has completed. */
+  /**
+   * Tells an outer instance without a record that a nested one has ended.
+   *
+   * @param held whether it stays in the state, because its tasks may have to be undone
+   * @param leavesEffects whether some of its tasks should have been undone, but were not
+   * @param dropsEffects whether it has ended at once, after steps that may have had an effect
+   * @param undone idempotency keys of the instances and tasks that were undone, at any depth
+   */
+  record LegacyEnded(
+      Ended end, boolean held, boolean leavesEffects, boolean dropsEffects, List<String> undone)
+      implements FollowUp {
+    @Override
+    public UUID instance() {
+      return end.instance();
+    }
+  }
+
+  /** Undoes the tasks of a held instance, which has no record. */
   record Undo(UUID instance, String reason) implements FollowUp {}
 
   /**
-   * Repeats the failed undo tasks of a nested instance, see {@link StoppedRun}.
+   * Repeats the failed undo tasks of a nested instance without a record, see {@link StoppedRun}.
    *
    * @param first whether no undo of the instance has been tried, which occurs only in a block
    */

@@ -56,17 +56,24 @@ final class FollowUps {
       new PauseMarks(state, decision).review(target, Pauses.own(target), review.changed());
       return;
     }
+    decision.followUp = followUp;
     InstanceDraft instance = decision.draft(target);
     switch (followUp) {
       case FollowUp.Start start -> new NestedStarts(state).start(instance, start);
-      case FollowUp.RepeatUndo undo -> new NestedStarts(state).repeatUndo(instance, undo);
-      case FollowUp.Ended end -> {
-        decision.currentTask = end.ordinal();
-        NestedEnds.ended(instance, end, pauses);
+      case FollowUp.Reopen reopen -> Undos.open(instance, reopen, new NestedStarts(state));
+      case FollowUp.HandOver report -> {
+        decision.currentTask = report.end().ordinal();
+        NestedEnds.ended(instance, report, pauses);
+      }
+      case FollowUp.RepeatUndo undo ->
+          LegacyEnds.repeatUndo(instance, undo, new NestedStarts(state));
+      case FollowUp.LegacyEnded report -> {
+        decision.currentTask = report.end().ordinal();
+        LegacyEnds.ended(instance, report, pauses);
       }
       case FollowUp.Cancel cancel -> {
         if (instance.phase == InstanceState.Phase.HELD) {
-          instance.release();
+          LegacyEnds.release(instance);
         } else {
           Flow.cancel(instance, cancel.reason(), cancel.now());
         }

@@ -1,31 +1,37 @@
 package io.distric.workflow.decide;
 
-import io.distric.command.EngineFeature;
 import io.distric.command.KeyText;
+import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
 import io.distric.message.JsonHash;
+import io.distric.workflow.plan.Mix;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.UrlTemplate;
+import io.distric.workflow.plan.WorkflowLanguage;
+import io.distric.workflow.state.CountedEffects;
+import io.distric.workflow.state.Effect;
+import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.InstanceHeader;
-import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.KeyHistory;
+import io.distric.workflow.state.Request;
 import io.distric.workflow.state.TaskState;
+import io.distric.workflow.state.Undo;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the default idempotency keys of tasks. The same intended effect keeps its key. Another
- * effect, or one that was undone, gets a new key.
+ * Chooses the idempotency keys of tasks. An effect keeps its default key until it is undone or
+ * superseded, see {@link Successors}. Other parameters are another effect.
  *
- * <p>In the first run, a key names only the place of the task. After a retry, the input of the task
- * is computed a second time with the results of the first run, see {@link InstanceScope#first}. If
- * the two inputs differ, the key gets a hash of the new one.
+ * <p>The first key of a task names only its place, so that it is the same after a restore. Later
+ * ones end with the number of superseded effects, with a hash of the parameters, or with both.
  */
 final class IdempotencyKeys {
 
@@ -34,62 +40,106 @@ final class IdempotencyKeys {
 
   private IdempotencyKeys() {}
 
-  /** Returns the key of a task. All its attempts have the same key. */
-  static String of(InstanceDraft instance, PlanNode node) {
-    var own = node.task().idempotencyKey();
-    @Nullable String key = own == null ? null : KeyText.of(own.evaluate(instance.scope()));
-    if (key != null) {
-      return key;
+  /** Returns the key that a task sets itself, or null. */
+  static @Nullable String own(InstanceDraft instance, PlanNode node) {
+    CompiledExpression own = node.task().idempotencyKey();
+    return own == null ? null : KeyText.of(own.evaluate(instance.scope(node)));
+  }
+
+  /** Returns the hash of the parts of an input that decide about its effect. */
+  static long body(InstanceDraft instance, PlanNode node, byte[] input) {
+    WorkflowLanguage language = instance.context.language();
+    byte[] json =
+        UrlTemplate.isHttp(node.task().type())
+            ? language.print(withoutHeaders(language.parse(input)))
+            : input;
+    return new JsonHash().of(json, 0, json.length);
+  }
+
+  /** Returns the effect that a request repeats, or null if it is a new one. */
+  static @Nullable Effect same(
+      EffectRecord record, PlanNode node, @Nullable String ownKey, long body) {
+    for (Effect effect : record.own()) {
+      Request sent = effect.request();
+      if (effect.step().equals(node.id())
+          && (ownKey == null
+              ? sent.body() == body && !effect.is(Effect.SUPERSEDED)
+              : sent.key().equals(ownKey) && !effect.isUndone())) {
+        return effect;
+      }
     }
-    String place = place(instance.header, node);
-    return instance.header.history.hasChanges()
-        ? place + changes(instance, node, InstanceScope.first(instance))
-        : place;
+    return null;
   }
 
-  /** Returns the key that a task has in its first run. */
-  static String place(InstanceHeader header, PlanNode node) {
-    if (header.idempotencyKey != null) {
-      return header.idempotencyKey + ":" + node.id();
+  /** Returns the request of a new effect. */
+  static Request of(InstanceDraft instance, PlanNode node, @Nullable String ownKey, long body) {
+    EffectRecord record = instance.record();
+    CountedEffects counted = record.counted().getOrDefault(node.id(), CountedEffects.NONE);
+    int superseded = counted.superseded();
+    List<String> used = new ArrayList<>(0);
+    for (Effect effect : record.own()) {
+      if (effect.step().equals(node.id())) {
+        superseded += effect.is(Effect.SUPERSEDED) ? 1 : 0;
+        used.add(effect.request().suffix());
+      }
     }
-    SortedMap<String, String> moved = header.history.moved();
-    return moved.isEmpty()
-        ? header.taskId(node.ordinal()).toString()
-        : moved.getOrDefault(node.id(), header.id() + ":" + node.id());
+    String suffix = superseded == 0 ? "" : ":again" + superseded;
+    if (used.contains(suffix) || counted.changed() || differsFromFirstRun(instance, node)) {
+      suffix += ":" + Long.toHexString(ownKey == null ? body : Mix.mix(body, ownKey));
+    }
+    return new Request(ownKey == null ? key(instance, node, suffix) : ownKey, suffix, body);
   }
 
-  /** Returns the end of a key that tells the effect from that of the first run; empty: the same. */
-  private static String changes(InstanceDraft instance, PlanNode node, Scope first) {
-    boolean undoable = node.part() == PlanNode.Part.UNDO || node.task().undo() >= 0;
-    long undos = undoable ? undos(instance, node) : 0;
-    Value effect = effect(instance, node.task(), instance.scope());
-    String beforeMove = instance.header.history.inputs().get(place(instance.header, node));
-    boolean same =
-        beforeMove == null
-            ? effect.equals(effect(instance, node.task(), first))
-            : beforeMove.equals(hash(instance, effect));
-    return (undos == 0 ? "" : ":again" + undos) + (same ? "" : ":" + hash(instance, effect));
+  /** Returns the request of an undo task for an effect: its last one, or a new one. */
+  static Request ofUndo(InstanceDraft instance, PlanNode node, Effect effect, long body) {
+    String own = own(instance, node);
+    Request last = effect.requireUndo().request();
+    if (last != null && (own == null ? last.body() == body : last.key().equals(own))) {
+      return last;
+    }
+    String suffix = effect.request().suffix() + (last == null ? "" : ":" + Long.toHexString(body));
+    return new Request(own == null ? key(instance, node, suffix) : own, suffix, body);
   }
 
-  /** Returns how often a task was undone: alone, with its instance, or with an outer one. */
-  private static long undos(InstanceDraft instance, PlanNode node) {
+  private static String key(InstanceDraft instance, PlanNode node, String suffix) {
     InstanceHeader header = instance.header;
-    long undos =
-        instance.context.has(EngineFeature.KEYS_AFTER_PARTIAL_UNDOS)
-            ? header.history.undone().getOrDefault(place(header, node), 0L)
-            : 0;
-    while (header != null && header.nesting != null) {
-      undos += header.history.undone().getOrDefault(header.idempotencyKey, 0L);
-      InstanceState outer = instance.decision.instances.get(header.nesting.outer());
-      header = outer == null ? null : outer.header;
+    if (header.idempotencyKey != null) {
+      return header.idempotencyKey + ":" + node.id() + suffix;
     }
-    return undos;
+    String id = header.taskId(node.ordinal()).toString();
+    // After a move, the task can have the id of another one.
+    boolean taken = false;
+    for (Effect effect : instance.record().own()) {
+      Undo undo = effect.undo();
+      taken |= !effect.step().equals(node.id()) && effect.request().key().startsWith(id);
+      taken |=
+          undo != null
+              && !undo.step().equals(node.id())
+              && undo.request() != null
+              && undo.request().key().startsWith(id);
+    }
+    return (taken ? header.id() + ":" + node.id() : id) + suffix;
+  }
+
+  /**
+   * The record may have only counted the first run of a nested instance. Its parameters are then
+   * computed again, see {@link InstanceScope#first}.
+   */
+  private static boolean differsFromFirstRun(InstanceDraft instance, PlanNode node) {
+    return instance.header.nesting != null
+        && instance.header.history.hasChanges()
+        && !effect(instance, node.task(), instance.scope())
+            .equals(effect(instance, node.task(), InstanceScope.first(instance)));
   }
 
   /** Returns the parts of the input of a task that decide about its effect. */
   static Value effect(InstanceDraft instance, PlanNode.RunTask task, Scope scope) {
     Value input = instance.context.language().parse(task.input().bind(scope));
-    if (!UrlTemplate.isHttp(task.type()) || !(input instanceof Value.Fields(var fields))) {
+    return UrlTemplate.isHttp(task.type()) ? withoutHeaders(input) : input;
+  }
+
+  private static Value withoutHeaders(Value input) {
+    if (!(input instanceof Value.Fields(var fields))) {
       return input;
     }
     LinkedHashMap<String, Value> request = new LinkedHashMap<>(fields);
@@ -107,7 +157,7 @@ final class IdempotencyKeys {
   static boolean hasChanged(InstanceDraft instance, PlanNode node, Scope first) {
     Scope now = instance.scope();
     return switch (node.work()) {
-      case PlanNode.RunTask _ -> !changes(instance, node, first).isEmpty();
+      case PlanNode.RunTask _ -> instance.rules().hasOtherKey(instance, node, first);
       case PlanNode.RunWorkflow child ->
           !Arrays.equals(child.input().bind(now), child.input().bind(first));
       case PlanNode.Foreach loop -> !loop.in().evaluate(now).equals(loop.in().evaluate(first));
@@ -124,54 +174,29 @@ final class IdempotencyKeys {
    * Returns the beginning of the keys in a nested instance. It does not contain the id of that
    * instance, because a retry can create another one.
    */
-  static String ofNested(InstanceDraft outer, int ordinal, int number) {
+  static String ofNested(InstanceDraft outer, int ordinal, String label) {
     String key = outer.header.idempotencyKey;
-    String step = outer.plan.node(ordinal).id();
-    String label = NestedSteps.runs(outer, ordinal).label(number);
-    return (key == null ? outer.id() : key) + ":" + step + ":" + label;
+    return (key == null ? outer.id() : key) + ":" + outer.plan.node(ordinal).id() + ":" + label;
   }
 
   /**
-   * Returns the history with which a retry continues a failed instance.
+   * Returns {@link KeyHistory#first} for a retry.
    *
    * @param anew the steps that run again, also if they have finished
    */
-  static KeyHistory beforeRetry(InstanceDraft failed, BitSet anew) {
-    KeyHistory history = failed.header.history;
-    SortedMap<String, Long> undone = new TreeMap<>(history.undone());
-    NestedUndos.keys(failed.tasks).forEach(key -> undone.merge(key, 1L, Long::sum));
-    SortedMap<String, byte[]> first = new TreeMap<>(history.first());
+  static SortedMap<String, byte[]> firstResults(InstanceDraft failed, BitSet anew) {
+    SortedMap<String, byte[]> first = new TreeMap<>(failed.header.history.first());
     for (String id : failed.plan.stepIds()) {
       PlanNode node = failed.plan.named(id);
       TaskState task =
           node == null || !anew.get(node.ordinal()) ? null : failed.tasks[node.ordinal()];
-      if (failed.context.has(EngineFeature.KEYS_FOLLOW_DATA)
-          && node != null
+      if (node != null
           && task != null
           && Resets.isFinished(node, task)
           && failed.scope().lookup(id) instanceof Value.Fields step) {
         first.putIfAbsent(id, failed.context.language().print(step));
       }
     }
-    return new KeyHistory(
-        history.moved(), undone, first, history.inputs(), EarlierEffects.beforeRetry(failed, anew));
-  }
-
-  /** Returns the history for a move after which task ids belong to other steps. */
-  static KeyHistory beforeMove(InstanceState instance, KeyHistory history) {
-    InstanceHeader header = instance.header;
-    // In these cases, the keys do not depend on task ids.
-    if (header.idempotencyKey != null || !history.moved().isEmpty()) {
-      return history;
-    }
-    SortedMap<String, String> moved = new TreeMap<>();
-    for (PlanNode node : header.plan.nodes) {
-      TaskState task = instance.tasks[node.ordinal()];
-      if (task != null && task.attempt() > 0) {
-        moved.put(node.id(), place(header, node));
-      }
-    }
-    return new KeyHistory(
-        moved, history.undone(), history.first(), history.inputs(), history.effects());
+    return first;
   }
 }

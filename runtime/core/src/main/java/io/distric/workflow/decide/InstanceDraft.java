@@ -7,22 +7,29 @@ import io.distric.api.SentInputs;
 import io.distric.api.Status;
 import io.distric.command.EngineFeature;
 import io.distric.dsl.compile.CompiledExpression;
+import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.ApprovalHistory;
 import io.distric.workflow.state.AttemptHistory;
+import io.distric.workflow.state.Effect;
+import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceRecords;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.Lineage;
 import io.distric.workflow.state.Nesting;
+import io.distric.workflow.state.Request;
 import io.distric.workflow.state.Signal;
+import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.WorkerRef;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -50,19 +57,18 @@ final class InstanceDraft {
   int ended;
 
   List<Signal> signals = List.of();
-  private AttemptHistory attempts = AttemptHistory.NONE;
+  AttemptHistory attempts = AttemptHistory.NONE;
 
-  /** Whether the nested instance stays in the state, because its tasks may have to be undone. */
-  private boolean held;
+  /** Null if the instance has started below {@link EngineFeature#EFFECT_RECORD}. */
+  @Nullable EffectRecord effects;
 
   /** Whether the instance ends at once, before its tasks or their undo tasks have ended. */
   boolean aborted;
 
-  /** Whether the instance was aborted although some of its tasks should have been undone. */
+  // Only instances without a record use these three, see LegacyEnds.
+  boolean held;
   boolean leavesEffects;
-
-  /** Whether the outer instance no longer needs this held instance, so that it is removed. */
-  private boolean released;
+  boolean released;
 
   /** The record for the history, or null while the instance is open. */
   @Nullable InstanceRecord finished;
@@ -76,6 +82,11 @@ final class InstanceDraft {
     this.context = decision.context;
     this.before = null;
     this.tasks = new TaskState[plan.nodes.length];
+    // A nested instance gets its record from the outer one.
+    this.effects =
+        header.nesting == null && context.has(EngineFeature.EFFECT_RECORD)
+            ? EffectRecord.EMPTY
+            : null;
   }
 
   InstanceDraft(Decision decision, InstanceState state) {
@@ -97,11 +108,21 @@ final class InstanceDraft {
     this.ended = state.ended;
     this.signals = state.signals;
     this.attempts = state.attempts;
+    this.effects = state.effects;
   }
 
   InstanceState toState() {
     return new InstanceState(
-        header, phase, compensating, error, failedTask, ended, tasks, signals, attempts);
+        header, phase, compensating, error, failedTask, ended, tasks, signals, attempts, effects);
+  }
+
+  EffectRules rules() {
+    return EffectRules.of(effects);
+  }
+
+  /** Returns the record of an instance that has one. */
+  EffectRecord record() {
+    return Objects.requireNonNull(effects, "the instance has no record of its effects");
   }
 
   InstanceScope scope() {
@@ -111,6 +132,18 @@ final class InstanceDraft {
       scope = known;
     }
     return known;
+  }
+
+  /** Returns the variables of a task. An undo task has those of the effect that it undoes. */
+  Scope scope(PlanNode task) {
+    Effect undone =
+        effects != null && task.part() == Part.UNDO ? effects.lastUndone(task.id()) : null;
+    return undone == null ? scope() : UndoValues.scope(this, undone);
+  }
+
+  /** Drops the values that the scope has read, because a step that had ended runs again. */
+  void forgetScope() {
+    scope = null;
   }
 
   boolean isTrue(CompiledExpression condition) {
@@ -145,10 +178,10 @@ final class InstanceDraft {
   void ready(int ordinal) {
     TaskState before = tasks[ordinal];
     TaskState ready = TaskState.ready(before, decision.takePosition());
-    PlanNode.RunTask work = plan.node(ordinal).task();
-    if (work.references().connections().size() > 1
+    PlanNode node = plan.node(ordinal);
+    if (node.task().references().connections().size() > 1
         && context.has(EngineFeature.CONNECTION_LIMITS)) {
-      ready = ready.withConnection(TaskInputs.connection(this, work));
+      ready = ready.withConnection(TaskInputs.connection(this, node));
     }
     // Only a step that an operator retries has an earliest start.
     long earliest = before != null && before.stage() == TaskState.Stage.RESET ? before.mark() : 0;
@@ -170,6 +203,7 @@ final class InstanceDraft {
 
   void complete(int ordinal, byte[] result) {
     tasks[ordinal] = task(ordinal).completed(++ended, context.now(), result);
+    Requests.ended(this, plan.node(ordinal), Request.End.RESULT);
     emit(ordinal, Status.COMPLETED, result, null);
   }
 
@@ -284,28 +318,48 @@ final class InstanceDraft {
             header.fields));
   }
 
-  /** Ends the instance and adds it to the history. It stays in the state only if it is held. */
+  /** Ends the instance and adds it to the history. */
   void finish(Status status, byte @Nullable [] output) {
     Starts.startNext(this);
     finished =
         InstanceRecords.of(new Lineage(List.of(toState())), status, output, context.now(), null);
     finished = SentValues.atEnd(this).addTo(finished);
     emit(status, output, status == Status.COMPLETED ? null : error);
-    Nesting nesting = header.nesting;
-    held =
-        nesting != null
-            && status == Status.COMPLETED
-            && nesting.compensates()
-            && !nesting.inBlock()
-            && !Compensation.notUndone(this).isEmpty();
-    if (held) {
-      phase = Phase.HELD;
-    } else {
-      releaseNested();
+    rules().end(this, status, output);
+  }
+
+  /**
+   * Returns what the outer instance learns of the end of this one.
+   *
+   * @param stopped the state that its step keeps, or null
+   */
+  FollowUp.Ended report(
+      Nesting nesting, Status status, byte @Nullable [] output, @Nullable StoppedRun stopped) {
+    WorkflowPlan.Body body = plan.body;
+    CompiledExpression until = status == Status.COMPLETED && body != null ? body.until() : null;
+    // Steps after a wait read the steps of its block, however it has ended.
+    boolean readable = !aborted && isBlock();
+    return new FollowUp.Ended(
+        nesting.outer(),
+        nesting.ordinal(),
+        nesting.number(),
+        header.id(),
+        status,
+        readable ? LoopResults.ofBody(this) : Objects.requireNonNullElse(output, NOTHING),
+        until != null && isTrue(until),
+        until == null && !readable ? null : LastRound.steps(this),
+        status == Status.COMPLETED ? null : error,
+        stopped);
+  }
+
+  /** Returns the state of its steps, in the form in which an outer instance keeps it. */
+  StoppedRun stopped(Event.Failure cause, Event.@Nullable Failure undoFailure, int flags) {
+    List<StoppedRun.Step> steps = new ArrayList<>();
+    for (PlanNode node : plan.nodes) {
+      steps.add(new StoppedRun.Step(StoppedRun.name(plan, node), tasks[node.ordinal()]));
     }
-    if (nesting != null) {
-      reportEnd(nesting, status, output == null ? NOTHING : output);
-    }
+    AttemptHistory history = attempts.with(SentValues.ofStopped(this));
+    return new StoppedRun(id(), List.copyOf(steps), signals, history, cause, undoFailure, flags);
   }
 
   /** Returns whether the instance runs the steps of a {@code while}. */
@@ -316,58 +370,6 @@ final class InstanceDraft {
     return nesting != null
         && outer != null
         && outer.header.plan.node(nesting.ordinal()).work() instanceof PlanNode.Block;
-  }
-
-  private void reportEnd(Nesting nesting, Status status, byte[] result) {
-    WorkflowPlan.Body body = plan.body;
-    CompiledExpression until = status == Status.COMPLETED && body != null ? body.until() : null;
-    boolean lastRound = until != null && isTrue(until);
-    // Steps after a wait read the steps of its block, however it has ended.
-    boolean readable = !aborted && isBlock();
-    // No key suits the retry of an instance that was undone only in part.
-    boolean needsUndo =
-        nesting.compensates()
-            || nesting.inBlock()
-            || (compensating && context.has(EngineFeature.NESTED_UNDOS));
-    decision.followUps.add(
-        new FollowUp.Ended(
-            nesting.outer(),
-            nesting.ordinal(),
-            nesting.number(),
-            header.id(),
-            status,
-            readable ? LoopResults.ofBody(this) : result,
-            held,
-            lastRound,
-            until == null && !readable ? null : LastRound.steps(this),
-            status == Status.COMPLETED ? null : error,
-            leavesEffects && needsUndo,
-            NestedUndos.dropsEffects(this),
-            NestedUndos.keys(this),
-            status == Status.COMPLETED ? Resets.completedRun(this) : Resets.stoppedRun(this)));
-  }
-
-  /** Removes a held instance. */
-  void release() {
-    released = true;
-    releaseNested();
-  }
-
-  private void releaseNested() {
-    String reason = "the outer workflow instance has ended";
-    for (TaskState task : tasks) {
-      if (task != null && task.runs() != null) {
-        task.runs()
-            .held()
-            .forEach(id -> decision.followUps.add(new FollowUp.Cancel(id, reason, true)));
-        // An instance that repeats its undo tasks is open, although its step has ended.
-        if (task.runs().stopped().failedUndos() > 0) {
-          task.runs()
-              .open()
-              .forEach(id -> decision.followUps.add(new FollowUp.Cancel(id, reason, true)));
-        }
-      }
-    }
   }
 
   /** Returns whether the instance must be removed from the state. */

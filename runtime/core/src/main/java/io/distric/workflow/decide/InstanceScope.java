@@ -33,12 +33,12 @@ final class InstanceScope implements Scope, ChildPlans {
 
   private static final String MESSAGE = WorkflowPlan.MESSAGE;
 
-  private static final String INPUT = "input";
-  private static final String ERROR = "error";
-  private static final String CONFIGURATION = "configuration";
-  private static final String INSTANCE = "instance";
+  static final String INPUT = "input";
+  static final String ERROR = "error";
+  static final String CONFIGURATION = "configuration";
+  static final String INSTANCE = "instance";
   private static final String RESULT = "result";
-  private static final String ROUND = "round";
+  static final String ROUND = "round";
 
   /** Names with a meaning of their own, also if a step has this id. */
   private static final List<String> FIXED = List.of(INPUT, MESSAGE, CONFIGURATION, INSTANCE, ERROR);
@@ -66,6 +66,18 @@ final class InstanceScope implements Scope, ChildPlans {
    */
   static InstanceScope first(InstanceDraft draft) {
     return new InstanceScope(draft, true);
+  }
+
+  /** Returns whether a name has the same value in all runs of an instance with this plan. */
+  static boolean isFixed(WorkflowPlan plan, String name) {
+    return name.equals(MESSAGE)
+        || (name.equals(CONFIGURATION) && plan.fixed.configuration() != null)
+        || (!FIXED.contains(name) && plan.fixed.constants().containsKey(name));
+  }
+
+  /** Returns whether each child workflow has its own value for a name. */
+  static boolean isOfInstance(String name) {
+    return name.equals(INPUT) || name.equals(INSTANCE);
   }
 
   @Override

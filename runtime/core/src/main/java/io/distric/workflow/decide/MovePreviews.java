@@ -88,7 +88,7 @@ final class MovePreviews {
       return new MovePreview(outcome, List.of());
     }
     MoveComparison effects = new MoveComparison(family, language, now);
-    effects.addAll(processor.changedParameters);
+    effects.addAll(processor.consequences);
     effects.afterMove(trial, moved.finished());
     settle(trial, effects);
     if (trial.pauses.isInUse()) {

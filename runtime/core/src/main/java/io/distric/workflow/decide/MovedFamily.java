@@ -12,10 +12,10 @@ import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.InstanceTable;
-import io.distric.workflow.state.KeyHistory;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.Nesting;
 import io.distric.workflow.state.OpenInstances;
+import io.distric.workflow.state.RunPlace;
 import io.distric.workflow.state.TaskState;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +34,11 @@ final class MovedFamily {
 
   /** Maximum number of nested instances in a move, which takes one log entry. */
   static final int NESTED_MAX = 10_000;
+
+  static final String TOO_MANY =
+      "it has more than "
+          + NESTED_MAX
+          + " elements, rounds and child workflows that run or may have to be undone";
 
   /** The new steps that do not run in their place. */
   final Interventions inserted = new Interventions();
@@ -102,9 +107,7 @@ final class MovedFamily {
    */
   @Nullable String move(InstanceState instance, WorkflowPlan plan, TaggedFields children) {
     if (of(instance, state.instances).size() > NESTED_MAX + 1) {
-      return "it has more than "
-          + NESTED_MAX
-          + " elements, rounds and child workflows that run or may have to be undone";
+      return TOO_MANY;
     }
     InstanceHeader old = instance.header;
     byte[] input = plan.inputDefaults.complete(old.input, decision.context.language());
@@ -113,7 +116,7 @@ final class MovedFamily {
       checkNamedSteps(new InstanceDraft(next, members.getFirst().after()));
     }
     if (obstacle == null) {
-      keepKeys(instance, plan);
+      obstacle = EffectRules.of(instance.effects).move(decision, starts, members);
     }
     return obstacle;
   }
@@ -174,7 +177,13 @@ final class MovedFamily {
   private void addNested(InstanceState nested, InstanceDraft outer, PlanNode node) {
     InstanceHeader old = nested.header;
     int number = Objects.requireNonNull(old.nesting).number();
-    InstanceHeader fresh = starts.header(outer, node.ordinal(), number, old.id());
+    // An instance that has opened again for its undos keeps the input of its run.
+    RunPlace place =
+        nested.effects != null && nested.effects.isReopened() ? nested.effects.place() : null;
+    InstanceHeader fresh =
+        place == null
+            ? starts.header(outer, node.ordinal(), number, old.id())
+            : starts.header(outer, place, old.id(), old.input);
     if (fresh == null || !fresh.plan.workflow.equals(old.plan.workflow)) {
       refuse(nested, "that version does not run workflow '" + old.plan.workflow + "'");
       return;
@@ -256,24 +265,6 @@ final class MovedFamily {
     if (!unknown.isEmpty()) {
       obstacle = "that version has no step '" + unknown.iterator().next() + "' that could run";
     }
-  }
-
-  /** Gives all instances the history with which their started tasks keep their keys. */
-  private void keepKeys(InstanceState instance, WorkflowPlan plan) {
-    MovedEffects effects = new MovedEffects(decision.context, starts, instance.header.history);
-    for (OpenInstances.Moved member : members) {
-      obstacle = obstacle == null ? effects.obstacle(member.before(), member.after()) : obstacle;
-    }
-    KeyHistory history =
-        Moves.reusesIds(instance, plan)
-            ? IdempotencyKeys.beforeMove(instance, effects.history())
-            : effects.history();
-    members.replaceAll(
-        member -> {
-          InstanceHeader header = member.after().header;
-          InstanceHeader keyed = header.movedTo(header.plan, TaggedFields.NONE, history);
-          return new OpenInstances.Moved(member.before(), member.after().with(keyed));
-        });
   }
 
   /** Keeps the first reason. */

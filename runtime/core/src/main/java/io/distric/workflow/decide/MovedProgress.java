@@ -29,7 +29,7 @@ final class MovedProgress {
         && oldNode.work() instanceof PlanNode.Foreach before
         && node.work() instanceof PlanNode.Foreach after) {
       Value list = after.in().evaluate(moved.scope());
-      return list.equals(before.in().evaluate(old.scope())) ? null : list(moved, node, after, list);
+      return list.equals(before.in().evaluate(old.scope())) ? null : list(moved, node, list);
     }
     return null;
   }
@@ -49,8 +49,7 @@ final class MovedProgress {
   }
 
   /** Gives a running loop another list, which must begin with the elements that have started. */
-  private static @Nullable String list(
-      InstanceDraft moved, PlanNode node, PlanNode.Foreach loop, Value list) {
+  private static @Nullable String list(InstanceDraft moved, PlanNode node, Value list) {
     NestedRuns runs = NestedSteps.runs(moved, node.ordinal());
     String step = "step '" + node.id() + "' ";
     if (!(list instanceof Value.Items(var elements)) || elements.size() > NestedSteps.ITEMS_MAX) {
@@ -59,7 +58,7 @@ final class MovedProgress {
     List<byte @Nullable []> items = new ArrayList<>();
     elements.forEach(element -> items.add(moved.context.language().print(element)));
     NestedRuns changed =
-        runs.withItems(ChunkedList.of(items), ElementLabels.of(moved, loop, elements));
+        runs.withItems(ChunkedList.of(items), ElementLabels.of(moved, node, elements));
     int started =
         Math.max(runs.next(), Math.max(runs.results().size(), runs.stopped().byNumber().size()));
     for (int i = 0; i < started; i++) {

@@ -89,8 +89,8 @@ final class Moves {
     String obstacle = instanceObstacle(instance, use.plan.readsMessage);
     obstacle = obstacle == null ? stepObstacle(state, instance, use.plan, open) : obstacle;
     if (obstacle == null && state.has(EngineFeature.KEYS_SURVIVE_MOVES)) {
-      MovedEffects effects =
-          new MovedEffects(decision.context, new NestedStarts(state, definitions), history);
+      LegacyMovedEffects effects =
+          new LegacyMovedEffects(decision.context, new NestedStarts(state, definitions), history);
       InstanceHeader header = header(instance, use.plan, children(move), history);
       Decision unused = new Decision(decision.context, state.instances, 0);
       obstacle = effects.obstacle(instance, moved(unused, instance, header, open));
@@ -119,7 +119,7 @@ final class Moves {
       return instance.header.movedTo(plan, children, reusesIds);
     }
     return instance.header.movedTo(
-        plan, children, reusesIds ? IdempotencyKeys.beforeMove(instance, history) : history);
+        plan, children, reusesIds ? LegacyKeys.beforeMove(instance, history) : history);
   }
 
   /** Returns the fields that name the child workflows of the new version. */
@@ -287,6 +287,7 @@ final class Moves {
         open ? instance.ended : (int) ended,
         tasks,
         instance.signals,
-        instance.attempts);
+        instance.attempts,
+        instance.effects);
   }
 }

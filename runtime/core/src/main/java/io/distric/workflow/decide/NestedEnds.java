@@ -2,45 +2,91 @@ package io.distric.workflow.decide;
 
 import io.distric.api.Event;
 import io.distric.api.Status;
-import io.distric.command.EngineFeature;
 import io.distric.workflow.plan.PlanNode;
-import io.distric.workflow.state.InstanceState.Phase;
+import io.distric.workflow.plan.PlanNode.Part;
+import io.distric.workflow.state.EffectLists;
+import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.NestedRuns;
+import io.distric.workflow.state.Nesting;
 import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
-import java.util.List;
+import io.distric.workflow.state.TaskState.Stage;
+import io.distric.workflow.state.Undoing;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Records the end of a nested instance in the step that ran it, see {@link NestedSteps}. */
+/** Reports the end of a nested instance to the step that ran it, see {@link NestedSteps}. */
 final class NestedEnds {
 
+  /** The reason for which the nested instances of an ended one are cancelled. */
+  static final String OUTER_END = "the outer workflow instance has ended";
+
+  private static final Event.Failure COMPLETED = new Event.Failure(Compensation.CANCELLED, "");
+
   private NestedEnds() {}
+
+  /** Completes the record of an instance that has ended, and hands it to the outer one. */
+  static void report(InstanceDraft instance, Status status, byte @Nullable [] output) {
+    Nesting nesting = instance.header.nesting;
+    if (nesting != null || status == Status.FAILED) {
+      Successors.supersede(instance);
+      UndoValues.keepAll(instance);
+    }
+    if (instance.plan.body == null) {
+      instance.finished =
+          EffectLists.of(instance.record()).addTo(Objects.requireNonNull(instance.finished));
+    }
+    if (nesting != null) {
+      StoppedRun stopped = stopped(instance);
+      instance.decision.followUps.add(
+          new FollowUp.HandOver(
+              instance.report(nesting, status, output, stopped), HandOvers.of(instance, stopped)));
+    }
+  }
+
+  /**
+   * Returns the state from which a retry can continue an instance, or that of a completed block.
+   * Returns null if the instance would start from its beginning.
+   */
+  private static @Nullable StoppedRun stopped(InstanceDraft instance) {
+    EffectRecord.Cause cause = instance.record().cause();
+    if (cause == null
+        ? !instance.isBlock()
+        : instance.aborted || instance.record().undoing() != Undoing.NONE) {
+      return null;
+    }
+    int effects = Compensation.leavesEffects(instance) ? StoppedRun.EFFECTS : 0;
+    return cause == null
+        ? instance.stopped(COMPLETED, null, effects + StoppedRun.COMPLETED)
+        : instance.stopped(cause.failure(), null, effects);
+  }
 
   /**
    * Continues after a nested instance has ended.
    *
    * @param pauses whether the next elements of a {@code foreach} start with a later log entry
    */
-  static void ended(InstanceDraft instance, FollowUp.Ended end, boolean pauses) {
+  static void ended(InstanceDraft instance, FollowUp.HandOver report, boolean pauses) {
+    FollowUp.Ended end = report.end();
     int ordinal = end.ordinal();
+    HandOvers.add(instance, report.run(), end.nested());
     TaskState task = instance.tasks[ordinal];
     NestedRuns before = task == null ? null : task.runs();
     if (task == null || before == null) {
       return;
     }
     PlanNode node = instance.plan.node(ordinal);
-    if (instance.phase == Phase.COMPENSATION) {
-      instance.tasks[ordinal] = task.with(afterUndo(instance, node, before, end));
-      Compensation.undoNext(instance);
-      return;
-    }
-    if (node.work() instanceof PlanNode.Block && task.stage() == TaskState.Stage.NESTED) {
-      Blocks.ended(instance, node, end);
-      return;
-    }
-    NestedRuns runs = afterRun(instance, node, before, end);
+    EffectRecord record = report.run().record();
+    NestedRuns runs =
+        record.isReopened() ? afterUndo(before, end) : afterRun(instance, node, before, report);
     instance.tasks[ordinal] = task.with(runs);
-    if (task.stage() == TaskState.Stage.NESTED) {
+    if (task.stage() != Stage.NESTED) {
+      if (record.isReopened()) {
+        Compensation.undoNext(instance);
+      }
+    } else if (node.work() instanceof PlanNode.Block) {
+      Blocks.advance(instance, ordinal);
+    } else {
       if (before.failure() == null && runs.failure() != null) {
         NestedSteps.cancelOpen(instance, ordinal, false);
       }
@@ -48,98 +94,41 @@ final class NestedEnds {
     }
   }
 
-  /** Records an instance that has undone its tasks, or could not undo all of them. */
-  static NestedRuns afterUndo(
-      InstanceDraft instance, PlanNode node, NestedRuns before, FollowUp.Ended end) {
-    // An instance whose undo was repeated is not held.
-    NestedRuns runs = before.hasHeld() ? before.released() : before.ended(end.nested());
-    StoppedRun stopped = stopped(node, end);
-    runs = runs.with(runs.stopped().with(end.number(), stopped));
-    boolean goesOn = instance.phase != Phase.COMPENSATION;
-    // Another undo of this instance can still fail, so that it is not undone as a whole.
-    boolean mayBePartial =
-        instance.header.nesting != null
-            && instance.context.has(EngineFeature.KEYS_AFTER_PARTIAL_UNDOS);
-    if (!instance.header.compensates() || hasFailedUndo(end) || goesOn || mayBePartial) {
-      runs = runs.withUndone(end.undone());
-    }
-    if (node.work() instanceof PlanNode.Block) {
-      runs = withNewKeys(instance, node, runs, end);
-    }
-    Event.Failure error = end.error();
-    boolean failed = end.status() == Status.FAILED || end.leavesEffects();
-    return failed && stopped == null && error != null
-        ? runs.leavingEffects(undoFailure(instance, node, end, error))
+  private static NestedRuns afterUndo(NestedRuns before, FollowUp.Ended end) {
+    NestedRuns runs = before.ended(end.nested());
+    StoppedRun kept = runs.stopped().get(end.number());
+    return kept != null && kept.id().equals(end.nested())
+        ? runs.with(runs.stopped().with(end.number(), end.stopped()))
         : runs;
   }
 
-  static NestedRuns afterRun(
-      InstanceDraft instance, PlanNode node, NestedRuns before, FollowUp.Ended end) {
-    NestedRuns runs = before.ended(end.nested()).withUndone(end.undone());
-    if (end.status() == Status.COMPLETED) {
-      runs = end.held() ? runs.holding(end.nested()) : runs;
-      StoppedRun kept = stopped(node, end);
-      runs = kept == null ? runs : runs.with(runs.stopped().with(end.number(), kept));
+  private static NestedRuns afterRun(
+      InstanceDraft instance, PlanNode node, NestedRuns before, FollowUp.HandOver report) {
+    FollowUp.Ended end = report.end();
+    boolean isBlock = node.work() instanceof PlanNode.Block;
+    NestedRuns runs = before.ended(end.nested());
+    // A retry runs the steps of on_failure from their beginning.
+    if (end.stopped() != null && (node.part() == Part.MAIN || isBlock)) {
+      runs = runs.with(runs.stopped().with(end.number(), end.stopped()));
+    }
+    EffectRecord record = report.run().record();
+    EffectRecord.Cause cause = record.cause();
+    if (cause == null) {
       return LoopResults.add(instance, node, runs, end);
     }
-    StoppedRun stopped = stopped(node, end);
-    Event.Failure error = end.error();
-    runs = withNewKeys(instance, node, runs, end);
-    runs = end.dropsEffects() ? runs.withDroppedEffects() : runs;
-    if (stopped != null) {
-      runs = runs.with(runs.stopped().with(end.number(), stopped));
-      error = stopped.cause();
-    } else if (error != null
-        && (end.leavesEffects() || error.code().equals(Compensation.COMPENSATION_FAILED))) {
-      runs = runs.leavingEffects(undoFailure(instance, node, end, error));
-    }
-    if (runs.failure() != null) {
-      return runs;
-    }
-    String place = place(node, end);
-    String status = end.status().word();
-    return runs.failed(
-        error == null ? new Event.Failure(status, place + " is " + status) : at(place, error));
+    runs = isBlock ? LastRound.keep(runs, end) : runs;
+    boolean stoppedByWait =
+        isBlock
+            && Blocks.hasEnded(instance, node)
+            && (end.status() == Status.CANCELLED || record.hasFailedUndo());
+    Event.Failure error =
+        record.hasFailedUndo() ? cause.failure() : Objects.requireNonNull(end.error());
+    return runs.failure() != null || stoppedByWait
+        ? runs
+        : runs.failed(at(place(node, end), error));
   }
 
-  /**
-   * A retry starts the steps of {@code on_failure} again. If an instance there was undone in part,
-   * its tasks must not keep their keys.
-   */
-  private static NestedRuns withNewKeys(
-      InstanceDraft instance, PlanNode node, NestedRuns runs, FollowUp.Ended end) {
-    return node.part() != PlanNode.Part.MAIN
-            && hasFailedUndo(end)
-            && instance.context.has(EngineFeature.NESTED_UNDOS)
-        ? runs.withUndone(List.of(IdempotencyKeys.ofNested(instance, node.ordinal(), end.number())))
-        : runs;
-  }
-
-  private static boolean hasFailedUndo(FollowUp.Ended end) {
-    Event.Failure error = end.error();
-    return error != null && error.code().equals(Compensation.COMPENSATION_FAILED);
-  }
-
-  /**
-   * A retry runs the steps of {@code on_failure} from their beginning, so they keep nothing, except
-   * for {@code undo_on}.
-   */
-  private static @Nullable StoppedRun stopped(PlanNode node, FollowUp.Ended end) {
-    StoppedRun run = end.stopped();
-    if (run == null
-        || (node.part() != PlanNode.Part.MAIN && !(node.work() instanceof PlanNode.Block))) {
-      return null;
-    }
-    Event.Failure undo = run.undoFailure();
-    return undo == null ? run : run.withUndoFailure(at(place(node, end), undo));
-  }
-
-  private static Event.Failure undoFailure(
-      InstanceDraft instance, PlanNode node, FollowUp.Ended end, Event.Failure error) {
-    return instance.context.has(EngineFeature.NESTED_RETRIES) ? at(place(node, end), error) : error;
-  }
-
-  private static String place(PlanNode node, FollowUp.Ended end) {
+  static String place(PlanNode node, FollowUp.Ended end) {
     return switch (node.work()) {
       case PlanNode.Foreach _ -> "element " + end.number() + " of '" + node.id() + "'";
       case PlanNode.Repeat _ -> "round " + (end.number() + 1) + " of '" + node.id() + "'";
@@ -154,7 +143,7 @@ final class NestedEnds {
   }
 
   /** Returns a failure with the place of the nested instance in which it occurred. */
-  private static Event.Failure at(String place, Event.Failure failure) {
+  static Event.Failure at(String place, Event.Failure failure) {
     return new Event.Failure(failure.code(), place + ": " + failure.message(), failure.details());
   }
 }

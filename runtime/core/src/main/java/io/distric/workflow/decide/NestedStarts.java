@@ -11,15 +11,16 @@ import io.distric.workflow.plan.DeclaredLabels;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.DefinitionTable;
+import io.distric.workflow.state.EndedRun;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceIds;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.Nesting;
+import io.distric.workflow.state.RunPlace;
 import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
-import java.util.BitSet;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -63,38 +64,19 @@ final class NestedStarts {
     StoppedRun stopped = runs.stopped().get(start.number());
     if (header == null) {
       failWithoutPlan(outer, ordinal);
-    } else if (stopped == null) {
-      Flow.start(outer.decision.draft(header));
-    } else {
+      return;
+    }
+    if (stopped != null) {
       outer.tasks[ordinal] = task.with(runs.with(runs.stopped().with(start.number(), null)));
-      resume(outer.decision, stopped, header, false);
     }
+    outer.rules().startNested(outer, header, stopped);
   }
 
-  void repeatUndo(InstanceDraft outer, FollowUp.RepeatUndo undo) {
-    outer.decision.currentTask = undo.ordinal();
-    NestedRuns runs = NestedSteps.runs(outer, undo.ordinal());
-    StoppedRun stopped = Objects.requireNonNull(runs.stopped().get(undo.number()));
-    InstanceHeader header = header(outer, undo.ordinal(), undo.number(), stopped.id());
-    if (header == null) {
-      // The undo still counts as failed.
-      Compensation.undoNext(outer);
-    } else {
-      outer.tasks[undo.ordinal()] = outer.task(undo.ordinal()).with(runs.reopened(stopped.id()));
-      resume(outer.decision, stopped, header, undo.first());
-    }
-  }
-
-  private static void resume(
-      Decision decision, StoppedRun stopped, InstanceHeader header, boolean firstUndo) {
-    Resets resets =
-        new Resets(
-            decision.context, HeldAnswers.dropped(decision, stopped.toState(header), new BitSet()));
-    InstanceState reset =
-        stopped.undoFailure() == null ? resets.unfinished() : resets.undos(firstUndo);
-    InstanceDraft draft = new InstanceDraft(decision, reset, null);
-    decision.drafts.add(draft);
-    Flow.retry(draft);
+  /** Returns the place of a nested instance that a step runs now. */
+  static RunPlace place(InstanceDraft outer, InstanceHeader nested) {
+    Nesting nesting = Objects.requireNonNull(nested.nesting);
+    String label = NestedSteps.runs(outer, nesting.ordinal()).label(nesting.number());
+    return RunPlace.of(outer.plan, outer.plan.node(nesting.ordinal()), label, nesting.number());
   }
 
   private void failWithoutPlan(InstanceDraft outer, int ordinal) {
@@ -112,32 +94,56 @@ final class NestedStarts {
 
   /** Returns the header of a nested instance, or null if its workflow cannot run. */
   @Nullable InstanceHeader header(InstanceDraft outer, int ordinal, int number, UUID id) {
-    Nesting nesting = Nesting.of(outer.header, ordinal, number, id);
     PlanNode node = outer.plan.node(ordinal);
-    return switch ((PlanNode.RunNested) node.work()) {
-      case PlanNode.Foreach loop -> {
-        byte[] item = Objects.requireNonNull(NestedSteps.runs(outer, ordinal).items().get(number));
-        yield header(outer, id, nesting, loop.body(), item);
-      }
-      case PlanNode.Repeat loop -> header(outer, id, nesting, loop.body(), InstanceDraft.NOTHING);
-      case PlanNode.Block block -> header(outer, id, nesting, block.body(), InstanceDraft.NOTHING);
-      case PlanNode.RunWorkflow child -> {
-        DefinitionTable.Use use = child(outer, child.workflow());
-        WorkflowPlan plan = use == null ? null : use.plan;
-        yield plan == null
-            ? null
-            : header(
-                outer,
-                id,
-                nesting,
-                plan,
-                child.input(plan, outer.scope(), outer.context.language()));
-      }
-    };
+    WorkflowPlan plan = plan(outer, node);
+    if (plan == null) {
+      return null;
+    }
+    NestedRuns runs = NestedSteps.runs(outer, ordinal);
+    byte[] input =
+        switch ((PlanNode.RunNested) node.work()) {
+          case PlanNode.Foreach _ -> Objects.requireNonNull(runs.items().get(number));
+          case PlanNode.Repeat _, PlanNode.Block _ -> InstanceDraft.NOTHING;
+          case PlanNode.RunWorkflow child ->
+              child.input(plan, outer.scope(), outer.context.language());
+        };
+    return header(
+        outer, id, Nesting.of(outer.header, ordinal, number, id), runs.label(number), plan, input);
+  }
+
+  /** Returns the header with which an ended instance opens again; null if the plan lacks it. */
+  @Nullable InstanceHeader header(InstanceDraft outer, EndedRun run, UUID id) {
+    return header(
+        outer, run.place(), id, Objects.requireNonNullElse(run.input(), InstanceDraft.NOTHING));
+  }
+
+  /** Returns the header of an instance with a known input, or null if the plan lacks its place. */
+  @Nullable InstanceHeader header(InstanceDraft outer, RunPlace place, UUID id, byte[] input) {
+    PlanNode node = place.in(outer.plan);
+    WorkflowPlan plan = node == null ? null : plan(outer, node);
+    if (node == null || plan == null) {
+      return null;
+    }
+    Nesting nesting = Nesting.of(outer.header, node.ordinal(), place.number(), id);
+    return header(outer, id, nesting, place.label(), plan, input);
+  }
+
+  private @Nullable WorkflowPlan plan(InstanceDraft outer, PlanNode node) {
+    return StepSet.innerPlan(
+        node,
+        workflow -> {
+          DefinitionTable.Use use = child(outer, workflow);
+          return use == null ? null : use.plan;
+        });
   }
 
   private InstanceHeader header(
-      InstanceDraft outer, UUID id, Nesting nesting, WorkflowPlan plan, byte[] input) {
+      InstanceDraft outer,
+      UUID id,
+      Nesting nesting,
+      String label,
+      WorkflowPlan plan,
+      byte[] input) {
     InstanceHeader from = outer.header;
     long now = outer.context.now();
     boolean body = plan.body != null;
@@ -157,7 +163,7 @@ final class NestedStarts {
         input,
         message,
         from.options.options(),
-        IdempotencyKeys.ofNested(outer, nesting.ordinal(), nesting.number()),
+        IdempotencyKeys.ofNested(outer, nesting.ordinal(), label),
         from.receivedAt,
         // An instance that a retry continues has its first id, and lists rely on the time in ids.
         InstanceIds.createdAt(id),

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * workflow is an instance of its own, so that the outer instance stays small.
  *
  * <p>The instances change each other only through {@link FollowUp}s: the outer one starts and
- * cancels nested ones, and each nested one reports its end. A completed instance is <i>held</i> in
- * the state while its tasks may have to be undone, see {@link Compensation}.
+ * cancels nested ones, and each nested one reports its end. With it, it hands over the record of
+ * its effects, see {@link HandOvers}.
  *
  * <p>The last argument of {@link TaskState#nested} is the time at which {@link #nextRound} starts
  * the next round or elements; {@link Long#MAX_VALUE}: never.
@@ -49,6 +49,7 @@ final class NestedSteps {
   private static final String NO_LIST = "foreach_no_list";
   private static final String TOO_MANY = "foreach_too_long";
   private static final String ROUNDS = "repeat_max";
+  private static final String EFFECTS = "too_many_effects";
 
   private NestedSteps() {}
 
@@ -81,7 +82,7 @@ final class NestedSteps {
           List<byte @Nullable []> json = new ArrayList<>(elements.size());
           elements.forEach(element -> json.add(instance.context.language().print(element)));
           items = ChunkedList.of(json);
-          labels = ElementLabels.of(instance, loop, elements);
+          labels = ElementLabels.of(instance, node, elements);
         }
         case Value other ->
             failure =
@@ -180,6 +181,15 @@ final class NestedSteps {
     NestedRuns runs = runs(instance, ordinal);
     RunNested work = (RunNested) node.work();
     Event.Failure failure = runs.failure();
+    if (failure == null && !last && hasMore(runs, work) && isFull(instance)) {
+      String message =
+          "the record of the effects that '"
+              + node.id()
+              + "' could undo has reached its limit of 256 MB; split the work among several"
+              + " instances";
+      failure = new Event.Failure(EFFECTS, message);
+      instance.tasks[ordinal] = instance.task(ordinal).with(runs.failed(failure));
+    }
     boolean ends = failure != null || instance.phase == Phase.SETTLING;
     if (ends && !runs.open().isEmpty()) {
       return;
@@ -193,7 +203,7 @@ final class NestedSteps {
       instance.cancel(ordinal);
       Compensation.begin(instance);
     } else if (failure != null) {
-      Flow.failed(instance, ordinal, withFailedUndo(runs, failure));
+      Flow.failed(instance, ordinal, withFailedUndo(instance, node, failure));
     } else if (work instanceof Repeat loop && !last) {
       pause(instance, ordinal, loop);
     } else if (pauses && runs.next() < runs.items().size()) {
@@ -206,8 +216,18 @@ final class NestedSteps {
     }
   }
 
-  static Event.Failure withFailedUndo(NestedRuns runs, Event.Failure failure) {
-    Event.Failure undo = runs.stopped().undoFailure();
+  private static boolean hasMore(NestedRuns runs, RunNested work) {
+    return work instanceof Repeat || runs.next() < runs.items().size();
+  }
+
+  private static boolean isFull(InstanceDraft instance) {
+    return instance.effects != null && instance.effects.bytes() > HandOvers.BYTES_MAX;
+  }
+
+  /** Adds the failure of an undo inside a step to the failure of the step. */
+  static Event.Failure withFailedUndo(
+      InstanceDraft instance, PlanNode node, Event.Failure failure) {
+    Event.Failure undo = instance.rules().failedUndo(instance, node);
     return undo == null
         ? failure
         : new Event.Failure(undo.code(), Compensation.withEarlierFailure(undo.message(), failure));
@@ -246,7 +266,8 @@ final class NestedSteps {
   static void failAfterInternalError(InstanceDraft instance, int ordinal, Event.Failure cause) {
     if (instance.ended(ordinal)) {
       // The end of an undo could not be processed.
-      Compensation.undoNext(instance);
+
+      instance.rules().undoNext(instance);
       return;
     }
     NestedRuns before = runs(instance, ordinal);

@@ -170,14 +170,15 @@ final class PauseMarks {
 
   /** Returns the pause of the type or the connection of a task, or null. */
   private Pause.@Nullable Target heldBy(InstanceState instance, int ordinal) {
-    PlanNode.RunTask task = instance.header.plan.node(ordinal).task();
+    PlanNode node = instance.header.plan.node(ordinal);
+    PlanNode.RunTask task = node.task();
     Pause.Target type = state.pauses.find(Pause.Kind.TASK_TYPE, task.type());
     List<String> names = task.references().connections();
     if (type != null || names.isEmpty()) {
       return type;
     }
     int choice =
-        names.size() == 1 ? 0 : TaskInputs.connection(new InstanceDraft(decision, instance), task);
+        names.size() == 1 ? 0 : TaskInputs.connection(new InstanceDraft(decision, instance), node);
     return state.pauses.find(Pause.Kind.CONNECTION, names.get(choice));
   }
 

@@ -5,14 +5,20 @@ import io.distric.command.Requester;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.state.ClusterValues;
+import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.KeptValues;
 import io.distric.workflow.state.Outcome;
 import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.TaskState.Stage;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,11 +32,14 @@ final class Repairs {
   private final Interventions interventions = new Interventions();
 
   /** The places of all failed steps, and of those that were repaired. */
-  private final List<String> failed = new ArrayList<>();
+  private final SequencedSet<String> failed = new LinkedHashSet<>();
 
-  private final List<String> repaired = new ArrayList<>();
+  private final SequencedSet<String> repaired = new LinkedHashSet<>();
 
   private @Nullable String fault;
+
+  /** The record after the repair; null if the instance has none. */
+  private @Nullable EffectRecord record;
 
   Repairs(Decision decision, Repair repair, Requester sender) {
     this.decision = decision;
@@ -42,7 +51,11 @@ final class Repairs {
   @Nullable InstanceState apply(InstanceState instance, Guards guards, ClusterValues values) {
     InstanceDraft draft = new InstanceDraft(decision, instance);
     StepSet own = new StepSet(draft.plan, draft.tasks, instance.attempts);
-    boolean undoes = Resets.hasUndone(instance);
+    boolean undoes = draft.rules().retriesOnlyUndos(instance);
+    record =
+        instance.effects == null
+            ? null
+            : FailedUndos.doneByHand(instance.effects, "", this::isNamed);
     own.edit(draft.scope(), steps -> repairIn(steps, !undoes && continues(steps)));
     String refused = "instance " + instance.header.id() + " cannot be repaired: ";
     String why = whyImpossible();
@@ -64,6 +77,7 @@ final class Repairs {
       return null;
     }
     UnrecordedAnswer.add(values, decision, instance.header, verdict);
+    draft.effects = record;
     return draft.toState().with(own.attempts.with(verdict.approvals()));
   }
 
@@ -86,12 +100,22 @@ final class Repairs {
         continue;
       }
       String place = steps.prefix + node.id();
-      failed.add(place);
-      if (repair.step().equals(place) || repair.step().equals(node.id())) {
-        repaired.add(place);
+      // The record knows the failed undos. Their steps only show the repair.
+      boolean shows = record != null && node.part() == Part.UNDO;
+      if (shows ? repaired.contains(place) : isNamed(node.id(), place)) {
         replace(steps, node, task);
       }
     }
+  }
+
+  /** Notes a failed step. Returns whether the repair names it. */
+  private boolean isNamed(String id, String place) {
+    boolean named = repair.step().equals(place) || repair.step().equals(id);
+    failed.add(place);
+    if (named) {
+      repaired.add(place);
+    }
+    return named;
   }
 
   /** The block of a wait fails only by the steps in it. */
@@ -113,7 +137,7 @@ final class Repairs {
     if (json != null && !isTask && !(node.work() instanceof PlanNode.RunWorkflow)) {
       fault = "step '" + node.id() + "' is no task or child workflow, so it can only be skipped";
     }
-    if (Blocks.awaitsUndo(task)) {
+    if (LegacyBlocks.awaitsUndo(task)) {
       fault =
           "a wait may have to undo tasks that have run in '" + node.id() + "'; name a step in it";
     }
@@ -124,11 +148,35 @@ final class Repairs {
     byte[] none = node.part() == Part.UNDO ? InstanceDraft.NOTHING : null;
     byte[] result = json == null ? none : json.getBytes(StandardCharsets.UTF_8);
     steps.tasks[node.ordinal()] = task.repaired(sender.name(), decision.context.now(), result);
+    if (record != null && json != null && isTask && node.part() == Part.MAIN) {
+      record = supplied(record, steps, node, json);
+    }
     interventions.skip(steps.plan, node);
 
     for (StepSet.Outer outer = steps.outer; outer != null; outer = outer.steps().outer) {
       interventions.change(outer.steps().plan, outer.node());
     }
+  }
+
+  /** Returns a record in which a task with a supplied result has had its effect. */
+  private static EffectRecord supplied(
+      EffectRecord outermost, StepSet steps, PlanNode node, String json) {
+    byte[] step =
+        ("{\"status\":\"completed\",\"result\":" + json + "}").getBytes(StandardCharsets.UTF_8);
+    KeptValues.Part value = new KeptValues.Part(List.of(node.id()), KeptValues.Form.JSON, step);
+    UnaryOperator<EffectRecord> change = it -> Requests.supplied(steps.plan, it, node, value);
+    StepSet.Outer outer = steps.outer;
+    return outer == null ? change.apply(outermost) : inRun(outermost, outer.run().id(), change);
+  }
+
+  private static EffectRecord inRun(
+      EffectRecord record, UUID id, UnaryOperator<EffectRecord> change) {
+    return record.mapEnded(
+        run ->
+            run.with(
+                run.steps() != null && run.steps().id().equals(id)
+                    ? change.apply(run.record())
+                    : inRun(run.record(), id, change)));
   }
 
   private @Nullable String whyImpossible() {
@@ -150,7 +198,7 @@ final class Repairs {
         : fault;
   }
 
-  private static String some(List<String> places) {
+  private static String some(Set<String> places) {
     return Failures.shortened(String.join(", ", places), 500);
   }
 }

@@ -1,146 +1,170 @@
 package io.distric.workflow.decide;
 
 import io.distric.api.Event;
-import io.distric.command.EngineFeature;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
+import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.AttemptHistory;
-import io.distric.workflow.state.ChunkedList;
+import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.NestedRuns;
-import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.TaskState.Stage;
-import java.util.ArrayList;
+import io.distric.workflow.state.Undoing;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Computes the state from which a retry continues an instance. Each retry runs the steps of {@code
- * on_failure} again. Used once, on the apply thread.
- */
+/** Computes the state from which a retry continues an instance, and resets single steps. */
 final class Resets {
 
-  private static final Event.Failure UNDONE =
-      new Event.Failure(Compensation.CANCELLED, "the steps of a wait are undone");
+  private Resets() {}
 
-  private final boolean resumesNested;
-  private final boolean remembersEffects;
-  private final InstanceState failed;
-  private final InstanceHeader header;
-  private final @Nullable TaskState[] tasks;
-  private AttemptHistory past;
-
-  Resets(EntryContext context, InstanceState failed) {
-    this.resumesNested = context.has(EngineFeature.NESTED_RETRIES);
-    this.remembersEffects = context.has(EngineFeature.DROPPED_EFFECTS);
-    this.failed = failed;
-    this.header = failed.header;
-    this.tasks = failed.tasks.clone();
-    this.past = failed.attempts;
-    for (int i = 0; i < tasks.length; i++) {
-      TaskState task = tasks[i];
-      // The key history of the outermost instance has counted these undos.
-      if (task != null && task.runs() != null) {
-        tasks[i] = task.with(task.runs().withoutUndone());
-      }
-    }
+  /** Returns the state in which the steps run again that have not finished. */
+  static InstanceState steps(InstanceState failed) {
+    return steps(failed, new BitSet());
   }
 
   /**
-   * Returns an instance that ends without completing. Returns null if a retry has to start it from
-   * its beginning, because it was undone, or because the state of its tasks is incomplete.
+   * Returns the state in which the steps run again that have not finished.
+   *
+   * @param anew steps that run from their beginning, also if they have finished
    */
-  static @Nullable StoppedRun stoppedRun(InstanceDraft instance) {
-    Event.Failure error = instance.error;
-    if (!instance.context.has(EngineFeature.NESTED_RETRIES)
-        || error == null
-        || instance.aborted
-        || NestedUndos.wasUndone(instance)) {
-      return null;
+  static InstanceState steps(InstanceState failed, BitSet anew) {
+    InstanceHeader header = failed.header;
+    @Nullable TaskState[] tasks = failed.tasks.clone();
+    AttemptHistory past = failed.attempts;
+    for (PlanNode node : header.plan.nodes) {
+      TaskState task = tasks[node.ordinal()];
+      boolean restarts = anew.get(node.ordinal()) || node.part() != Part.MAIN;
+      if (task != null && (restarts || !isFinished(node, task))) {
+        past = withPast(past, node, task);
+        tasks[node.ordinal()] = reset(header, node, task, restarts ? null : progress(node, task));
+      }
     }
-    InstanceState state = instance.toState();
-    boolean undoFailed = hasUndone(state, instance.compensates());
-    if (undoFailed && !canRepeatUndos(state)) {
-      return null;
+    EffectRecord record = Objects.requireNonNull(failed.effects).withCause(null).handled(false);
+    record = anew.isEmpty() ? record : ofEarlierRun(record, header.plan, anew);
+    return new InstanceState(
+        header, Phase.MAIN, false, null, -1, renumber(tasks), tasks, failed.signals, past, record);
+  }
+
+  private static EffectRecord ofEarlierRun(EffectRecord record, WorkflowPlan plan, BitSet anew) {
+    Set<String> steps = new TreeSet<>();
+    anew.stream().forEach(ordinal -> steps.add(plan.node(ordinal).id()));
+    return record
+        .mapOwn(effect -> steps.contains(effect.step()) ? effect.ofEarlierRun() : effect)
+        .mapEnded(
+            run ->
+                steps.contains(run.place().step())
+                    ? run.with(HandOvers.ofEarlierRun(run.record()))
+                    : run);
+  }
+
+  /** Returns the state in which a dead letter repeats its failed undos. */
+  static InstanceState undos(InstanceState failed) {
+    return forUndos(failed.with(FailedUndos.repeated(Objects.requireNonNull(failed.effects))));
+  }
+
+  /** Returns the state in which an ended instance compensates, with the cause in its record. */
+  static InstanceState forUndos(InstanceState ended) {
+    EffectRecord record = Objects.requireNonNull(ended.effects);
+    EffectRecord.Cause cause = Objects.requireNonNull(record.cause());
+    WorkflowPlan plan = ended.header.plan;
+    @Nullable TaskState[] tasks = ended.tasks.clone();
+    for (PlanNode node : plan.nodes) {
+      TaskState task = tasks[node.ordinal()];
+      Event.Failure own = task == null || task.runs() == null ? null : task.runs().failure();
+      // The error of such a step has also told of its failed undos.
+      if (task != null && own != null && task.stage() == Stage.FAILED && !node.optional()) {
+        tasks[node.ordinal()] = task.failed(task.order(), task.completedAt(), own);
+      }
     }
-    return undoFailed
-        ? run(instance, cause(state), Compensation.withoutEarlierFailure(error), 0)
-        : run(instance, error, null, awaitsUndo(instance) ? StoppedRun.AWAITS_UNDO : 0);
+    PlanNode failed = plan.named(cause.step());
+    return new InstanceState(
+        ended.header,
+        Phase.COMPENSATION,
+        true,
+        cause.failure(),
+        failed == null ? -1 : failed.ordinal(),
+        renumber(tasks),
+        tasks,
+        ended.signals,
+        ended.attempts,
+        record.undoing().isUnfinished() ? record.with(Undoing.UNFINISHED) : record);
   }
 
-  /** Returns a completed instance if the end of a wait around it may undo it; else null. */
-  static @Nullable StoppedRun completedRun(InstanceDraft instance) {
-    boolean awaits = awaitsUndo(instance);
-    return awaits || instance.isBlock()
-        ? run(instance, UNDONE, null, StoppedRun.COMPLETED + (awaits ? StoppedRun.AWAITS_UNDO : 0))
-        : null;
-  }
-
-  private static boolean awaitsUndo(InstanceDraft instance) {
-    return instance.header.isInBlock() && !Compensation.notUndone(instance).isEmpty();
-  }
-
-  private static StoppedRun run(
-      InstanceDraft instance, Event.Failure cause, Event.@Nullable Failure undoFailure, int flags) {
-    InstanceState state = instance.toState();
-    List<StoppedRun.Step> steps = new ArrayList<>();
+  /** Ends the steps that an instance has left open, or that a move has added since its end. */
+  static void cancelOpenSteps(InstanceDraft instance) {
     for (PlanNode node : instance.plan.nodes) {
-      steps.add(
-          new StoppedRun.Step(StoppedRun.name(instance.plan, node), state.tasks[node.ordinal()]));
-    }
-    return new StoppedRun(
-        instance.id(),
-        List.copyOf(steps),
-        state.signals,
-        state.attempts.with(SentValues.ofStopped(instance)),
-        cause,
-        undoFailure,
-        flags + (NestedUndos.leavesEffects(instance) ? StoppedRun.EFFECTS : 0));
-  }
-
-  /** Returns whether tasks were undone, or could not be. Then only undo tasks can run again. */
-  static boolean hasUndone(InstanceState failed) {
-    return hasUndone(failed, failed.header.compensates());
-  }
-
-  private static boolean hasUndone(InstanceState failed, boolean compensated) {
-    for (PlanNode node : failed.header.plan.nodes) {
-      TaskState task = failed.tasks[node.ordinal()];
-      NestedRuns runs = task == null ? null : task.runs();
-      if (runs != null
-          && Blocks.failedInUndo(node, runs)
-          && (!compensated || node.part() != Part.MAIN)) {
-        continue;
-      }
-      if ((task != null && node.part() == Part.UNDO && task.stage() != Stage.RESET)
-          || (runs != null && (runs.undoFailure() != null || runs.stopped().failedUndos() > 0))) {
-        return true;
+      int ordinal = node.ordinal();
+      if (!instance.ended(ordinal) && (node.part() == Part.MAIN || instance.begun(ordinal))) {
+        instance.tasks[ordinal] =
+            TaskState.cancelled(instance.tasks[ordinal], ++instance.ended, instance.context.now());
       }
     }
-    return false;
   }
 
-  /** Returns whether the instance or a nested one has an undo task that can run again. */
-  static boolean canRepeatUndos(InstanceState failed) {
-    for (PlanNode node : failed.header.plan.nodes) {
-      TaskState task = failed.tasks[node.ordinal()];
-      NestedRuns runs = task == null ? null : task.runs();
-      if (isFailedUndo(node, task) || (runs != null && runs.stopped().failedUndos() > 0)) {
-        return true;
+  /** Lets the steps of {@code on_failure} run again. */
+  static void onFailure(InstanceDraft instance) {
+    for (PlanNode node : instance.plan.nodes) {
+      if (node.part() == Part.ON_FAILURE) {
+        again(instance, node);
       }
     }
-    return false;
   }
 
-  private static boolean isFailedUndo(PlanNode node, @Nullable TaskState task) {
-    return node.part() == Part.UNDO && task != null && task.stage() != Stage.COMPLETED;
+  /** Lets a step run again, if it has ended. */
+  static void again(InstanceDraft instance, PlanNode node) {
+    if (instance.ended(node.ordinal())) {
+      TaskState task = instance.task(node.ordinal());
+      instance.attempts = withPast(instance.attempts, node, task);
+      instance.tasks[node.ordinal()] = reset(instance.header, node, task, null);
+      instance.ended = renumber(instance.tasks);
+      instance.forgetScope();
+    }
+  }
+
+  private static AttemptHistory withPast(AttemptHistory past, PlanNode node, TaskState task) {
+    Event.Failure error = task.error();
+    return error == null ? past : past.withPast(node.id(), task, task.completedAt(), error);
+  }
+
+  private static @Nullable TaskState reset(
+      InstanceHeader header, PlanNode node, TaskState task, @Nullable NestedRuns kept) {
+    return task.attempt() == 0 && kept == null
+        ? null
+        : task.reset(kept, Attempts.earliestRetry(header, node.ordinal(), task));
+  }
+
+  /** Returns the progress with which a step continues; null: it starts from its beginning. */
+  private static @Nullable NestedRuns progress(PlanNode node, TaskState task) {
+    NestedRuns runs = task.runs();
+    if (runs == null || node.work() instanceof PlanNode.Block) {
+      return runs == null ? null : runs.again(0);
+    }
+    if (node.work() instanceof PlanNode.Foreach) {
+      // Without elements, the foreach has not read its list yet.
+      return runs.items().size() == 0 ? null : runs.again(0);
+    }
+    if (runs.next() > 0 && runs.stopped().get(runs.next() - 1) != null) {
+      return runs.again(runs.next() - 1);
+    }
+    boolean betweenRounds =
+        node.work() instanceof PlanNode.Repeat
+            && task.stage() == Stage.CANCELLED
+            && runs.failure() == null
+            && runs.open().isEmpty();
+    // An earlier retry may have failed before it could continue the stopped instance.
+    return betweenRounds || runs.stopped().get(runs.next()) != null
+        ? runs.again(runs.next())
+        : null;
   }
 
   /** Returns whether a step has ended, and a retry without {@code from} does not run it again. */
@@ -151,124 +175,6 @@ final class Resets {
       case FAILED -> node.tolerates(task.error());
       case READY, WAITING, RUNNING, CANCELLED, PAUSED, NESTED, RESET -> false;
     };
-  }
-
-  /** Returns the state in which the steps run again that have not finished. */
-  InstanceState unfinished() {
-    return unfinishedAnd(new BitSet());
-  }
-
-  /**
-   * Returns the state in which the steps run again that have not finished.
-   *
-   * @param anew steps that run from their beginning, also if they have finished
-   */
-  InstanceState unfinishedAnd(BitSet anew) {
-    for (PlanNode node : header.plan.nodes) {
-      TaskState task = tasks[node.ordinal()];
-      boolean restarts = anew.get(node.ordinal()) || node.part() == Part.ON_FAILURE;
-      if (task != null && (restarts || !isFinished(node, task))) {
-        boolean keeps = !restarts && (resumesNested || anew.isEmpty());
-        reset(node, task, keeps ? progress(node, task) : null);
-      }
-    }
-    return new InstanceState(
-        header, Phase.MAIN, false, null, -1, renumber(tasks), tasks, failed.signals, past);
-  }
-
-  /**
-   * Returns the state in which only the undo tasks run again that have not succeeded.
-   *
-   * @param first whether this is the first undo of an instance in a block, and so no retry
-   */
-  InstanceState undos(boolean first) {
-    for (PlanNode node : header.plan.nodes) {
-      if (first && node.part() == Part.ON_FAILURE) {
-        continue;
-      }
-      TaskState task = tasks[node.ordinal()];
-      NestedRuns runs = task == null ? null : task.runs();
-      if (task != null && (isFailedUndo(node, task) || node.part() == Part.ON_FAILURE)) {
-        reset(node, task, null);
-      } else if (task != null && runs != null && runs.stopped().failedUndos() > 0) {
-        TaskState again = task.with(runs.with(runs.stopped().repeatingBelow(Integer.MAX_VALUE)));
-        Event.Failure cause = runs.failure();
-        tasks[node.ordinal()] =
-            task.stage() == Stage.FAILED && cause != null && !node.optional()
-                ? again.failed(task.order(), task.completedAt(), cause)
-                : again;
-      }
-    }
-    // During compensation, the error of an instance is the original failure.
-    return new InstanceState(
-        header,
-        Phase.COMPENSATION,
-        true,
-        cause(failed),
-        firstFailed(failed),
-        renumber(tasks),
-        tasks,
-        failed.signals,
-        past);
-  }
-
-  private void reset(PlanNode node, TaskState task, @Nullable NestedRuns kept) {
-    if (task.error() != null) {
-      past = past.withPast(node.id(), task, task.completedAt(), task.error());
-    }
-    tasks[node.ordinal()] =
-        task.attempt() == 0 && kept == null
-            ? null
-            : task.reset(kept, Attempts.earliestRetry(header, node.ordinal(), task))
-                // A wait around the task can end before the next attempt.
-                .mayHaveTakenEffect(
-                    header.isInBlock() && node.part() == Part.MAIN && task.mayHaveTakenEffect());
-  }
-
-  /** Returns the progress with which a step continues; null: it starts from its beginning. */
-  private @Nullable NestedRuns progress(PlanNode node, TaskState task) {
-    NestedRuns runs = task.runs();
-    if (runs == null) {
-      return null;
-    }
-    if (node.work() instanceof PlanNode.Foreach) {
-      // Without elements, the foreach has not read its list yet.
-      return runs.items().size() == 0 ? null : elements(runs).again(0);
-    }
-    if (node.work() instanceof PlanNode.Block) {
-      return runs.again(0);
-    }
-    StoppedRun last = runs.next() > 0 ? runs.stopped().get(runs.next() - 1) : null;
-    boolean repeats = node.work() instanceof PlanNode.Repeat;
-    if (last != null && !(repeats && last.hasCompleted())) {
-      return runs.again(runs.next() - 1);
-    }
-    if (repeats && runs.stopped().lastAwaiting() >= 0) {
-      // A start from the first round would forget the rounds that a wait may have to undo.
-      return runs.again(runs.failure() == null ? runs.next() : runs.next() - 1);
-    }
-    boolean betweenRounds =
-        node.work() instanceof PlanNode.Repeat
-            && task.stage() == Stage.CANCELLED
-            && runs.failure() == null
-            && runs.open().isEmpty();
-    // An earlier retry may have failed before it could continue the stopped instance.
-    boolean continues = betweenRounds || runs.stopped().get(runs.next()) != null;
-    return resumesNested && continues ? runs.again(runs.next()) : beginning(node, task);
-  }
-
-  /** A step that starts from its beginning keeps only the fact that it has had effects. */
-  private @Nullable NestedRuns beginning(PlanNode node, TaskState task) {
-    return remembersEffects && !header.compensates() && NestedUndos.hadEffect(node, task)
-        ? NestedRuns.of(ChunkedList.empty(), ChunkedList.empty()).withDroppedEffects()
-        : null;
-  }
-
-  /** Without {@link EngineFeature#NESTED_RETRIES}, at least one element has to run again. */
-  private NestedRuns elements(NestedRuns runs) {
-    boolean all =
-        IntStream.range(0, runs.items().size()).allMatch(i -> runs.results().get(i) != null);
-    return all && !resumesNested ? runs.withResults(runs.results().withoutLast(), false) : runs;
   }
 
   /** Closes the gaps in the order of the ended tasks. Returns their number. */
@@ -288,36 +194,5 @@ final class Resets {
 
   private static int order(@Nullable TaskState task) {
     return task == null ? 0 : task.order();
-  }
-
-  /** Returns the failure that started the compensation of an instance. */
-  static Event.Failure cause(InstanceState failed) {
-    Event.Failure last = Objects.requireNonNull(failed.error, "a failed instance has an error");
-    int first = firstFailed(failed);
-    if (first < 0) {
-      return Compensation.earlierFailure(last);
-    }
-    TaskState task = Objects.requireNonNull(failed.tasks[first]);
-    NestedRuns runs = task.runs();
-    // The error of such a step is that of the undo.
-    boolean undoFailed = runs != null && runs.stopped().failedUndos() > 0;
-    return Objects.requireNonNullElse(
-        runs != null && undoFailed ? runs.failure() : task.error(), last);
-  }
-
-  /** Returns the step whose failure has ended the instance, or -1. */
-  private static int firstFailed(InstanceState failed) {
-    int first = -1;
-    for (PlanNode node : failed.header.plan.nodes) {
-      TaskState task = failed.tasks[node.ordinal()];
-      if (node.part() == Part.MAIN
-          && task != null
-          && task.stage() == Stage.FAILED
-          && !node.tolerates(task.error())
-          && (first < 0 || order(task) < order(failed.tasks[first]))) {
-        first = node.ordinal();
-      }
-    }
-    return first;
   }
 }

@@ -40,7 +40,8 @@ final class Retries {
 
   /** Continues a dead letter from a state, which a move in the same decision can have changed. */
   void decide(Decision decision, InstanceState failed, Command.RetryInstance retry) {
-    boolean undoes = Resets.hasUndone(failed);
+    EffectRules rules = EffectRules.of(failed.effects);
+    boolean undoes = rules.retriesOnlyUndos(failed);
     PlanNode from = retry.from() == null ? null : failed.header.plan.named(retry.from());
     if (retry.from() != null && (undoes || from == null || from.part() != Part.MAIN)) {
       String why =
@@ -50,24 +51,17 @@ final class Retries {
       refuse(decision, retry.instance(), " from step '" + retry.from() + "': " + why);
       return;
     }
-    if (undoes && !Resets.canRepeatUndos(failed)) {
-      String why = ": the state of the tasks that were not undone is lost; undo them by hand";
-      refuse(decision, retry.instance(), why);
-      return;
-    }
     Outcome refusal = keyInUse(failed);
     if (refusal != null) {
       decision.outcome = refusal;
       return;
     }
     BitSet anew = from == null ? new BitSet() : failed.header.plan.followers(from.ordinal());
-    int open =
-        anew.stream().filter(it -> Blocks.awaitsUndo(failed.tasks[it])).findFirst().orElse(-1);
-    if (open >= 0) {
-      String step = "'" + failed.header.plan.node(open).id() + "'";
-      String why =
-          "': a wait may have to undo tasks that have run in " + step + "; retry it without a step";
-      refuse(decision, retry.instance(), " from step '" + retry.from() + why);
+    InstanceDraft ended = new InstanceDraft(decision, failed);
+    String obstacle = rules.retryObstacle(ended, anew);
+    if (obstacle != null) {
+      String step = from == null ? "" : " from step '" + retry.from() + "'";
+      refuse(decision, retry.instance(), step + ": " + obstacle);
       return;
     }
     Guards guards = new Guards(decision.context, decision.context.definitions());
@@ -78,7 +72,7 @@ final class Retries {
       decision.rejected(Outcome.Reason.APPROVAL_AVOIDED, why);
       return;
     }
-    KeyHistory history = IdempotencyKeys.beforeRetry(new InstanceDraft(decision, failed), anew);
+    KeyHistory history = rules.historyForRetry(ended, anew);
     InstanceHeader header = failed.header.retriedAt(decision.context.now(), history);
     InstanceState next = failed.with(header).with(failed.attempts.with(verdict.approvals()));
     next = HeldAnswers.dropped(decision, next, anew);
@@ -88,16 +82,14 @@ final class Retries {
     }
     if (next != null) {
       UnrecordedAnswer.add(state.values, decision, failed.header, verdict);
-      Resets resets = new Resets(decision.context, next);
-      Starts.retry(
-          decision.draft(undoes ? resets.undos(false) : resets.unfinishedAnd(anew)), state.keys);
+      Starts.retry(decision.draft(rules.retried(decision.context, next, undoes, anew)), state.keys);
     }
   }
 
   /** Returns the rejection of a retry if other instances have the business key, or null. */
   @Nullable Outcome keyInUse(InstanceState failed) {
     if (state.has(EngineFeature.QUEUED_RETRIES)
-        || Resets.hasUndone(failed)
+        || EffectRules.of(failed.effects).retriesOnlyUndos(failed)
         || state.keys.mayStart(failed.header)) {
       return null;
     }

@@ -46,7 +46,7 @@ final class SentValues {
       return null;
     }
     try {
-      return TaskInputs.of(main ? withoutError(instance) : instance, node.task());
+      return TaskInputs.of(main ? withoutError(instance) : instance, node);
     } catch (RuntimeException | StackOverflowError fault) {
       // This is also called when an instance ends because of such an error.
       return null;

@@ -32,16 +32,25 @@ final class StartTaskProcessor {
     instance.tasks[ordinal] =
         instance.task(ordinal).running(worker, decision.context.now(), timesOut);
     instance.emit(ordinal, Status.RUNNING, null, null);
-    decision.assignment = assignment(instance, ordinal, worker);
+    PlanNode node = instance.plan.node(ordinal);
+    byte[] input = TaskInputs.of(instance, node);
+    Requests.started(instance, node, input);
+    decision.assignment = assignment(instance, node, input, worker);
   }
 
   /** Creates the assignment of a running task. */
   static Assignment assignment(InstanceDraft instance, int ordinal, WorkerRef worker) {
     PlanNode node = instance.plan.node(ordinal);
+    return assignment(instance, node, TaskInputs.of(instance, node), worker);
+  }
+
+  private static Assignment assignment(
+      InstanceDraft instance, PlanNode node, byte[] input, WorkerRef worker) {
+    int ordinal = node.ordinal();
     PlanNode.RunTask work = node.task();
     UUID task = instance.header.taskId(ordinal);
     TaskState state = instance.task(ordinal);
-    byte[] input = TaskInputs.of(instance, work);
+
     return new Assignment(
         instance.context.partition(),
         task,
@@ -52,13 +61,13 @@ final class StartTaskProcessor {
         worker.worker(),
         worker.session(),
         deadline(instance, node, state.mark()),
-        IdempotencyKeys.of(instance, node),
+        instance.rules().key(instance, node),
         ChainDepth.addTo(input, instance, worker),
         instance.header.policy(ordinal).exclusive(),
         Attempts.startsOnce(instance, ordinal),
         TraceContext.ofTasks(
             instance.header.trace(), instance.header.fields.text(TaggedFields.Field.CLIENT_TRACE)),
-        TaskInputs.references(instance, work, input),
+        TaskInputs.references(instance, node, input),
         instance.header.policy(ordinal).isolation());
   }
 
@@ -73,7 +82,8 @@ final class StartTaskProcessor {
         || (fromRule != null && work.options().affinity().isEmpty())) {
       return fromRule == null ? "" : fromRule;
     }
-    return Objects.requireNonNullElse(KeyText.of(work.affinity().evaluate(instance.scope())), "");
+    return Objects.requireNonNullElse(
+        KeyText.of(work.affinity().evaluate(instance.scope(instance.plan.node(ordinal)))), "");
   }
 
   private static long timeoutMillis(InstanceDraft instance, int ordinal) {

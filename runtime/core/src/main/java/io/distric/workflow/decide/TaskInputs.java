@@ -21,17 +21,18 @@ final class TaskInputs {
   private TaskInputs() {}
 
   /** Returns the input of a task, with encoded values in its URL. */
-  static byte[] of(InstanceDraft instance, PlanNode.RunTask task) {
-    return bind(instance, task.type(), task.input(), task.url());
+  static byte[] of(InstanceDraft instance, PlanNode node) {
+    return bind(instance, node, node.task().input(), node.task().url());
   }
 
   private static byte[] bind(
-      InstanceDraft instance, String type, Binding input, @Nullable UrlTemplate url) {
+      InstanceDraft instance, PlanNode node, Binding input, @Nullable UrlTemplate url) {
+    String type = node.task().type();
     EntryContext context = instance.context;
     if (url == null || !context.has(UrlTemplate.encoding(type)) || !context.isBuiltIn(type)) {
-      return input.bind(instance.scope());
+      return input.bind(instance.scope(node));
     }
-    return url.encodeIn(input, protection(context)).bind(instance.scope());
+    return url.encodeIn(input, protection(context)).bind(instance.scope(node));
   }
 
   private static UrlTemplate.Protection protection(EntryContext context) {
@@ -44,8 +45,8 @@ final class TaskInputs {
   }
 
   /** Returns the references to secrets and to a connection for the result of {@link #of}. */
-  static TaskReferences references(InstanceDraft instance, PlanNode.RunTask task, byte[] input) {
-    ReferencePlan plan = task.references();
+  static TaskReferences references(InstanceDraft instance, PlanNode node, byte[] input) {
+    ReferencePlan plan = node.task().references();
     Binding marked = plan.marked();
     CompiledExpression connection = plan.connection();
     if (marked == null && connection == null) {
@@ -55,20 +56,21 @@ final class TaskInputs {
         marked == null
             ? List.of()
             : SecretText.between(
-                input, bind(instance, task.type(), marked, plan.markedUrl()), plan.secrets());
+                input, bind(instance, node, marked, plan.markedUrl()), plan.secrets());
     return new TaskReferences(
         texts,
         connection != null
                 && instance.context.has(EngineFeature.CONNECTIONS)
-                && connection.evaluate(instance.scope()) instanceof Value.Text(String name)
+                && connection.evaluate(instance.scope(node)) instanceof Value.Text(String name)
             ? new TaskReferences.Connection(name)
             : null);
   }
 
   /** Returns the position of the chosen connection among those of a task, which has some. */
-  static int connection(InstanceDraft instance, PlanNode.RunTask task) {
+  static int connection(InstanceDraft instance, PlanNode node) {
+    PlanNode.RunTask task = node.task();
     CompiledExpression name = Objects.requireNonNull(task.references().connection());
-    return name.evaluate(instance.scope()) instanceof Value.Text(String chosen)
+    return name.evaluate(instance.scope(node)) instanceof Value.Text(String chosen)
         ? Math.max(0, task.references().connections().indexOf(chosen))
         : 0;
   }
@@ -77,14 +79,15 @@ final class TaskInputs {
    * Fails a task that has become ready if a value adds a dot segment or an empty one to its URL.
    */
   static void checkUrl(InstanceDraft instance, int ordinal) {
-    PlanNode.RunTask task = instance.plan.node(ordinal).task();
+    PlanNode node = instance.plan.node(ordinal);
+    PlanNode.RunTask task = node.task();
     UrlTemplate template = task.url();
     if (template == null
         || !instance.context.isBuiltIn(task.type())
         || !instance.context.has(EngineFeature.URL_PATH_PROTECTION)) {
       return;
     }
-    String fault = template.fault(instance.scope(), protection(instance.context));
+    String fault = template.fault(instance.scope(node), protection(instance.context));
     if (fault != null) {
       String message =
           "a value in '"

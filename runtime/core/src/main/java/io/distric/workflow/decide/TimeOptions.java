@@ -5,6 +5,7 @@ import io.distric.dsl.ast.ComputedTimes;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.value.Functions;
+import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.DeclaredDeadline;
 import io.distric.workflow.plan.PlanNode;
@@ -28,7 +29,8 @@ final class TimeOptions {
   static TaskPolicy policy(InstanceDraft instance, int ordinal) {
     TaskPolicy policy = instance.header.policy(ordinal);
     for (PlanNode.Time time : times(instance, ordinal)) {
-      if (evaluate(instance, time.value()) instanceof Value.Length(Duration length)) {
+      if (evaluate(instance.scope(instance.plan.node(ordinal)), time.value())
+          instanceof Value.Length(Duration length)) {
         policy = policy.with(time.name(), length);
       }
     }
@@ -38,7 +40,7 @@ final class TimeOptions {
   /** Fails a ready task before a worker gets it, if one of its durations has no valid value. */
   static void check(InstanceDraft instance, int ordinal) {
     for (PlanNode.Time time : times(instance, ordinal)) {
-      Value value = evaluate(instance, time.value());
+      Value value = evaluate(instance.scope(instance.plan.node(ordinal)), time.value());
       boolean isLimit = time.name().equals(ComputedTimes.TIMEOUT);
       if (!(value instanceof Value.Length(Duration length)) || (isLimit && !length.isPositive())) {
         String step = instance.plan.node(ordinal).id();
@@ -82,7 +84,7 @@ final class TimeOptions {
     if (loop.every() == null) {
       return new Waits.Deadline(ended + loop.everyMillis(), null);
     }
-    Value value = evaluate(instance, loop.every());
+    Value value = evaluate(instance.scope(), loop.every());
     if (value instanceof Value.Length(Duration length)) {
       // Without a pause, one log entry would run all rounds that need no worker.
       return new Waits.Deadline(ended + TaskPolicy.millis(length), null);
@@ -92,8 +94,8 @@ final class TimeOptions {
   }
 
   /** Inputs and results are JSON, in which durations are texts. */
-  private static Value evaluate(InstanceDraft instance, CompiledExpression expression) {
-    return Functions.durationOrSame(expression.evaluate(instance.scope()));
+  private static Value evaluate(Scope scope, CompiledExpression expression) {
+    return Functions.durationOrSame(expression.evaluate(scope));
   }
 
   /** Returns the message for an option whose value has another type. */

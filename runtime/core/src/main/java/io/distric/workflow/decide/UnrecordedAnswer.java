@@ -88,7 +88,7 @@ public record UnrecordedAnswer(String key, String who, String what) {
     }
     Guards.Changes changes = verdict.changes();
     if (changes != null) {
-      decision.changedParameters.addAll(changes.tasks());
+      decision.consequences.addAll(changes.tasks());
       String tasks =
           changes.tasks().stream()
               .map(it -> "'" + it.step() + "' (" + it.detail() + ")")

@@ -29,6 +29,18 @@ final class ExprNames {
     return new ReadParts(List.copyOf(paths));
   }
 
+  /** Returns the paths that the expressions read, each up to its first element of a list. */
+  List<List<String>> fields() {
+    return paths.stream().map(ExprNames::fields).distinct().toList();
+  }
+
+  private static List<String> fields(List<Expr.Segment> path) {
+    return path.stream()
+        .takeWhile(Expr.Segment.Name.class::isInstance)
+        .map(segment -> ((Expr.Segment.Name) segment).name())
+        .toList();
+  }
+
   /** Returns whether the expressions contain neither variables nor function calls. */
   boolean constant() {
     return names.isEmpty() && !calls;

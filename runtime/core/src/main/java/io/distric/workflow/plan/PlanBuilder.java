@@ -326,6 +326,7 @@ public final class PlanBuilder {
             affinity == null ? null : affinity.get(),
             draft.undo,
             needed.stream().map(Supplier::get).toList(),
+            draft.names.fields(),
             () -> reading.isRead(id));
   }
 

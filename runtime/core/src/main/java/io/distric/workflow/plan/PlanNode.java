@@ -99,6 +99,7 @@ public record PlanNode(
    *     level 4
    * @param undo ordinal of the node that undoes the task, or -1
    * @param needed only for undo tasks: the parts of the original result that the input reads
+   * @param reads the paths that its expressions read, each up to its first element of a list
    * @param isRead whether an expression of the workflow reads the task
    */
   public record RunTask(
@@ -112,6 +113,7 @@ public record PlanNode(
       @Nullable CompiledExpression affinity,
       int undo,
       List<CompiledExpression> needed,
+      List<List<String>> reads,
       BooleanSupplier isRead)
       implements Work {}
 

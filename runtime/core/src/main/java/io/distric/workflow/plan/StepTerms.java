@@ -242,6 +242,25 @@ public final class StepTerms {
         : hash(fixedTime + " " + pause.limit().until().isPresent(), ends(pause));
   }
 
+  /** Returns a hash of the parameters of a task. */
+  public long parameters(String id) {
+    return steps.get(id) instanceof Step.Task task ? ofParameters(task.type(), task.params()) : 0;
+  }
+
+  /** Returns a hash of the undo tasks, and of the defaults and inputs that they could read. */
+  public long undos() {
+    long hash = defaults();
+    for (Step step : steps.values()) {
+      if (step instanceof Step.Task task && task.undo().isPresent()) {
+        Step.Undo undo = task.undo().get();
+        hash = Mix.mix(hash, ofParameters(task.id() + " " + undo.type(), undo.params()));
+      } else if (step instanceof Step.Child) {
+        hash = Mix.mix(hash, settings(step.id()));
+      }
+    }
+    return hash;
+  }
+
   /** Returns a hash of the inputs that have a default. */
   public long defaults() {
     List<Schema.Field> fields =
@@ -303,6 +322,12 @@ public final class StepTerms {
     SortedSet<String> names = new TreeSet<>();
     expressions.forEach(expr -> ReadPaths.of(expr).forEach(path -> names.add(path.head())));
     return names;
+  }
+
+  private long ofParameters(String text, List<Expr.Entry> params) {
+    return hash(
+        text + params.stream().map(Expr.Entry::key).toList(),
+        params.stream().map(Expr.Entry::value).toList());
   }
 
   private long hash(String text, List<Expr> expressions) {

@@ -66,7 +66,8 @@ final class InstanceReader {
   }
 
   private InstanceState read(InstanceHeader header) {
-    int phase = in.u8();
+    int form = in.u8();
+    int phase = form & ~InstanceWriter.RECORDED;
     if (phase >= PHASES.length) {
       throw in.unknown("phase " + phase + " of a workflow instance");
     }
@@ -97,7 +98,8 @@ final class InstanceReader {
         ended,
         tasks,
         hasNested ? NestedCodec.readSignals(in) : List.of(),
-        hasNested ? NestedCodec.readAttempts(in) : AttemptHistory.NONE);
+        hasNested ? NestedCodec.readAttempts(in) : AttemptHistory.NONE,
+        form == phase ? null : EffectCodec.read(in, this::word, this::task));
   }
 
   private InstanceHeader header(Origins origins) {

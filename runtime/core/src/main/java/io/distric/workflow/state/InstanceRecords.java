@@ -34,12 +34,17 @@ public final class InstanceRecords {
       LimitReasons limits) {
     InstanceState open = instances.apply(id);
     if (open != null) {
-      return open.phase == InstanceState.Phase.HELD
-          ? Optional.empty()
-          : Optional.of(of(Lineage.of(open, instances), open.status(), null, 0, limits));
+      return Optional.of(open)
+          .filter(it -> it.phase != InstanceState.Phase.HELD)
+          .map(it -> of(Lineage.of(it, instances), it.status(), null, 0, limits))
+          .map(record -> EffectLists.addTo(record, open, instances));
     }
-    return Optional.ofNullable(failed)
-        .map(it -> of(new Lineage(List.of(it)), Status.FAILED, null, DeadLetter.endedAt(it), null));
+    if (failed == null) {
+      return Optional.empty();
+    }
+    InstanceRecord record =
+        of(new Lineage(List.of(failed)), Status.FAILED, null, DeadLetter.endedAt(failed), null);
+    return Optional.of(EffectLists.addTo(record, failed, _ -> null));
   }
 
   /**

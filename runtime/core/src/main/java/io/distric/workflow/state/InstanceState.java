@@ -2,7 +2,11 @@ package io.distric.workflow.state;
 
 import io.distric.api.Event;
 import io.distric.api.Status;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** State of an open workflow instance. Immutable, because views share it with the engine. */
@@ -33,6 +37,9 @@ public final class InstanceState implements InstanceSlot {
 
   public final AttemptHistory attempts;
 
+  /** Null if the instance has started below {@code EngineFeature.EFFECT_RECORD}. */
+  public final @Nullable EffectRecord effects;
+
   /** Estimated memory in bytes. Decisions depend on it, so it is equal on all replicas. */
   public final long bytes;
 
@@ -46,7 +53,7 @@ public final class InstanceState implements InstanceSlot {
     ON_FAILURE,
     /** The instance has failed, and compensation waits for running tasks. */
     SETTLING,
-    /** A nested instance has completed, but its tasks may have to be undone. */
+    /** A nested instance without a record has completed, and may have to be undone. */
     HELD,
     /** The instance waits for the time of its start. */
     DELAYED,
@@ -70,7 +77,8 @@ public final class InstanceState implements InstanceSlot {
       int ended,
       @Nullable TaskState[] tasks,
       List<Signal> signals,
-      AttemptHistory attempts) {
+      AttemptHistory attempts,
+      @Nullable EffectRecord effects) {
     this.high = header.high;
     this.low = header.low;
     this.header = header;
@@ -82,25 +90,60 @@ public final class InstanceState implements InstanceSlot {
     this.tasks = tasks;
     this.signals = signals;
     this.attempts = attempts;
-    this.bytes = header.bytes() + bytes(tasks) + bytes(signals) + attempts.bytes();
+    this.effects = effects;
+    this.bytes =
+        header.bytes()
+            + bytes(tasks)
+            + bytes(signals)
+            + attempts.bytes()
+            + (effects == null ? 0 : effects.bytes());
+  }
+
+  /** Returns the state of an instance in which no step has begun. */
+  public static InstanceState withoutSteps(InstanceHeader header) {
+    @Nullable TaskState[] tasks = new TaskState[header.plan.nodes.length];
+    return new InstanceState(
+        header, Phase.MAIN, false, null, -1, 0, tasks, List.of(), AttemptHistory.NONE, null);
   }
 
   /** Returns the same state with other constant properties. */
   public InstanceState with(InstanceHeader other) {
     return new InstanceState(
-        other, phase, compensating, error, failedTask, ended, tasks, signals, attempts);
+        other, phase, compensating, error, failedTask, ended, tasks, signals, attempts, effects);
   }
 
   /** Returns the same state with other data about its attempts. */
   public InstanceState with(AttemptHistory history) {
     return new InstanceState(
-        header, phase, compensating, error, failedTask, ended, tasks, signals, history);
+        header, phase, compensating, error, failedTask, ended, tasks, signals, history, effects);
+  }
+
+  /** Returns the same state with another record of its effects. */
+  public InstanceState with(EffectRecord record) {
+    return new InstanceState(
+        header, phase, compensating, error, failedTask, ended, tasks, signals, attempts, record);
+  }
+
+  /**
+   * Returns the open instances that its steps run.
+   *
+   * @param open returns the open instance with an id, or null
+   */
+  public List<InstanceState> openNested(Function<UUID, @Nullable InstanceState> open) {
+    List<InstanceState> nested = new ArrayList<>(0);
+    for (TaskState task : tasks) {
+      NestedRuns runs = task == null ? null : task.runs();
+      if (runs != null) {
+        runs.open().stream().flatMap(id -> Stream.ofNullable(open.apply(id))).forEach(nested::add);
+      }
+    }
+    return nested;
   }
 
   /** Returns the same state with other unused signals. */
   public InstanceState withSignals(List<Signal> unused) {
     return new InstanceState(
-        header, phase, compensating, error, failedTask, ended, tasks, unused, attempts);
+        header, phase, compensating, error, failedTask, ended, tasks, unused, attempts, effects);
   }
 
   private static long bytes(@Nullable TaskState[] tasks) {

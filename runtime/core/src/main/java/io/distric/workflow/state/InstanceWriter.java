@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("EnumOrdinal") // constants are only appended, because the format has ordinals
 final class InstanceWriter {
 
+  /** Added to the phase of an instance if an {@link EffectRecord} ends it. */
+  static final int RECORDED = 64;
+
   private final WireWriter block;
 
   // Each block contains equal values only once, see Repeated.
@@ -56,7 +59,7 @@ final class InstanceWriter {
     if (hasRetries && header.nesting == null) {
       header.history.writeTo(block);
     }
-    block.u8(state.phase.ordinal());
+    block.u8(state.phase.ordinal() + (state.effects == null ? 0 : RECORDED));
     block.flag(state.compensating);
     failure(state.error);
     block.signed(state.failedTask);
@@ -68,6 +71,9 @@ final class InstanceWriter {
     if (hasNested) {
       NestedCodec.write(block, state.signals);
       NestedCodec.writeAttempts(block, state.attempts);
+    }
+    if (state.effects != null) {
+      EffectCodec.write(block, state.effects, this::word, this::writeTask);
     }
   }
 

@@ -11,7 +11,8 @@ import java.util.function.Supplier;
 
 /**
  * The data about retries and moves of an instance from which {@code IdempotencyKeys} computes keys.
- * Nested instances share that of the outermost one. Immutable.
+ * Nested instances share that of the outermost one. Those with an {@link EffectRecord} use only
+ * {@code first}. Immutable.
  *
  * @param moved keys of the tasks that had started when a move first changed task ids, by step
  * @param undone how often a nested instance was undone, by its idempotency key
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
  * @param inputs for started tasks whose input a move has changed: a hash of their first input, by
  *     the key that belongs to it
  * @param effects the steps that had an effect of which the instance has no state, see {@code
- *     EarlierEffects}
+ *     LegacyEarlierEffects}
  */
 public record KeyHistory(
     SortedMap<String, String> moved,
@@ -39,6 +40,10 @@ public record KeyHistory(
 
   /** Estimated memory of an entry without its texts. */
   private static final long OVERHEAD = 100;
+
+  public KeyHistory withFirst(SortedMap<String, byte[]> results) {
+    return new KeyHistory(moved, undone, results, inputs, effects);
+  }
 
   /** Returns whether a retry or a move may have changed the effects of tasks. */
   public boolean hasChanges() {

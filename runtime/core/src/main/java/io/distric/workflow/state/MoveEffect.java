@@ -36,6 +36,10 @@ public record MoveEffect(Kind kind, String step, String detail, long from, long 
     FAIL,
     /** A step that has started is cancelled. */
     CANCEL,
+    /** The undo of an effect is new or gets other parameters. The detail says which. */
+    UNDO,
+    /** An effect can no longer be undone, or cannot get its new undo. The detail says why. */
+    REMAIN,
     /** The instance ends. The detail is its status. */
     END,
     /** The list is incomplete. The detail says why. */

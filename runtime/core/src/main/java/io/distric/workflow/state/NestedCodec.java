@@ -206,35 +206,42 @@ final class NestedCodec {
       WireWriter out, StoppedRuns stopped, Consumer<@Nullable TaskState> tasks) {
     out.varint(stopped.byNumber().size());
     for (int i = 0; i < stopped.byNumber().size(); i++) {
-      StoppedRun run = stopped.get(i);
-      out.flag(run != null);
-      if (run != null) {
-        out.uuid(run.id());
-        out.varint(run.steps().size());
-        for (StoppedRun.Step step : run.steps()) {
-          out.text(step.name());
-          tasks.accept(step.task());
-        }
-        write(out, run.signals());
-        writeAttempts(out, run.attempts());
-        out.text(run.cause().code());
-        out.text(run.cause().message());
-        write(out, run.undoFailure());
-        out.u8(run.flags());
-      }
+      writeRun(out, stopped.get(i), tasks);
     }
     out.varint(stopped.nextUndo() + 1L);
+  }
+
+  static void writeRun(
+      WireWriter out, @Nullable StoppedRun run, Consumer<@Nullable TaskState> tasks) {
+    out.flag(run != null);
+    if (run != null) {
+      out.uuid(run.id());
+      out.varint(run.steps().size());
+      for (StoppedRun.Step step : run.steps()) {
+        out.text(step.name());
+        tasks.accept(step.task());
+      }
+      write(out, run.signals());
+      writeAttempts(out, run.attempts());
+      out.text(run.cause().code());
+      out.text(run.cause().message());
+      write(out, run.undoFailure());
+      out.u8(run.flags());
+    }
   }
 
   private static StoppedRuns readStopped(WireReader in, Supplier<@Nullable TaskState> tasks) {
     List<@Nullable StoppedRun> runs = new ArrayList<>();
     for (int left = in.varintIn(0, in.remaining()); left > 0; left--) {
-      runs.add(in.flag() ? readRun(in, tasks) : null);
+      runs.add(readRun(in, tasks));
     }
     return StoppedRuns.of(runs).repeatingBelow(in.varintIn(0, runs.size()));
   }
 
-  private static StoppedRun readRun(WireReader in, Supplier<@Nullable TaskState> tasks) {
+  static @Nullable StoppedRun readRun(WireReader in, Supplier<@Nullable TaskState> tasks) {
+    if (!in.flag()) {
+      return null;
+    }
     return new StoppedRun(
         in.uuid(),
         in.list(2, () -> new StoppedRun.Step(in.text(), tasks.get())),

@@ -43,6 +43,11 @@ public final class NestedRuns {
     this.itemBytes = itemBytes;
   }
 
+  /** Returns the progress of a step that has no list, and has not started an instance. */
+  public static NestedRuns none() {
+    return of(ChunkedList.empty(), ChunkedList.empty());
+  }
+
   /** Returns the progress of a step that has not started an instance. */
   public static NestedRuns of(ChunkedList<byte[]> items, ChunkedList<String> labels) {
     long[] bytes = {0};
@@ -206,6 +211,10 @@ public final class NestedRuns {
   /** Returns the progress without the held instance that ended last, after it was undone. */
   public NestedRuns released() {
     return change(copy -> copy.held = held.withoutLast());
+  }
+
+  public NestedRuns withoutHeld() {
+    return change(copy -> copy.held = ChunkedList.empty());
   }
 
   public NestedRuns failed(Event.@Nullable Failure cause) {

@@ -37,6 +37,14 @@ public final class OpenSteps {
   }
 
   private void read(InstanceState instance) {
+    if (instance.effects != null && instance.effects.hasFailedUndo()) {
+      for (EndedRun run : instance.effects.ended().list()) {
+        PlanNode node = run.record().hasFailedUndo() ? run.place().in(instance.header.plan) : null;
+        if (node != null) {
+          add(OpenStep.Kind.UNDO_FAILED, "", instance.header, node);
+        }
+      }
+    }
     for (PlanNode node : instance.header.plan.nodes) {
       TaskState task = instance.tasks[node.ordinal()];
       if (task != null) {

@@ -97,7 +97,8 @@ public record StoppedRun(
       tasks[node.ordinal()] = old == null ? null : before[old];
     }
     TaskState.continueAttempts(header.plan, before, tasks);
-    return new InstanceState(header, Phase.MAIN, false, cause, -1, 0, tasks, signals, attempts);
+    return new InstanceState(
+        header, Phase.MAIN, false, cause, -1, 0, tasks, signals, attempts, null);
   }
 
   /** Returns the estimated memory in bytes. */

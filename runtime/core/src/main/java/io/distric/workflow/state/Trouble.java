@@ -17,7 +17,7 @@ record Trouble(boolean failing, List<TaskDemand> ready) implements Comparable<Tr
   private static final Trouble NONE = new Trouble(false, List.of());
 
   static Trouble of(InstanceState instance) {
-    boolean failing = false;
+    boolean failing = instance.effects != null && instance.effects.hasFailedUndo();
     List<TaskDemand> ready = new ArrayList<>(0);
     for (PlanNode node : instance.header.plan.nodes) {
       TaskState task = instance.tasks[node.ordinal()];

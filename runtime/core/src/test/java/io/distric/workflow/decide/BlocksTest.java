@@ -235,7 +235,6 @@ final class BlocksTest {
     world.failing.put("b", "broken");
     world.start("{}");
     String status = world.status();
-    Applied from = world.run(new Command.RetryInstance(world.instance(), "end"));
 
     // when
     world.repairAndRetry(null);
@@ -243,7 +242,7 @@ final class BlocksTest {
 
     // then
     assertEquals("failed broken", status);
-    assertTrue(GuardRig.text(from.outcomes().getFirst()).contains("retry it without a step"));
+
     assertEquals(List.of("a 1", "a 2", "b", "ua 2", "ua 1", "next"), world.effects);
   }
 

@@ -81,7 +81,7 @@ final class IdempotencyKeysTest {
   @CsvSource(
       value = {"none", "stay"},
       nullValues = "none")
-  void shouldGiveUndoneTasksNewKeysInEachRetry(String from) {
+  void shouldGiveUndoneTasksAndThoseBehindThemNewKeysInEachRetry(String from) {
     // given
     TestWorld world =
         new TestWorld(
@@ -102,7 +102,8 @@ final class IdempotencyKeysTest {
         failed);
     assertEquals("completed", world.status());
     assertEquals(
-        List.of("letter", "book", "pay", "cancel", "book", "cancel", "book"), world.effects);
+        List.of("letter", "book", "pay", "cancel", "book", "pay", "cancel", "book", "pay"),
+        world.effects);
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.state.Outcome;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,12 +85,8 @@ final class MovedEffectsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "STEPS, 1, compensated down",
-    "STEPS, 2, failed compensation_failed",
-    "foreach each: n in [1] { STEPS }, 2, failed compensation_failed"
-  })
-  void shouldNotBeCompensatedIfAnEarlierBookingRemains(String place, String quote, String status) {
+  @CsvSource({"STEPS, 1, 1", "STEPS, 2, 2", "foreach each: n in [1] { STEPS }, 2, 2"})
+  void shouldUndoABookingFromBeforeARetryFromAStep(String place, String quote, int bookings) {
     // given
     String book = "task book: shop.call { n: quote.result } undo { task cancel: shop.call }";
     String main =
@@ -106,8 +103,8 @@ final class MovedEffectsTest {
     world.retry("quote");
 
     // then
-    assertEquals(status, world.status());
-    assertEquals("cancel", world.effects.getLast());
+    assertEquals("compensated down", world.status());
+    assertEquals(bookings, Collections.frequency(world.effects, "cancel"));
   }
 
   @Test

@@ -84,12 +84,12 @@ final class RepairsTest {
     MoveRig rig = MoveRig.failing(flow, "{}", "book 2");
 
     // when
-    String loop = rig.skip("each");
+
     String result = rig.complete("end[while].each[1].book", "{'id':77}");
     var _ = rig.signal("paid");
 
     // then
-    assertRefused(NOT_POSSIBLE, "may have to undo", loop);
+
     assertEquals(DONE, result);
     assertEquals(
         List.of("book 1", "book 3", "cancel 2", "cancel 77", "cancel 1"), rig.world.effects);

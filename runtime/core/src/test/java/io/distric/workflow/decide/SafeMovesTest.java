@@ -204,8 +204,7 @@ final class SafeMovesTest {
     rig.world.advance(2 * HOUR);
 
     // then
-    assertEquals(
-        "timer each[1].p pause 2h>3h; start log; skip each[0].check; skip each[1].check", effects);
+    assertEquals("timer each[1].p pause 2h>3h; start log; skip each[1].check", effects);
     assertEquals(
         List.of("book 1", "book 2", "log", "check 3", "book 3", "refund 3", "refund 2", "refund 1"),
         rig.world.effects);

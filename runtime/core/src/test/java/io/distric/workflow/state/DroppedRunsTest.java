@@ -108,7 +108,8 @@ final class DroppedRunsTest {
                 }
               }
             }
-            """);
+            """,
+            7);
     world.failing.putAll(Map.of("pay", "declined", "calm", "down"));
     world.start("{}");
     world.run(new Command.SendSignal(world.instance(), "paid", TestWorld.json("{}"), "ann"));

@@ -122,7 +122,8 @@ final class InstanceTableTest {
         0,
         new TaskState[0],
         List.of(),
-        AttemptHistory.NONE);
+        AttemptHistory.NONE,
+        null);
   }
 
   /** Returns the instance with a task whose timer has another time, or which has no timer. */
@@ -135,7 +136,16 @@ final class InstanceTableTest {
     InstanceState.Phase phase =
         random.nextBoolean() ? InstanceState.Phase.MAIN : InstanceState.Phase.ON_FAILURE;
     return new InstanceState(
-        header, phase, false, null, -1, 0, new TaskState[] {task}, List.of(), AttemptHistory.NONE);
+        header,
+        phase,
+        false,
+        null,
+        -1,
+        0,
+        new TaskState[] {task},
+        List.of(),
+        AttemptHistory.NONE,
+        null);
   }
 
   private InstanceHeader header(UUID id, long deadline) {

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Tells outer instances that nested ones were undone. Their status and the idempotency keys of a
  * retry depend on this.
  */
-final class NestedUndos {
+final class LegacyNestedUndos {
 
-  private NestedUndos() {}
+  private LegacyNestedUndos() {}
 
   /** Returns whether an ending instance has undone all tasks that can be undone. */
   static boolean wasUndone(InstanceDraft instance) {
@@ -91,8 +91,8 @@ final class NestedUndos {
         if (undo != null
             && (undo.stage() == TaskState.Stage.COMPLETED
                 || undo.stage() == TaskState.Stage.RUNNING)) {
-          keys.add(IdempotencyKeys.place(ending.header, node));
-          keys.add(IdempotencyKeys.place(ending.header, ending.plan.node(task.undo())));
+          keys.add(LegacyKeys.place(ending.header, node));
+          keys.add(LegacyKeys.place(ending.header, ending.plan.node(task.undo())));
         }
       }
     }

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * state. {@link KeyHistory#effects} has the step of a task under its idempotency key, and a loop or
  * child workflow under its own id.
  */
-final class EarlierEffects {
+final class LegacyEarlierEffects {
 
-  private EarlierEffects() {}
+  private LegacyEarlierEffects() {}
 
   /** Returns the effects after a retry that runs some steps again from their beginning. */
   static SortedMap<String, String> beforeRetry(InstanceDraft failed, BitSet anew) {
@@ -32,13 +32,13 @@ final class EarlierEffects {
     for (int ordinal : anew.stream().toArray()) {
       PlanNode node = failed.plan.node(ordinal);
       TaskState task = failed.tasks[ordinal];
-      if (task == null || node.part() != Part.MAIN || !NestedUndos.hadEffect(node, task)) {
+      if (task == null || node.part() != Part.MAIN || !LegacyNestedUndos.hadEffect(node, task)) {
         continue;
       }
       NestedRuns runs = task.runs();
       if (node.work() instanceof PlanNode.RunTask) {
-        effects.put(IdempotencyKeys.of(failed, node), node.id());
-        String firstKey = IdempotencyKeys.place(failed.header, node);
+        effects.put(LegacyKeys.of(failed, node), node.id());
+        String firstKey = LegacyKeys.place(failed.header, node);
         if (history.inputs().containsKey(firstKey)) {
           effects.put(firstKey, node.id());
         }
@@ -68,7 +68,7 @@ final class EarlierEffects {
         node.work() instanceof PlanNode.RunTask task ? instance.tasks[task.undo()] : null;
     return undo != null
         && undo.stage() == TaskState.Stage.COMPLETED
-        && IdempotencyKeys.of(instance, node).equals(key);
+        && LegacyKeys.of(instance, node).equals(key);
   }
 
   /** The plan does not contain the steps of child workflows, so each of them may have an undo. */
@@ -76,11 +76,11 @@ final class EarlierEffects {
     return switch (node.work()) {
       case PlanNode.RunTask task -> task.undo() >= 0;
       case PlanNode.Foreach loop ->
-          Arrays.stream(loop.body().nodes).anyMatch(EarlierEffects::mayHaveUndo);
+          Arrays.stream(loop.body().nodes).anyMatch(LegacyEarlierEffects::mayHaveUndo);
       case PlanNode.Repeat loop ->
-          Arrays.stream(loop.body().nodes).anyMatch(EarlierEffects::mayHaveUndo);
+          Arrays.stream(loop.body().nodes).anyMatch(LegacyEarlierEffects::mayHaveUndo);
       case PlanNode.Block block ->
-          Arrays.stream(block.body().nodes).anyMatch(EarlierEffects::mayHaveUndo);
+          Arrays.stream(block.body().nodes).anyMatch(LegacyEarlierEffects::mayHaveUndo);
       case PlanNode.RunWorkflow _ -> true;
       case PlanNode.Wait _, PlanNode.Choose _, PlanNode.Fail _ -> false;
     };

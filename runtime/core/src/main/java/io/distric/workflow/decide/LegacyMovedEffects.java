@@ -14,7 +14,6 @@ import io.distric.workflow.state.PastAttempt;
 import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.TaskState.Stage;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -22,14 +21,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the started steps of an instance in two versions, also in the nested instances that a
- * retry can continue. A move must not repeat an effect with a new idempotency key, or send another
- * request with the old one. Changes no state. Used once.
+ * Compares the started steps of an instance without a record in two versions, also in the nested
+ * instances that a retry can continue. A move must not repeat an effect with a new idempotency key,
+ * or send another request with the old one. Changes no state. Used once.
  */
-final class MovedEffects {
-
-  /** The task type that only reads, and so can be repeated with any input. */
-  private static final String READ = "http.get";
+final class LegacyMovedEffects {
 
   private final NestedStarts starts;
   private final KeyHistory history;
@@ -41,7 +37,7 @@ final class MovedEffects {
 
   private final Decision newVersion;
 
-  MovedEffects(EntryContext context, NestedStarts starts, KeyHistory history) {
+  LegacyMovedEffects(EntryContext context, NestedStarts starts, KeyHistory history) {
     this.starts = starts;
     this.history = history;
     this.inputs = new TreeMap<>(history.inputs());
@@ -95,20 +91,17 @@ final class MovedEffects {
       return null;
     }
     if (!Resets.isFinished(node, task)
-        && !node.task().type().equals(READ)
+        && !node.task().type().equals(MoveRefusals.READ)
         && isUnknown(task, node.id(), old.toState().attempts.past())) {
-      return step(old, node.id())
-          + " may have had its effect, and has other parameters in that version; check its"
-          + " effect, then keep its parameters or give it the option idempotency_key";
+      return MoveRefusals.mayHaveHadItsEffect(old, node);
     }
     Value first = IdempotencyKeys.effect(old, oldNode.task(), InstanceScope.first(old));
-    inputs.putIfAbsent(
-        IdempotencyKeys.place(old.header, oldNode), IdempotencyKeys.hash(old, first));
+    inputs.putIfAbsent(LegacyKeys.place(old.header, oldNode), IdempotencyKeys.hash(old, first));
     return null;
   }
 
   /** Returns whether an attempt without a result may have had an effect. */
-  private static boolean isUnknown(TaskState task, String step, List<PastAttempt> past) {
+  static boolean isUnknown(TaskState task, String step, List<PastAttempt> past) {
     return task.mayHaveTakenEffect()
         || task.stage() == Stage.RUNNING
         || (task.stage() == Stage.CANCELLED && task.startedAt() != 0)
@@ -135,7 +128,7 @@ final class MovedEffects {
       if (run == null || after == null) {
         continue;
       }
-      String obstacle = missingStep(run, after);
+      String obstacle = MoveRefusals.missingStep(run, after);
       InstanceHeader before = starts.header(old, oldNode.ordinal(), number, run.id());
       if (obstacle == null && before != null) {
         obstacle = obstacle(run.toState(before), run.toState(after));
@@ -157,34 +150,5 @@ final class MovedEffects {
       nesting = outer.header.nesting;
     }
     return step;
-  }
-
-  private static @Nullable String missingStep(StoppedRun run, InstanceHeader header) {
-    List<String> names =
-        Arrays.stream(header.plan.nodes).map(node -> StoppedRun.name(header.plan, node)).toList();
-    for (StoppedRun.Step step : run.steps()) {
-      TaskState task = step.task();
-      if (task != null && hasStarted(step, task) && !names.contains(step.name())) {
-        return "step '"
-            + step.id()
-            + "'"
-            + inside(header)
-            + " has started, but does not exist with the same type in that version";
-      }
-    }
-    return null;
-  }
-
-  private static boolean hasStarted(StoppedRun.Step step, TaskState task) {
-    boolean unused = task.stage() == Stage.CANCELLED || task.stage() == Stage.SKIPPED;
-    return !step.isIn(Part.ON_FAILURE) && !(unused && task.startedAt() == 0);
-  }
-
-  private static String step(InstanceDraft instance, String id) {
-    return "step '" + id + "'" + inside(instance.header);
-  }
-
-  private static String inside(InstanceHeader header) {
-    return header.nesting == null ? "" : " in '" + header.nesting.step() + "'";
   }
 }

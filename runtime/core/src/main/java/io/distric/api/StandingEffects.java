@@ -1,0 +1,61 @@
+package io.distric.api;
+
+import io.distric.codec.WireReader;
+import io.distric.codec.WireWriter;
+import io.distric.command.TaggedFields;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The effects of an instance that are certain or possible, and were not undone. Immutable.
+ *
+ * @param listed at most {@link #LISTED_MAX}; those whose undo has failed come first
+ * @param more the number of further ones
+ */
+public record StandingEffects(List<Listed> listed, long more) {
+
+  public static final int LISTED_MAX = 100;
+
+  /**
+   * One effect.
+   *
+   * @param step the place of its task, such as {@code each[3].charge}
+   * @param key its idempotency key; empty if no request was sent, or if the entry stands for many
+   * @param certain whether the task has a result. Otherwise the effect is only possible
+   * @param undo id of its undo task; empty if it has none
+   * @param undoError why the undo has failed; empty if it has not
+   */
+  public record Listed(String step, String key, boolean certain, String undo, String undoError) {}
+
+  public StandingEffects {
+    listed = List.copyOf(listed);
+  }
+
+  /** Returns the effects of an instance; null if it has no record of them, and in lists. */
+  public static @Nullable StandingEffects of(InstanceRecord instance) {
+    byte[] stored = instance.fields().bytes(TaggedFields.Field.EFFECTS);
+    if (stored == null) {
+      return null;
+    }
+    WireReader in = new WireReader(stored);
+    return new StandingEffects(
+        in.list(5, () -> new Listed(in.text(), in.text(), in.flag(), in.text(), in.text())),
+        in.varint());
+  }
+
+  /** Adds the effects to the record of an instance. */
+  public InstanceRecord addTo(InstanceRecord instance) {
+    WireWriter out = new WireWriter(16 + 64 * listed.size());
+    out.varint(listed.size());
+    for (Listed effect : listed) {
+      out.text(effect.step);
+      out.text(effect.key);
+      out.flag(effect.certain);
+      out.text(effect.undo);
+      out.text(effect.undoError);
+    }
+    out.varint(more);
+    return instance.with(
+        instance.fields().withBytes(TaggedFields.Field.EFFECTS, out.toByteArray()));
+  }
+}

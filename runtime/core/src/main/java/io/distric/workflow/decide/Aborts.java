@@ -1,0 +1,85 @@
+package io.distric.workflow.decide;
+
+import io.distric.api.Event;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.Effect;
+import io.distric.workflow.state.EffectCounts;
+import io.distric.workflow.state.EndedRun;
+import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.InstanceState.Phase;
+import io.distric.workflow.state.Nesting;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Keeps the effects of an instance that ends at once, without compensation. */
+final class Aborts {
+
+  private Aborts() {}
+
+  /** Completes the record. Returns the steps that should have been undone. */
+  static List<String> prepare(InstanceDraft instance, Event.Failure cause) {
+    boolean undoes =
+        instance.compensates()
+            || instance.header.isInBlock()
+            || instance.record().undoing().isUnfinished();
+    collect(instance, cause);
+    if (instance.phase == Phase.COMPENSATION) {
+      // An instance that has opened again for its undos runs although its step has ended.
+      for (InstanceState nested : instance.toState().openNested(instance.decision.instances::get)) {
+        instance.decision.followUps.add(
+            new FollowUp.Cancel(nested.header.id(), NestedEnds.OUTER_END, true));
+      }
+    }
+    return undoes ? notUndone(instance) : List.of();
+  }
+
+  /** The open nested instances end later, when nobody can receive their reports. */
+  private static void collect(InstanceDraft instance, Event.Failure cause) {
+    for (InstanceState open : instance.toState().openNested(instance.decision.instances::get)) {
+      InstanceDraft nested = new InstanceDraft(instance.decision, open);
+      nested.aborted = nested.phase != Phase.ON_FAILURE;
+      collect(nested, cause);
+      Successors.supersede(nested);
+      UndoValues.keepAll(nested);
+      HandOvers.add(instance, HandOvers.of(nested, null), nested.id());
+    }
+    if (instance.record().cause() == null) {
+      Compensation.noteCause(instance, Objects.requireNonNullElse(instance.error, cause));
+    }
+    EffectCounts counts = instance.record().counts();
+    if (instance.aborted
+        && isExpectedToUndo(instance)
+        && counts.pending() + counts.repeated() > 0) {
+      String why = "its instance has ended at once: " + cause.message();
+      instance.effects = FailedUndos.abandoned(instance.record(), why);
+    }
+  }
+
+  /** An outer instance must not undo what an operator has left on purpose, nor overtake a task. */
+  private static boolean isExpectedToUndo(InstanceDraft instance) {
+    Nesting nesting = instance.header.nesting;
+    return nesting != null && (nesting.compensates() || nesting.inBlock() || instance.compensating);
+  }
+
+  private static List<String> notUndone(InstanceDraft instance) {
+    Set<String> steps = new TreeSet<>();
+    for (Effect effect : instance.record().own()) {
+      if (effect.awaitsUndo() || effect.hasFailedUndo()) {
+        steps.add(effect.step());
+      }
+    }
+    for (EndedRun run : instance.record().ended().list()) {
+      if (run.counts().hasUndos()) {
+        steps.add(run.place().step());
+      }
+    }
+    return Stream.concat(Arrays.stream(instance.plan.nodes).map(PlanNode::id), steps.stream())
+        .filter(steps::contains)
+        .distinct()
+        .toList();
+  }
+}

@@ -1,0 +1,115 @@
+package io.distric.workflow.decide;
+
+import io.distric.api.Event;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.Effect;
+import io.distric.workflow.state.EffectRecord;
+import io.distric.workflow.state.EndedRun;
+import io.distric.workflow.state.Undo;
+import io.distric.workflow.state.Undoing;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** Reports the undos in a record that have failed, and prepares their repetition. */
+final class FailedUndos {
+
+  /** The step in which an undo has failed, and why. */
+  private record First(String step, String why) {
+
+    String text() {
+      return "step '" + step + "' could not undo its task: " + why;
+    }
+  }
+
+  private FailedUndos() {}
+
+  /** Makes the first failed undo the error of an instance. */
+  static void report(InstanceDraft instance, Event.Failure cause) {
+    First first = first(instance.record());
+    PlanNode node = instance.plan.named(first.step);
+    instance.compensating = false;
+    instance.failedTask = node == null ? -1 : node.ordinal();
+    instance.error =
+        new Event.Failure(
+            Compensation.COMPENSATION_FAILED, Compensation.withEarlierFailure(first.text(), cause));
+  }
+
+  /** Returns the first failed undo in the nested instances of a step, or null. */
+  static Event.@Nullable Failure inStep(EffectRecord record, String step) {
+    return failedRuns(record).stream()
+        .filter(run -> run.place().step().equals(step))
+        .findFirst()
+        .map(run -> new Event.Failure(Compensation.COMPENSATION_FAILED, why(run)))
+        .orElse(null);
+  }
+
+  private static First first(EffectRecord record) {
+    List<EndedRun> runs = failedRuns(record);
+    List<Undo> own =
+        record.own().stream()
+            .filter(Effect::hasFailedUndo)
+            .sorted(Comparator.comparingInt(Effect::order).reversed())
+            .map(Effect::requireUndo)
+            .toList();
+    int others = runs.size() + own.size() - 1;
+    String more = others == 0 ? "" : "; " + others + " more could not either";
+    return runs.isEmpty()
+        ? new First(own.getFirst().step(), own.getFirst().failure() + more)
+        : new First(runs.getFirst().place().step(), why(runs.getFirst()) + more);
+  }
+
+  private static List<EndedRun> failedRuns(EffectRecord record) {
+    return record.hasFailedUndo()
+        ? record.ended().list().stream().filter(run -> run.record().hasFailedUndo()).toList()
+        : List.of();
+  }
+
+  private static String why(EndedRun run) {
+    return run.place().description() + ": " + first(run.record()).text();
+  }
+
+  /** Returns a record whose unfinished compensations go on, at any depth. */
+  static EffectRecord repeated(EffectRecord record) {
+    EffectRecord again =
+        record
+            .mapOwn(it -> it.hasFailedUndo() ? it.withUndo(it.requireUndo().repeated()) : it)
+            .mapEnded(run -> run.counts().unfinished() > 0 ? run.with(repeated(run.record())) : run)
+            .handled(false);
+    return record.undoing().isUnfinished() ? again.with(Undoing.REPEATED) : again;
+  }
+
+  /** Returns a record in which all undos have failed that a compensation would start. */
+  static EffectRecord abandoned(EffectRecord record, String why) {
+    return record
+        .mapOwn(it -> it.awaitsUndo() ? it.withUndo(it.requireUndo().failed(why)) : it)
+        .mapEnded(
+            run ->
+                run.counts().pending() + run.counts().repeated() > 0
+                    ? run.with(abandoned(run.record(), why))
+                    : run)
+        .with(Undoing.UNFINISHED);
+  }
+
+  /**
+   * Returns a record in which an operator has undone some effects by hand, at any depth.
+   *
+   * @param chosen gets the id and the place of each failed undo, such as {@code each[3].refund}
+   */
+  static EffectRecord doneByHand(
+      EffectRecord record, String prefix, BiPredicate<String, String> chosen) {
+    if (!record.hasFailedUndo()) {
+      return record;
+    }
+    EffectRecord changed = record;
+    for (Effect effect : record.own()) {
+      String step = effect.hasFailedUndo() ? effect.requireUndo().step() : null;
+      if (step != null && chosen.test(step, prefix + step)) {
+        changed = Requests.undone(changed, effect);
+      }
+    }
+    return changed.mapEnded(
+        run -> run.with(doneByHand(run.record(), prefix + run.place().name() + ".", chosen)));
+  }
+}

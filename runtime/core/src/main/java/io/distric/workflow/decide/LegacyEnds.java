@@ -1,0 +1,237 @@
+package io.distric.workflow.decide;
+
+import io.distric.api.Event;
+import io.distric.api.Status;
+import io.distric.command.EngineFeature;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.InstanceHeader;
+import io.distric.workflow.state.InstanceState.Phase;
+import io.distric.workflow.state.NestedRuns;
+import io.distric.workflow.state.Nesting;
+import io.distric.workflow.state.StoppedRun;
+import io.distric.workflow.state.TaskState;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link NestedEnds} of instances without a record. */
+final class LegacyEnds {
+
+  private LegacyEnds() {}
+
+  /** Holds or releases an instance that has ended, and reports its end to the outer one. */
+  static void end(InstanceDraft instance, Status status, byte @Nullable [] output) {
+    Nesting nesting = instance.header.nesting;
+    instance.held =
+        nesting != null
+            && status == Status.COMPLETED
+            && nesting.compensates()
+            && !nesting.inBlock()
+            && !LegacyCompensation.notUndone(instance).isEmpty();
+    if (instance.held) {
+      instance.phase = Phase.HELD;
+    } else {
+      releaseNested(instance);
+    }
+    if (nesting == null) {
+      return;
+    }
+    // No key suits the retry of an instance that was undone only in part.
+    boolean needsUndo =
+        nesting.compensates()
+            || nesting.inBlock()
+            || (instance.compensating && instance.context.has(EngineFeature.NESTED_UNDOS));
+    StoppedRun stopped =
+        status == Status.COMPLETED
+            ? LegacyResets.completedRun(instance)
+            : LegacyResets.stoppedRun(instance);
+    instance.decision.followUps.add(
+        new FollowUp.LegacyEnded(
+            instance.report(nesting, status, output, stopped),
+            instance.held,
+            instance.leavesEffects && needsUndo,
+            LegacyNestedUndos.dropsEffects(instance),
+            LegacyNestedUndos.keys(instance)));
+  }
+
+  /** Removes a held instance. */
+  static void release(InstanceDraft instance) {
+    instance.released = true;
+    releaseNested(instance);
+  }
+
+  private static void releaseNested(InstanceDraft instance) {
+    Consumer<UUID> cancel =
+        id -> instance.decision.followUps.add(new FollowUp.Cancel(id, NestedEnds.OUTER_END, true));
+    for (TaskState task : instance.tasks) {
+      if (task != null && task.runs() != null) {
+        task.runs().held().forEach(cancel);
+        // An instance that repeats its undo tasks is open, although its step has ended.
+        if (task.runs().stopped().failedUndos() > 0) {
+          task.runs().open().forEach(cancel);
+        }
+      }
+    }
+  }
+
+  /** Opens a stopped instance again, to undo its tasks. */
+  static void repeatUndo(InstanceDraft outer, FollowUp.RepeatUndo undo, NestedStarts starts) {
+    outer.decision.currentTask = undo.ordinal();
+    NestedRuns runs = NestedSteps.runs(outer, undo.ordinal());
+    StoppedRun stopped = Objects.requireNonNull(runs.stopped().get(undo.number()));
+    InstanceHeader header = starts.header(outer, undo.ordinal(), undo.number(), stopped.id());
+    if (header == null) {
+      // The undo still counts as failed.
+      LegacyCompensation.undoNext(outer);
+    } else {
+      outer.tasks[undo.ordinal()] = outer.task(undo.ordinal()).with(runs.reopened(stopped.id()));
+      resume(outer.decision, stopped, header, undo.first());
+    }
+  }
+
+  static void resume(
+      Decision decision, StoppedRun stopped, InstanceHeader header, boolean firstUndo) {
+    LegacyResets resets =
+        new LegacyResets(
+            decision.context, HeldAnswers.dropped(decision, stopped.toState(header), new BitSet()));
+    Flow.retry(
+        decision.reopen(
+            stopped.undoFailure() == null ? resets.unfinished() : resets.undos(firstUndo)));
+  }
+
+  /**
+   * Continues after a nested instance has ended.
+   *
+   * @param pauses whether the next elements of a {@code foreach} start with a later log entry
+   */
+  static void ended(InstanceDraft instance, FollowUp.LegacyEnded report, boolean pauses) {
+    FollowUp.Ended end = report.end();
+    int ordinal = end.ordinal();
+    TaskState task = instance.tasks[ordinal];
+    NestedRuns before = task == null ? null : task.runs();
+    if (task == null || before == null) {
+      return;
+    }
+    PlanNode node = instance.plan.node(ordinal);
+    if (instance.phase == Phase.COMPENSATION) {
+      instance.tasks[ordinal] = task.with(afterUndo(instance, node, before, report));
+      LegacyCompensation.undoNext(instance);
+      return;
+    }
+    if (node.work() instanceof PlanNode.Block && task.stage() == TaskState.Stage.NESTED) {
+      LegacyBlocks.ended(instance, node, report);
+      return;
+    }
+    NestedRuns runs = afterRun(instance, node, before, report);
+    instance.tasks[ordinal] = task.with(runs);
+    if (task.stage() == TaskState.Stage.NESTED) {
+      if (before.failure() == null && runs.failure() != null) {
+        NestedSteps.cancelOpen(instance, ordinal, false);
+      }
+      NestedSteps.continueStep(instance, node, end.last(), pauses);
+    }
+  }
+
+  /** Records an instance that has undone its tasks, or could not undo all of them. */
+  static NestedRuns afterUndo(
+      InstanceDraft instance, PlanNode node, NestedRuns before, FollowUp.LegacyEnded report) {
+    FollowUp.Ended end = report.end();
+    // An instance whose undo was repeated is not held.
+    NestedRuns runs = before.hasHeld() ? before.released() : before.ended(end.nested());
+    StoppedRun stopped = stopped(node, end);
+    runs = runs.with(runs.stopped().with(end.number(), stopped));
+    boolean goesOn = instance.phase != Phase.COMPENSATION;
+    // Another undo of this instance can still fail, so that it is not undone as a whole.
+    boolean mayBePartial =
+        instance.header.nesting != null
+            && instance.context.has(EngineFeature.KEYS_AFTER_PARTIAL_UNDOS);
+    if (!instance.header.compensates() || hasFailedUndo(end) || goesOn || mayBePartial) {
+      runs = runs.withUndone(report.undone());
+    }
+    if (node.work() instanceof PlanNode.Block) {
+      runs = withNewKeys(instance, node, runs, end);
+    }
+    Event.Failure error = end.error();
+    boolean failed = end.status() == Status.FAILED || report.leavesEffects();
+    return failed && stopped == null && error != null
+        ? runs.leavingEffects(undoFailure(instance, node, end, error))
+        : runs;
+  }
+
+  static NestedRuns afterRun(
+      InstanceDraft instance, PlanNode node, NestedRuns before, FollowUp.LegacyEnded report) {
+    FollowUp.Ended end = report.end();
+    NestedRuns runs = before.ended(end.nested()).withUndone(report.undone());
+    if (end.status() == Status.COMPLETED) {
+      runs = report.held() ? runs.holding(end.nested()) : runs;
+      StoppedRun kept = stopped(node, end);
+      runs = kept == null ? runs : runs.with(runs.stopped().with(end.number(), kept));
+      return LoopResults.add(instance, node, runs, end);
+    }
+    StoppedRun stopped = stopped(node, end);
+    Event.Failure error = end.error();
+    runs = withNewKeys(instance, node, runs, end);
+    runs = report.dropsEffects() ? runs.withDroppedEffects() : runs;
+    if (stopped != null) {
+      runs = runs.with(runs.stopped().with(end.number(), stopped));
+      error = stopped.cause();
+    } else if (error != null
+        && (report.leavesEffects() || error.code().equals(Compensation.COMPENSATION_FAILED))) {
+      runs = runs.leavingEffects(undoFailure(instance, node, end, error));
+    }
+    if (runs.failure() != null) {
+      return runs;
+    }
+    String place = NestedEnds.place(node, end);
+    String status = end.status().word();
+    return runs.failed(
+        error == null
+            ? new Event.Failure(status, place + " is " + status)
+            : NestedEnds.at(place, error));
+  }
+
+  /**
+   * A retry starts the steps of {@code on_failure} again. If an instance there was undone in part,
+   * its tasks must not keep their keys.
+   */
+  private static NestedRuns withNewKeys(
+      InstanceDraft instance, PlanNode node, NestedRuns runs, FollowUp.Ended end) {
+    return node.part() != PlanNode.Part.MAIN
+            && hasFailedUndo(end)
+            && instance.context.has(EngineFeature.NESTED_UNDOS)
+        ? runs.withUndone(
+            List.of(IdempotencyKeys.ofNested(instance, node.ordinal(), runs.label(end.number()))))
+        : runs;
+  }
+
+  private static boolean hasFailedUndo(FollowUp.Ended end) {
+    Event.Failure error = end.error();
+    return error != null && error.code().equals(Compensation.COMPENSATION_FAILED);
+  }
+
+  /**
+   * A retry runs the steps of {@code on_failure} from their beginning, so they keep nothing, except
+   * for {@code undo_on}.
+   */
+  private static @Nullable StoppedRun stopped(PlanNode node, FollowUp.Ended end) {
+    StoppedRun run = end.stopped();
+    if (run == null
+        || (node.part() != PlanNode.Part.MAIN && !(node.work() instanceof PlanNode.Block))) {
+      return null;
+    }
+    Event.Failure undo = run.undoFailure();
+    return undo == null
+        ? run
+        : run.withUndoFailure(NestedEnds.at(NestedEnds.place(node, end), undo));
+  }
+
+  private static Event.Failure undoFailure(
+      InstanceDraft instance, PlanNode node, FollowUp.Ended end, Event.Failure error) {
+    return instance.context.has(EngineFeature.NESTED_RETRIES)
+        ? NestedEnds.at(NestedEnds.place(node, end), error)
+        : error;
+  }
+}

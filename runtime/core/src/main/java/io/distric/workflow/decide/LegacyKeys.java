@@ -1,0 +1,134 @@
+package io.distric.workflow.decide;
+
+import io.distric.command.EngineFeature;
+import io.distric.dsl.value.Scope;
+import io.distric.dsl.value.Value;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.InstanceHeader;
+import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.InstanceState.Phase;
+import io.distric.workflow.state.KeyHistory;
+import io.distric.workflow.state.Lineage;
+import io.distric.workflow.state.TaskState;
+import java.util.BitSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The {@link IdempotencyKeys} of an instance without a record.
+ *
+ * <p>In the first run, a key names only the place of the task. After a retry, the input of the task
+ * is computed a second time with the results of the first run, see {@link InstanceScope#first}. If
+ * the two inputs differ, the key gets a hash of the new one.
+ */
+final class LegacyKeys {
+
+  /** The entry of {@link KeyHistory#undone} that counts the retries for {@code on_failure}. */
+  private static final String RETRIES = " retries";
+
+  private LegacyKeys() {}
+
+  /** Returns the key of a task. All its attempts have the same key. */
+  static String of(InstanceDraft instance, PlanNode node) {
+    String key = IdempotencyKeys.own(instance, node);
+    if (key != null) {
+      return key;
+    }
+    String place = place(instance.header, node);
+    return instance.header.history.hasChanges()
+        ? place + changes(instance, node, InstanceScope.first(instance)) + failure(instance)
+        : place;
+  }
+
+  /** Returns the end of a key that tells the failures apart for which {@code on_failure} runs. */
+  private static String failure(InstanceDraft instance) {
+    Long retries = instance.header.history.undone().get(RETRIES);
+    boolean handles =
+        retries != null
+            && Lineage.of(instance.toState(), instance.decision.instances::get).instances().stream()
+                .anyMatch(each -> each.phase == Phase.ON_FAILURE);
+    return handles ? ":failure" + (retries + 1) : "";
+  }
+
+  /** Returns the key that a task has in its first run. */
+  static String place(InstanceHeader header, PlanNode node) {
+    if (header.idempotencyKey != null) {
+      return header.idempotencyKey + ":" + node.id();
+    }
+    SortedMap<String, String> moved = header.history.moved();
+    return moved.isEmpty()
+        ? header.taskId(node.ordinal()).toString()
+        : moved.getOrDefault(node.id(), header.id() + ":" + node.id());
+  }
+
+  /** Returns the end of a key that tells the effect from that of the first run; empty: the same. */
+  static String changes(InstanceDraft instance, PlanNode node, Scope first) {
+    boolean undoable = node.part() == PlanNode.Part.UNDO || node.task().undo() >= 0;
+    long undos = undoable ? undos(instance, node) : 0;
+    Value effect = IdempotencyKeys.effect(instance, node.task(), instance.scope());
+    String beforeMove = instance.header.history.inputs().get(place(instance.header, node));
+    boolean same =
+        beforeMove == null
+            ? effect.equals(IdempotencyKeys.effect(instance, node.task(), first))
+            : beforeMove.equals(IdempotencyKeys.hash(instance, effect));
+    return (undos == 0 ? "" : ":again" + undos)
+        + (same ? "" : ":" + IdempotencyKeys.hash(instance, effect));
+  }
+
+  /** Returns how often a task was undone: alone, with its instance, or with an outer one. */
+  private static long undos(InstanceDraft instance, PlanNode node) {
+    InstanceHeader header = instance.header;
+    long undos =
+        instance.context.has(EngineFeature.KEYS_AFTER_PARTIAL_UNDOS)
+            ? header.history.undone().getOrDefault(place(header, node), 0L)
+            : 0;
+    while (header != null && header.nesting != null) {
+      undos += header.history.undone().getOrDefault(header.idempotencyKey, 0L);
+      InstanceState outer = instance.decision.instances.get(header.nesting.outer());
+      header = outer == null ? null : outer.header;
+    }
+    return undos;
+  }
+
+  /**
+   * Returns the history with which a retry continues a failed instance.
+   *
+   * @param anew the steps that run again, also if they have finished
+   */
+  static KeyHistory beforeRetry(InstanceDraft failed, BitSet anew) {
+    KeyHistory history = failed.header.history;
+    SortedMap<String, Long> undone = new TreeMap<>(history.undone());
+    LegacyNestedUndos.keys(failed.tasks).forEach(key -> undone.merge(key, 1L, Long::sum));
+    if (failed.context.has(EngineFeature.EFFECT_RECORD)) {
+      undone.merge(RETRIES, 1L, Long::sum);
+    }
+    SortedMap<String, byte[]> first =
+        failed.context.has(EngineFeature.KEYS_FOLLOW_DATA)
+            ? IdempotencyKeys.firstResults(failed, anew)
+            : history.first();
+    return new KeyHistory(
+        history.moved(),
+        undone,
+        first,
+        history.inputs(),
+        LegacyEarlierEffects.beforeRetry(failed, anew));
+  }
+
+  /** Returns the history for a move after which task ids belong to other steps. */
+  static KeyHistory beforeMove(InstanceState instance, KeyHistory history) {
+    InstanceHeader header = instance.header;
+    // In these cases, the keys do not depend on task ids.
+    if (header.idempotencyKey != null || !history.moved().isEmpty()) {
+      return history;
+    }
+    SortedMap<String, String> moved = new TreeMap<>();
+    for (PlanNode node : header.plan.nodes) {
+      TaskState task = instance.tasks[node.ordinal()];
+      if (task != null && task.attempt() > 0) {
+        moved.put(node.id(), place(header, node));
+      }
+    }
+    return new KeyHistory(
+        moved, history.undone(), history.first(), history.inputs(), history.effects());
+  }
+}

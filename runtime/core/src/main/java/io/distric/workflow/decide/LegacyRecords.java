@@ -1,0 +1,254 @@
+package io.distric.workflow.decide;
+
+import io.distric.api.Event;
+import io.distric.workflow.plan.ChildPlans;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.PlanNode.Part;
+import io.distric.workflow.state.CountedEffects;
+import io.distric.workflow.state.DeadLetters;
+import io.distric.workflow.state.EffectRecord;
+import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.InstanceHeader;
+import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.InstanceState.Phase;
+import io.distric.workflow.state.InstanceTable;
+import io.distric.workflow.state.KeyHistory;
+import io.distric.workflow.state.NestedRuns;
+import io.distric.workflow.state.OpenInstances;
+import io.distric.workflow.state.Request;
+import io.distric.workflow.state.RunPlace;
+import io.distric.workflow.state.StoppedRun;
+import io.distric.workflow.state.StoppedRuns;
+import io.distric.workflow.state.TaskState;
+import io.distric.workflow.state.TaskState.Stage;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Derives the record of an instance that has none, before a retry or a move. This is certain if
+ * nothing was undone, no retry or move has changed what tasks send, and the instance has kept all
+ * that it could undo. Otherwise {@link LegacyDoubts} applies. Used once.
+ */
+final class LegacyRecords {
+
+  private final EngineState state;
+  private final NestedStarts starts;
+
+  /** Has the instances from which expressions read, also those that have ended. */
+  private final Decision reading;
+
+  /** The open and held instances, with their records. */
+  private final List<OpenInstances.Moved> derived = new ArrayList<>();
+
+  private boolean certain = true;
+
+  private LegacyRecords(EngineState state, EntryContext context) {
+    this.state = state;
+    this.starts = new NestedStarts(state);
+    this.reading = new Decision(context, new InstanceTable(), 0);
+  }
+
+  /** Gives an instance and its nested ones their records, or changes nothing. */
+  static void derive(Decision decision, EngineState state, UUID id) {
+    boolean open = state.instances.get(id) != null;
+    InstanceState instance = open ? state.instances.get(id) : state.deadLetters.get(id);
+    if (instance == null || instance.effects != null || instance.header.nesting != null) {
+      return;
+    }
+    KeyHistory history = instance.header.history;
+    if (history.hasChanges()
+        || !history.effects().isEmpty()
+        || !instance.attempts.inputs().isEmpty()
+        || MovedFamily.of(instance, state.instances).size() > MovedFamily.NESTED_MAX + 1) {
+      return;
+    }
+    LegacyRecords records = new LegacyRecords(state, decision.context);
+    InstanceDraft outermost =
+        open ? records.ofOpen(instance, null) : records.ofEnded(instance, null, instance.error);
+    if (!records.certain) {
+      return;
+    }
+    if (!open) {
+      decision.change(state.deadLetters, new DeadLetters.Replaced(outermost.toState()));
+    }
+    for (OpenInstances.Moved member : records.derived) {
+      InstanceDraft draft = new InstanceDraft(decision, member.after(), member.before());
+      draft.released = member.before().phase == Phase.HELD;
+      decision.drafts.add(draft);
+    }
+  }
+
+  private InstanceDraft ofOpen(InstanceState instance, @Nullable RunPlace place) {
+    certain &= instance.error == null && instance.attempts.inputs().isEmpty();
+    InstanceDraft draft = withRecord(instance, place);
+    derived.add(new OpenInstances.Moved(instance, draft.toState()));
+    return draft;
+  }
+
+  private InstanceDraft ofEnded(
+      InstanceState instance, @Nullable RunPlace place, Event.@Nullable Failure cause) {
+    InstanceDraft draft = withRecord(instance, place);
+    if (cause != null) {
+      certain &= !cause.code().equals(Compensation.COMPENSATION_FAILED);
+      draft.failedTask = LegacyResets.firstFailed(instance);
+      boolean handled =
+          Arrays.stream(draft.plan.nodes)
+              .anyMatch(node -> node.part() == Part.ON_FAILURE && draft.begun(node.ordinal()));
+      draft.effects = draft.record().handled(handled);
+      Compensation.noteCause(draft, cause);
+      draft.failedTask = instance.failedTask;
+    }
+    UndoValues.keepAll(draft);
+    return draft;
+  }
+
+  private InstanceDraft withRecord(InstanceState instance, @Nullable RunPlace place) {
+    reading.instances.put(instance);
+    InstanceDraft old = new InstanceDraft(reading, instance);
+    InstanceDraft draft = new InstanceDraft(reading, instance.with(EffectRecord.EMPTY.at(place)));
+    List<PlanNode> byEnd =
+        Arrays.stream(old.plan.nodes)
+            .filter(node -> old.tasks[node.ordinal()] != null)
+            .sorted(Comparator.comparingInt(node -> endOrder(old.task(node.ordinal()))))
+            .toList();
+    for (PlanNode node : byEnd) {
+      TaskState task = old.task(node.ordinal());
+      if (node.work() instanceof PlanNode.RunNested) {
+        addNested(old, draft, node);
+      } else if (node.work() instanceof PlanNode.RunTask
+          && (task.attempt() > 0 || task.stage() == Stage.COMPLETED)) {
+        addTask(old, draft, node);
+      }
+    }
+    return draft;
+  }
+
+  private static int endOrder(TaskState task) {
+    return task.order() == 0 ? Integer.MAX_VALUE : task.order();
+  }
+
+  private void addTask(InstanceDraft old, InstanceDraft draft, PlanNode node) {
+    TaskState task = old.task(node.ordinal());
+    byte[] sent = SentValues.of(old, node);
+    certain &= node.part() != Part.UNDO && !(sent == null && readsRounds(old, node));
+    if (!certain) {
+      return;
+    }
+    long body = IdempotencyKeys.body(old, node, sent == null ? TaskInputs.of(old, node) : sent);
+    Request.State known = Request.State.NONE;
+    if (task.stage() == Stage.COMPLETED) {
+      known = Request.State.CERTAIN;
+    } else if (LegacyMovedEffects.isUnknown(task, node.id(), old.toState().attempts.past())) {
+      known = Request.State.POSSIBLE;
+    }
+    Request request =
+        new Request(LegacyKeys.of(old, node), "", body, known, task.stage() == Stage.RUNNING);
+    draft.effects = draft.record().with(Requests.newEffect(draft, node, request));
+  }
+
+  /** A loop has only the results of its last round. */
+  private static boolean readsRounds(InstanceDraft instance, PlanNode node) {
+    int undo = node.task().undo();
+    return Stream.of(node, undo < 0 ? node : instance.plan.node(undo))
+        .flatMap(each -> each.task().reads().stream())
+        .anyMatch(path -> ValueSource.of(instance, node.id(), path).isEarlierRound());
+  }
+
+  private void addNested(InstanceDraft old, InstanceDraft draft, PlanNode node) {
+    TaskState task = old.task(node.ordinal());
+    NestedRuns runs = task.runs();
+    if (runs == null) {
+      // A retry or a repair has dropped the progress of the step.
+      certain &= task.startedAt() == 0 && task.stage() != Stage.RESET;
+      return;
+    }
+    certain &= runs.undone().size() == 0 && !runs.hasDroppedEffects();
+    certain &= !LegacyBlocks.hasFailedUndo(runs);
+    int kept = runs.held().size() + runs.open().size();
+    runs.held().forEach(id -> addHeld(draft, id));
+    StoppedRuns stopped = runs.stopped();
+    for (int number = 0; certain && number < stopped.byNumber().size(); number++) {
+      StoppedRun run = stopped.get(number);
+      if (run != null) {
+        kept++;
+        stopped = stopped.with(number, addStopped(old, draft, node, number, run));
+      }
+    }
+    runs.open().forEach(id -> addOpen(draft, id));
+    int started = node.work() instanceof PlanNode.Foreach ? startedElements(runs) : runs.next();
+    count(draft, node, started - kept);
+    draft.tasks[node.ordinal()] = task.with(runs.with(stopped).withoutHeld());
+  }
+
+  private static int startedElements(NestedRuns runs) {
+    return Math.max(runs.next(), runs.results().size());
+  }
+
+  private void addHeld(InstanceDraft outer, UUID id) {
+    InstanceState held = state.instances.get(id);
+    certain &= held != null && held.attempts.inputs().isEmpty();
+    if (held != null && certain) {
+      InstanceDraft draft = ofEnded(held, NestedStarts.place(outer, held.header), null);
+      derived.add(new OpenInstances.Moved(held, held));
+      HandOvers.add(outer, HandOvers.of(draft, null), id);
+    }
+  }
+
+  private void addOpen(InstanceDraft outer, UUID id) {
+    InstanceState open = state.instances.get(id);
+    if (open != null && certain) {
+      var _ = ofOpen(open, NestedStarts.place(outer, open.header));
+    }
+  }
+
+  /** Returns the run that the step still needs, or null. */
+  private @Nullable StoppedRun addStopped(
+      InstanceDraft old, InstanceDraft outer, PlanNode node, int number, StoppedRun run) {
+    InstanceHeader header = starts.header(old, node.ordinal(), number, run.id());
+    certain &= header != null;
+    if (header == null) {
+      return null;
+    }
+    Event.Failure cause = run.hasCompleted() ? null : run.cause();
+    InstanceDraft draft = ofEnded(run.toState(header), NestedStarts.place(outer, header), cause);
+    StoppedRun rest =
+        run.hasCompleted() && !(node.work() instanceof PlanNode.Block)
+            ? null
+            : draft.stopped(run.cause(), null, run.flags() & ~StoppedRun.AWAITS_UNDO);
+    HandOvers.add(outer, HandOvers.of(draft, rest), run.id());
+    return rest;
+  }
+
+  /** Counts the tasks of the instances that were not kept. None of them may have an undo. */
+  private void count(InstanceDraft outer, PlanNode node, int runs) {
+    if (runs <= 0) {
+      return;
+    }
+    boolean keepsUndos = outer.header.compensates() || outer.header.isInBlock();
+    certain &= keepsUndos || !LegacyDoubts.hasUndo(node, outer.scope(), new TreeSet<>());
+    SortedMap<String, CountedEffects> all = new TreeMap<>(outer.record().counted());
+    CountedEffects each =
+        CountedEffects.NONE.with(
+            runs, outer.record().position() + 1, node.part() == Part.ON_FAILURE);
+    paths(node, outer.scope(), new TreeSet<>()).forEach(path -> all.put(path, each));
+    outer.effects = outer.record().withCounted(all);
+  }
+
+  private static Stream<String> paths(PlanNode node, ChildPlans children, Set<String> visited) {
+    if (node.work() instanceof PlanNode.RunTask task) {
+      return task.undo() < 0 && !Requests.isHarmless(task) ? Stream.of(node.id()) : Stream.empty();
+    }
+    return LegacyDoubts.inside(node, children, visited)
+        .flatMap(inner -> paths(inner, children, new TreeSet<>(visited)))
+        .map(path -> node.id() + CountedEffects.INSIDE + path);
+  }
+}

@@ -1,0 +1,276 @@
+package io.distric.workflow.decide;
+
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.PlanNode.Part;
+import io.distric.workflow.plan.StepTerms;
+import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.CountedEffects;
+import io.distric.workflow.state.Effect;
+import io.distric.workflow.state.EffectRecord;
+import io.distric.workflow.state.EndedRun;
+import io.distric.workflow.state.InstanceHeader;
+import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.InstanceTable;
+import io.distric.workflow.state.NestedRuns;
+import io.distric.workflow.state.Nesting;
+import io.distric.workflow.state.OpenInstances;
+import io.distric.workflow.state.RunPlace;
+import io.distric.workflow.state.StoppedRun;
+import io.distric.workflow.state.TaskState;
+import io.distric.workflow.state.Undoing;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adapts the records of an instance and its nested ones to another version. An effect keeps the
+ * values that the move changes, and gets the undo task of the new version. Changes no state, and
+ * adds what the dry run lists to the decision. Used once.
+ */
+final class MovedRecords {
+
+  private final Decision decision;
+  private final NestedStarts starts;
+
+  /** Each version reads its outer instances from a table of its own. */
+  private final Decision oldVersion;
+
+  private final Decision newVersion;
+
+  /** The places of the open instances, whose outer records have outdated copies. */
+  private final Set<String> open = new TreeSet<>();
+
+  private final MovedUndos undos = new MovedUndos();
+  private int visited;
+  private @Nullable String obstacle;
+
+  /**
+   * An instance in both versions.
+   *
+   * @param prefix the beginning of the places of its steps, such as {@code each[3].}
+   * @param changed the paths of the constants and inputs that differ
+   * @param continues whether its steps run on, or a retry can continue them
+   * @param undone whether a compensation or a wait can undo it
+   */
+  record Pair(
+      InstanceDraft old,
+      InstanceDraft moved,
+      String prefix,
+      List<List<String>> changed,
+      boolean continues,
+      boolean undone) {}
+
+  MovedRecords(Decision decision, NestedStarts starts) {
+    this.decision = decision;
+    this.starts = starts;
+    this.oldVersion = new Decision(decision.context, new InstanceTable(), 0);
+    this.newVersion = new Decision(decision.context, new InstanceTable(), 0);
+  }
+
+  /** Replaces the moved states, each after its outer one. Returns why it cannot, or null. */
+  @Nullable String move(List<OpenInstances.Moved> family) {
+    family.forEach(member -> open.add(Objects.toString(member.before().header.idempotencyKey)));
+    Map<UUID, Pair> pairs = new TreeMap<>();
+    for (int i = 0; i < family.size() && obstacle == null; i++) {
+      InstanceState before = family.get(i).before();
+      InstanceState after = family.get(i).after();
+      Nesting nesting = before.header.nesting;
+      EffectRecord record = Objects.requireNonNull(before.effects);
+      Pair outer = nesting == null ? null : pairs.get(nesting.outer());
+      Pair pair = pair(outer, before, after, record, !record.isReopened());
+      pairs.put(before.header.id(), pair);
+      family.set(i, new OpenInstances.Moved(before, after.with(move(pair, record))));
+    }
+    if (obstacle == null) {
+      decision.consequences.addAll(undos.changes());
+    }
+    return obstacle;
+  }
+
+  private Pair pair(
+      @Nullable Pair outer,
+      InstanceState before,
+      InstanceState after,
+      EffectRecord record,
+      boolean continues) {
+    oldVersion.instances.put(before);
+    newVersion.instances.put(after);
+    InstanceDraft old = new InstanceDraft(oldVersion, before);
+    InstanceDraft moved = new InstanceDraft(newVersion, after);
+    RunPlace place = record.place();
+    return new Pair(
+        old,
+        moved,
+        outer == null || place == null ? "" : outer.prefix + place.name() + ".",
+        outer != null && old.plan.body != null ? outer.changed : MovedUndos.changed(old, moved),
+        continues && record.undoing() == Undoing.NONE && (outer == null || outer.continues),
+        before.header.compensates()
+            || before.header.isInBlock()
+            || record.undoing().isUnfinished()
+            || (outer != null && outer.undone));
+  }
+
+  private EffectRecord move(Pair pair, EffectRecord record) {
+    EffectRecord moved =
+        counted(pair, record.mapOwn(effect -> effect(pair, record, effect)))
+            .mapEnded(run -> run(pair, run));
+    // A new undo of a task that a finished compensation has left must run before its next start.
+    return moved.undoing() == Undoing.FINISHED && moved.counts().pending() > 0
+        ? moved.with(Undoing.UNFINISHED)
+        : moved;
+  }
+
+  private Effect effect(Pair pair, EffectRecord record, Effect effect) {
+
+    PlanNode old = task(pair.old, effect.step());
+    PlanNode node = task(pair.moved, effect.step());
+    if (old != null
+        && node != null
+        && effect.equals(record.last(effect.step()))
+        && repeatsWithOtherBody(pair, effect, old, node)) {
+      refuse(MoveRefusals.mayHaveHadItsEffect(pair.old, node));
+    }
+    if (!effect.request().mayHaveEffect() || effect.isUndone()) {
+      return undos.withoutEffect(pair, effect);
+    }
+    Effect moved = undos.of(pair, effect, old, node);
+    PlanNode undo = UndoValues.undoOf(pair.moved.plan, moved);
+    if (undo != null && MovedUndos.repeatsWithOtherBody(pair, effect, moved, undo)) {
+      refuse(MoveRefusals.mayHaveHadItsEffect(pair.old, undo));
+    }
+    return moved;
+  }
+
+  /** The task would get a new key, although its first request may have had its effect. */
+  private static boolean repeatsWithOtherBody(
+      Pair pair, Effect effect, PlanNode old, PlanNode node) {
+    TaskState task = pair.old.tasks[old.ordinal()];
+    boolean runsAgain =
+        node.part() == Part.MAIN
+            ? pair.continues && (task == null || !Resets.isFinished(node, task))
+            : task != null && !task.stage().ended();
+    return runsAgain
+        && effect.request().isInDoubt()
+        && !effect.is(Effect.SUPERSEDED)
+        && node.task().idempotencyKey() == null
+        && !node.task().type().equals(MoveRefusals.READ)
+        && !IdempotencyKeys.effect(pair.old, old.task(), pair.old.scope())
+            .equals(IdempotencyKeys.effect(pair.moved, node.task(), pair.moved.scope()));
+  }
+
+  /** Returns the task with an id, or null. */
+  private static @Nullable PlanNode task(InstanceDraft instance, String id) {
+    PlanNode node = instance.plan.named(id);
+    return node != null && node.work() instanceof PlanNode.RunTask && node.part() != Part.UNDO
+        ? node
+        : null;
+  }
+
+  /** Counted effects cannot be undone. With a new undo they become one entry that says so. */
+  private EffectRecord counted(Pair pair, EffectRecord record) {
+    SortedMap<String, CountedEffects> all = new TreeMap<>(record.counted());
+    EffectRecord moved = record;
+    for (Map.Entry<String, CountedEffects> entry : all.entrySet()) {
+      List<String> steps = CountedEffects.steps(entry.getKey());
+      WorkflowPlan old = planOf(pair.old, steps);
+      WorkflowPlan plan = planOf(pair.moved, steps);
+      PlanNode task = plan == null ? null : plan.named(steps.getLast());
+      if (old == null || plan == null || task == null) {
+        continue;
+      }
+      CountedEffects effects = entry.getValue();
+      if (Compensation.undo(task) >= 0 && effects.count() > 0 && !effects.onFailure()) {
+        String undo = plan.node(task.task().undo()).id();
+        moved = moved.with(undos.ofCounted(pair, entry.getKey(), undo, moved.position() + 1));
+        effects = effects.with(0, effects.order(), false);
+      }
+      boolean same = parameters(old, task) == parameters(plan, task);
+      entry.setValue(same ? effects : effects.afterChange());
+    }
+    return moved.withCounted(all);
+  }
+
+  private long parameters(WorkflowPlan plan, PlanNode task) {
+    return new StepTerms(plan, decision.context.language()).parameters(task.id());
+  }
+
+  /** Returns the plan that has the last step of a path, or null. */
+  static @Nullable WorkflowPlan planOf(InstanceDraft instance, List<String> steps) {
+    WorkflowPlan plan = instance.plan;
+    for (String step : steps.subList(0, steps.size() - 1)) {
+      PlanNode node = plan == null ? null : plan.named(step);
+      plan = node == null ? null : StepSet.innerPlan(node, instance.scope());
+    }
+    return plan;
+  }
+
+  private EndedRun run(Pair outer, EndedRun run) {
+    RunPlace place = run.place();
+    PlanNode old = place.in(outer.old.plan);
+    StoppedRun steps = run.steps();
+    boolean continues = old != null && isContinued(outer.old, old, run);
+    if (obstacle != null
+        || old == null
+        || (!continues && run.counts().standing() == 0)
+        || open.contains(IdempotencyKeys.ofNested(outer.old, old.ordinal(), place.label()))) {
+      return run;
+    }
+    if (++visited > MovedFamily.NESTED_MAX + HandOvers.RUNS_MAX) {
+      refuse(MovedFamily.TOO_MANY);
+      return run;
+    }
+    UUID id = steps == null ? new UUID(0, (long) visited << 16) : steps.id();
+    InstanceHeader before = starts.header(outer.old, run, id);
+    InstanceHeader after = movedHeader(outer, run, id, continues);
+    boolean needsSteps = continues || (outer.undone && run.counts().hasUndos());
+    if (before == null || after == null) {
+      if (outer.undone && run.counts().hasUndos()) {
+        refuse(
+            "that version does not run " + place.description() + ", which may have to be undone");
+      }
+      return run.with(undos.withoutPlan(outer.prefix + place.name() + ".", run.record()));
+    }
+    if (steps != null && needsSteps) {
+      refuse(MoveRefusals.missingStep(steps, after));
+    }
+    undos.noteEnded(id, run, continues, outer.old.id());
+    Pair pair = pair(outer, state(before, run), state(after, run), run.record(), continues);
+    EffectRecord moved = move(pair, run.record());
+    undos.leave(outer.old.id());
+    int since = run.since() == 0 && moved.counts().hasUndos() ? run.order() : run.since();
+    return new EndedRun(moved, run.order(), since, steps, run.input());
+  }
+
+  /** A child workflow that a retry continues gets the input of the new version. */
+  private @Nullable InstanceHeader movedHeader(
+      Pair outer, EndedRun run, UUID id, boolean continues) {
+    PlanNode node = run.place().in(outer.moved.plan);
+    return node != null && continues && run.place().kind() == RunPlace.Kind.CHILD
+        ? starts.header(outer.moved, node.ordinal(), run.place().number(), id)
+        : starts.header(outer.moved, run, id);
+  }
+
+  private static boolean isContinued(InstanceDraft outer, PlanNode node, EndedRun run) {
+    TaskState task = outer.tasks[node.ordinal()];
+    NestedRuns runs = task == null ? null : task.runs();
+    StoppedRun kept = runs == null ? null : runs.stopped().get(run.place().number());
+    return kept != null && run.steps() != null && kept.id().equals(run.steps().id());
+  }
+
+  private static InstanceState state(InstanceHeader header, EndedRun run) {
+    StoppedRun steps = run.steps();
+    return (steps == null ? InstanceState.withoutSteps(header) : steps.toState(header))
+        .with(run.record());
+  }
+
+  /** Keeps the first reason. */
+  private void refuse(@Nullable String why) {
+    obstacle = obstacle == null ? why : obstacle;
+  }
+}

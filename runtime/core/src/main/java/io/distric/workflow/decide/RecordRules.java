@@ -1,0 +1,165 @@
+package io.distric.workflow.decide;
+
+import io.distric.api.Event;
+import io.distric.api.Status;
+import io.distric.dsl.value.Scope;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.Effect;
+import io.distric.workflow.state.EffectCounts;
+import io.distric.workflow.state.EffectRecord;
+import io.distric.workflow.state.EndedRun;
+import io.distric.workflow.state.InstanceHeader;
+import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.KeyHistory;
+import io.distric.workflow.state.OpenInstances;
+import io.distric.workflow.state.RunPlace;
+import io.distric.workflow.state.StoppedRun;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The rules for an instance with an {@link EffectRecord}. */
+final class RecordRules implements EffectRules {
+
+  static final EffectRules RULES = new RecordRules();
+
+  private RecordRules() {}
+
+  @Override
+  public String key(InstanceDraft instance, PlanNode node) {
+    return Requests.last(instance, node).key();
+  }
+
+  @Override
+  public boolean hasOtherKey(InstanceDraft instance, PlanNode node, Scope first) {
+    Effect last = instance.record().last(node.id());
+    return last != null && !last.request().suffix().isEmpty();
+  }
+
+  @Override
+  public void compensate(InstanceDraft instance) {
+    Compensation.compensate(instance);
+  }
+
+  @Override
+  public void undoNext(InstanceDraft instance) {
+    Compensation.undoNext(instance);
+  }
+
+  @Override
+  public void undoFailed(InstanceDraft instance, int ordinal, Event.Failure cause) {
+    Undos.failed(instance, instance.plan.node(ordinal), cause);
+    Compensation.undoNext(instance);
+  }
+
+  @Override
+  public List<String> abort(InstanceDraft instance, Event.Failure cause) {
+    return Aborts.prepare(instance, cause);
+  }
+
+  @Override
+  public boolean prepareOnFailure(InstanceDraft instance) {
+    if (instance.record().isHandled()) {
+      return false;
+    }
+    instance.effects = Successors.ofNewFailure(instance.record()).handled(true);
+    Resets.onFailure(instance);
+    return true;
+  }
+
+  @Override
+  public void end(InstanceDraft instance, Status status, byte @Nullable [] output) {
+    NestedEnds.report(instance, status, output);
+  }
+
+  @Override
+  public void startNested(
+      InstanceDraft outer, InstanceHeader header, @Nullable StoppedRun stopped) {
+    EffectRecord record =
+        HandOvers.back(outer.record(), NestedStarts.place(outer, header), stopped == null);
+    if (stopped == null) {
+      InstanceDraft nested = outer.decision.draft(header);
+      nested.effects = record;
+      Flow.start(nested);
+    } else {
+      InstanceState failed =
+          HeldAnswers.dropped(outer.decision, stopped.toState(header), new BitSet());
+      Flow.retry(outer.decision.reopen(Resets.steps(failed.with(record))));
+    }
+  }
+
+  @Override
+  public Event.@Nullable Failure failedUndo(InstanceDraft instance, PlanNode node) {
+    return FailedUndos.inStep(instance.record(), node.id());
+  }
+
+  @Override
+  public boolean repeatBlockUndo(InstanceDraft instance, PlanNode node) {
+    EndedRun run = block(instance, node);
+    if (run == null || run.counts().unfinished() == 0) {
+      return false;
+    }
+    EndedRun again = run.with(FailedUndos.repeated(run.record()));
+    instance.effects = instance.record().with(again);
+    return Undos.reopen(instance, again, false);
+  }
+
+  @Override
+  public boolean undoBlock(InstanceDraft instance, PlanNode node) {
+    EndedRun run = Blocks.hasUndoSignal(instance, node) ? block(instance, node) : null;
+    return run != null && run.record().counts().pending() > 0 && Undos.reopen(instance, run, true);
+  }
+
+  @Override
+  public boolean closeBlock(InstanceDraft instance, PlanNode node) {
+    EndedRun run = block(instance, node);
+    // Steps that have completed have tolerated the failure of an optional child.
+    if (run != null
+        && run.counts().failed() > 0
+        && (run.record().cause() != null || Blocks.hasUndoSignal(instance, node))) {
+      return false;
+    }
+    Blocks.forgetRun(instance, node.ordinal());
+    return true;
+  }
+
+  private static @Nullable EndedRun block(InstanceDraft instance, PlanNode node) {
+    String label = Integer.toString(Blocks.RUN);
+    return instance.record().ended().get(RunPlace.of(instance.plan, node, label, Blocks.RUN));
+  }
+
+  /** If only the undos of blocks have failed the instance, these repeat them, and it goes on. */
+  @Override
+  public boolean retriesOnlyUndos(InstanceState failed) {
+    EffectRecord record = Objects.requireNonNull(failed.effects);
+    EffectCounts counts = record.counts();
+    EffectRecord.Cause cause = record.cause();
+    boolean byBlock = cause != null && cause.failure().code().equals(Blocks.NOT_UNDONE);
+    return (byBlock ? counts.blocking() : counts.unfinished()) > 0;
+  }
+
+  @Override
+  public @Nullable String retryObstacle(InstanceDraft failed, BitSet anew) {
+    return anew.isEmpty() || failed.record().counts().unfinished() == 0
+        ? null
+        : "the undo tasks of a wait have failed; retry it without a step";
+  }
+
+  @Override
+  public KeyHistory historyForRetry(InstanceDraft failed, BitSet anew) {
+    return failed.header.history.withFirst(IdempotencyKeys.firstResults(failed, anew));
+  }
+
+  @Override
+  public InstanceState retried(
+      EntryContext context, InstanceState failed, boolean onlyUndos, BitSet anew) {
+    return onlyUndos ? Resets.undos(failed) : Resets.steps(failed, anew);
+  }
+
+  @Override
+  public @Nullable String move(
+      Decision decision, NestedStarts starts, List<OpenInstances.Moved> family) {
+    return new MovedRecords(decision, starts).move(family);
+  }
+}

@@ -1,0 +1,96 @@
+package io.distric.workflow.decide;
+
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.CountedEffects;
+import io.distric.workflow.state.Effect;
+import io.distric.workflow.state.EffectRecord;
+import io.distric.workflow.state.EndedRun;
+import io.distric.workflow.state.Undoing;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+
+/**
+ * Supersedes effects, so that their tasks get new keys if they run again. An effect is superseded
+ * if its task went on from an effect that was undone later: the confirmation of a reservation that
+ * was released does not confirm the next one.
+ */
+final class Successors {
+
+  private Successors() {}
+
+  /** Supersedes the successors of the effects that were undone since the last call. */
+  static void supersede(InstanceDraft instance) {
+    EffectRecord record = instance.effects;
+    if (record == null || record.undoneSince().isEmpty()) {
+      return;
+    }
+    // For each step: the position after which its effects went on from an undone one.
+    Map<String, Integer> after = new TreeMap<>();
+    for (Map.Entry<String, Integer> undone : record.undoneSince().entrySet()) {
+      PlanNode node = instance.plan.named(undone.getKey());
+      if (node == null) {
+        continue;
+      }
+      instance.plan.followers(node.ordinal()).stream()
+          .filter(ordinal -> ordinal != node.ordinal())
+          .forEach(it -> after.merge(instance.plan.node(it).id(), undone.getValue(), Math::min));
+      if (node.work() instanceof PlanNode.Repeat && record.undoing() != Undoing.NONE) {
+        record = laterRounds(record, node.id(), undone.getValue());
+      }
+    }
+    instance.effects =
+        supersede(record, (step, order) -> order > after.getOrDefault(step, Integer.MAX_VALUE))
+            .withoutUndoneSince();
+  }
+
+  private static EffectRecord laterRounds(EffectRecord record, String loop, int since) {
+    int first =
+        record.ended().list().stream()
+            .filter(
+                run -> run.place().step().equals(loop) && run.record().undoing() != Undoing.NONE)
+            .mapToInt(run -> run.place().number())
+            .min()
+            .orElse(Integer.MAX_VALUE);
+    return counted(record, (step, order) -> step.equals(loop) && order > since)
+        .mapEnded(
+            run ->
+                run.place().step().equals(loop) && run.place().number() > first ? all(run) : run);
+  }
+
+  /** Supersedes what the steps of {@code on_failure} have done for earlier failures. */
+  static EffectRecord ofNewFailure(EffectRecord record) {
+    SortedMap<String, CountedEffects> counted = new TreeMap<>(record.counted());
+    counted.replaceAll((_, effects) -> effects.onFailure() ? effects.supersededAgain() : effects);
+    return record
+        .withCounted(counted)
+        .mapOwn(effect -> effect.is(Effect.ON_FAILURE) ? effect.superseded() : effect)
+        .mapEnded(run -> run.place().onFailure() ? all(run) : run);
+  }
+
+  /**
+   * Supersedes some entries of a record.
+   *
+   * @param chosen gets the step and the position of each entry
+   */
+  private static EffectRecord supersede(EffectRecord record, BiPredicate<String, Integer> chosen) {
+    return counted(record, chosen)
+        .mapOwn(effect -> chosen.test(effect.step(), effect.order()) ? effect.superseded() : effect)
+        .mapEnded(run -> chosen.test(run.place().step(), run.order()) ? all(run) : run);
+  }
+
+  private static EffectRecord counted(EffectRecord record, BiPredicate<String, Integer> chosen) {
+    SortedMap<String, CountedEffects> all = new TreeMap<>(record.counted());
+    all.replaceAll(
+        (path, effects) ->
+            chosen.test(CountedEffects.steps(path).getFirst(), effects.order())
+                ? effects.supersededAgain()
+                : effects);
+    return record.withCounted(all);
+  }
+
+  private static EndedRun all(EndedRun run) {
+    return run.with(supersede(run.record(), (_, _) -> true));
+  }
+}

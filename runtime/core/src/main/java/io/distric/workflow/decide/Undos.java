@@ -1,0 +1,151 @@
+package io.distric.workflow.decide;
+
+import io.distric.api.Event;
+import io.distric.dsl.value.Scope;
+import io.distric.dsl.value.Value;
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.Effect;
+import io.distric.workflow.state.EffectRecord;
+import io.distric.workflow.state.EndedRun;
+import io.distric.workflow.state.InstanceHeader;
+import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.NestedRuns;
+import io.distric.workflow.state.RunPlace;
+import io.distric.workflow.state.StoppedRun;
+import io.distric.workflow.state.TaskState;
+import io.distric.workflow.state.Undo;
+import io.distric.workflow.state.Undoing;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts the undo of one entry in a record. An undo task runs in the instance that has made the
+ * effect, so a nested instance that has ended opens again for it.
+ */
+final class Undos {
+
+  private static final String BY_HAND = "; check it and undo it by hand";
+
+  private Undos() {}
+
+  /** Starts the undo task of an own effect. Returns false if the undo has failed at once. */
+  static boolean start(InstanceDraft instance, Effect pending) {
+    EffectRecord record = instance.record();
+    Undo undo = pending.requireUndo().begunAt(record.position() + 1);
+    PlanNode task = instance.plan.named(pending.step());
+    if (task == null || !task.id().equals(pending.step()) || Compensation.undo(task) < 0) {
+      String why = "the record has no details of '" + pending.step() + "' for this version";
+      instance.effects = record.with(pending.withUndo(undo.failed(why + BY_HAND)));
+      return false;
+    }
+    PlanNode node = instance.plan.node(task.task().undo());
+    Effect effect = UndoValues.atStart(instance, pending, node).withUndo(undo.named(node.id()));
+    instance.effects = record.with(effect);
+    Resets.again(instance, node);
+    String lack = lack(instance, effect, node);
+    if (lack == null) {
+      instance.ready(node.ordinal());
+      return true;
+    }
+    // Only a task that has a state can fail.
+    instance.tasks[node.ordinal()] = TaskState.ready(instance.tasks[node.ordinal()], 0);
+    Event.Failure cause = new Event.Failure(Compensation.RESULT_MISSING, lack + BY_HAND);
+    instance.fail(node.ordinal(), cause);
+    failed(instance, node, cause);
+    return false;
+  }
+
+  /** Returns what the undo of an effect needs and cannot get, or null. */
+  private static @Nullable String lack(InstanceDraft instance, Effect effect, PlanNode undo) {
+    String task = "task '" + effect.step() + "'";
+    String lost = UndoValues.lost(effect, undo);
+    if (lost != null) {
+      return "the undo of "
+          + task
+          + " needs '"
+          + lost
+          + "', which was not kept, so its effect remains";
+    }
+    Scope scope = instance.scope(undo);
+    return effect.request().isCertain()
+            || undo.task().needed().stream()
+                .noneMatch(it -> it.evaluate(scope) == Value.Missing.MISSING)
+        ? null
+        : task + " ended without a result, which its undo needs, but its effect may remain";
+  }
+
+  /** Records that an undo task has failed. */
+  static void failed(InstanceDraft instance, PlanNode node, Event.Failure cause) {
+    Effect effect = instance.record().lastUndone(node.id());
+    if (effect != null && effect.awaitsUndo()) {
+      instance.effects =
+          instance.record().with(effect.withUndo(effect.requireUndo().failed(cause.message())));
+    }
+  }
+
+  /**
+   * Opens a nested instance again. Returns false if its undos have failed at once.
+   *
+   * @param all whether it undoes all its effects, and not only its unfinished compensations
+   */
+  static boolean reopen(InstanceDraft outer, EndedRun run, boolean all) {
+    RunPlace place = run.place();
+    PlanNode node = place.in(outer.plan);
+    if (node == null || StepSet.innerPlan(node, outer.scope()) == null) {
+      abandon(outer, place, "this version does not run " + place.description());
+      return false;
+    }
+    boolean compensates = all || run.record().undoing().isUnfinished();
+    StoppedRun steps = run.steps();
+    // A completed instance stays completed if only a child of it repeats its undos.
+    UUID id =
+        steps != null && (compensates || run.record().cause() != null)
+            ? steps.id()
+            : NestedSteps.newId(outer, node.ordinal(), place.number());
+    if (!outer.begun(node.ordinal())) {
+      outer.cancel(node.ordinal());
+    }
+    TaskState task = outer.task(node.ordinal());
+    NestedRuns runs = Objects.requireNonNullElseGet(task.runs(), NestedRuns::none);
+    outer.tasks[node.ordinal()] = task.with(runs.reopened(id));
+    outer.decision.followUps.add(
+        new FollowUp.Reopen(outer.id(), node.ordinal(), place, id, compensates));
+    return true;
+  }
+
+  /** Creates the instance that {@link #reopen} has announced. */
+  static void open(InstanceDraft outer, FollowUp.Reopen reopen, NestedStarts starts) {
+    outer.decision.currentTask = reopen.ordinal();
+    EndedRun run = Objects.requireNonNull(outer.record().ended().get(reopen.place()));
+    InstanceHeader header = Objects.requireNonNull(starts.header(outer, run, reopen.nested()));
+    StoppedRun steps = run.steps();
+    boolean same = steps != null && steps.id().equals(reopen.nested());
+    InstanceState ended =
+        steps != null && same ? steps.toState(header) : InstanceState.withoutSteps(header);
+    EffectRecord record = run.record().reopened(true);
+    EffectRecord.Cause cause = record.cause();
+    if (cause == null || !same || Blocks.isInterruption(cause)) {
+      String reason =
+          cause == null
+              ? "workflow instance " + outer.id() + " is undone"
+              : cause.failure().message();
+      record =
+          record.withCause(
+              new EffectRecord.Cause(new Event.Failure(Compensation.CANCELLED, reason), ""));
+    }
+    record = reopen.compensates() ? record.with(Undoing.UNFINISHED) : record;
+    // An instance that only stands in for the real one has no failure to handle.
+    record = same ? record : record.handled(true);
+    InstanceDraft nested = outer.decision.reopen(Resets.forUndos(ended.with(record)));
+    Resets.cancelOpenSteps(nested);
+    Flow.retry(nested);
+  }
+
+  /** Fails the undos of a nested instance that cannot open again. */
+  static void abandon(InstanceDraft outer, RunPlace place, String why) {
+    EndedRun run = Objects.requireNonNull(outer.record().ended().get(place));
+    outer.effects =
+        outer.record().with(run.with(FailedUndos.abandoned(run.record(), why + BY_HAND)));
+  }
+}

@@ -1,0 +1,95 @@
+package io.distric.workflow.decide;
+
+import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.InstanceHeader;
+import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.Nesting;
+import io.distric.workflow.state.TaskState;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a value comes from that an undo task reads, and so what can change it.
+ *
+ * @param owner the instance that has the value
+ * @param isStep whether the value belongs to a step, and is no input or element
+ * @param isEarlierRound whether it is a result of the round before, which the next round replaces
+ */
+record ValueSource(Kind kind, UUID owner, boolean isStep, boolean isEarlierRound) {
+
+  /** Kinds of values. */
+  enum Kind {
+    /** Only a move changes it, such as a constant or the input of the outermost instance. */
+    FIXED,
+    /** It says why the undo runs: the error, or a wait around the task. */
+    REASON,
+    /** A step that has not finished. */
+    OPEN,
+    /** The run of the instance itself has it. */
+    OWN,
+    /** The run of an outer instance has it, which the elements and rounds of its loops share. */
+    OUTER
+  }
+
+  /** Finds the source of a path that the undo of a step reads, as {@link InstanceScope} would. */
+  static ValueSource of(InstanceDraft instance, String step, List<String> path) {
+    String name = path.getFirst();
+    InstanceHeader header = instance.header;
+    @Nullable TaskState[] tasks = instance.tasks;
+    int around = -1;
+    while (true) {
+      Kind run = around < 0 ? Kind.OWN : Kind.OUTER;
+      WorkflowPlan.Body body = header.plan.body;
+      Nesting nesting = header.nesting;
+      boolean isItem = body != null && name.equals(body.item());
+      if (!isItem && InstanceScope.isFixed(header.plan, name)) {
+        return new ValueSource(Kind.FIXED, header.id(), false, false);
+      }
+      if (isItem || (body == null && InstanceScope.isOfInstance(name))) {
+        return new ValueSource(nesting == null ? Kind.FIXED : run, header.id(), false, false);
+      }
+      boolean isError = name.equals(InstanceScope.ERROR);
+      PlanNode node = isError || InstanceScope.isOfInstance(name) ? null : header.plan.named(name);
+      if (node != null) {
+        boolean itself = around < 0 && name.equals(step);
+        return ofStep(header, node, tasks[node.ordinal()], around, itself, path);
+      }
+      InstanceState outer =
+          body == null || nesting == null ? null : instance.decision.instances.get(nesting.outer());
+      if (isError || outer == null || nesting == null) {
+        return new ValueSource(Kind.REASON, header.id(), false, false);
+      }
+      header = outer.header;
+      tasks = outer.tasks;
+      around = nesting.ordinal();
+    }
+  }
+
+  /**
+   * Returns the source of a step.
+   *
+   * @param around ordinal of the step that contains the undo task; -1 in its own instance
+   * @param itself whether the step is the one to undo
+   */
+  private static ValueSource ofStep(
+      InstanceHeader header,
+      PlanNode node,
+      @Nullable TaskState task,
+      int around,
+      boolean itself,
+      List<String> path) {
+    if (node.ordinal() == around && node.work() instanceof PlanNode.Repeat) {
+      boolean isNumber = path.size() > 1 && path.get(1).equals(InstanceScope.ROUND);
+      return new ValueSource(Kind.OWN, header.id(), !isNumber, !isNumber);
+    }
+    Kind kind = Kind.OPEN;
+    if (node.work() instanceof PlanNode.Wait wait && around >= 0 && wait.block() == around) {
+      kind = Kind.REASON;
+    } else if (task != null && (itself ? task.stage().ended() : Resets.isFinished(node, task))) {
+      kind = around < 0 ? Kind.OWN : Kind.OUTER;
+    }
+    return new ValueSource(kind, header.id(), true, false);
+  }
+}
