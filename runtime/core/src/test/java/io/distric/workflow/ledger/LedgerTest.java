@@ -17,22 +17,29 @@ final class LedgerTest {
   /** The search begins at a story that has the fault, and goes on if the generator changes. */
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "a retry goes on after a compensation, RETRY_FROM, WENT_ON_IN_COMPENSATION, 707",
-    "a retry goes on from a refund, RETRY_FROM, WENT_ON_FROM_UNDONE, 2550",
-    "an undo gets a later constant, MOVE_TO_OTHER_CONSTANT, UNDONE_WITH_OTHER_VALUES, 14",
-    "a new undo is left out, MOVE_TO_NEW_UNDO, LEFT_BY_COMPENSATION, 54",
-    "a new undo changes the key of an effect, MOVE_TO_NEW_UNDO, NEW_KEY_FOR_SAME_EFFECT, 1050",
-    "a new compensate forgets an effect, MOVE_TO_COMPENSATE, LEFT_BY_COMPENSATION, 838",
-    "a retry goes on after a new compensate, MOVE_TO_COMPENSATE, WENT_ON_IN_COMPENSATION, 300",
-    "on failure sends one key with two bodies, RETRY, KEY_WITH_TWO_BODIES, 3",
-    "on failure keeps its key for a new failure, RETRY, OLD_KEY_FOR_NEW_FAILURE, 29",
-    "a task behind an undone one keeps its key, RETRY, OLD_KEY_BEHIND_UNDO, 424",
-    "a retry from a step drops what undo_on has to undo, RETRY_FROM, LEFT_BY_UNDO_ON, 1468"
+    "a retry goes on after a compensation, RETRY_FROM, WENT_ON_IN_COMPENSATION, 686",
+    "a retry goes on from a refund, RETRY_FROM, WENT_ON_FROM_UNDONE, 686",
+    "an undo gets a later constant, MOVE_TO_OTHER_CONSTANT, UNDONE_WITH_OTHER_VALUES, 11",
+    "a new undo is left out, MOVE_TO_NEW_UNDO, LEFT_BY_COMPENSATION, 890",
+    "a new undo changes the key of an effect, MOVE_TO_NEW_UNDO, NEW_KEY_FOR_SAME_EFFECT, 5213",
+    "a new compensate forgets an effect, MOVE_TO_COMPENSATE, LEFT_BY_COMPENSATION, 2674",
+    "a retry goes on after a new compensate, MOVE_TO_COMPENSATE, WENT_ON_IN_COMPENSATION, 11",
+    "on failure sends one key with two bodies, RETRY, KEY_WITH_TWO_BODIES, 302",
+    "on failure keeps its key for a new failure, RETRY, OLD_KEY_FOR_NEW_FAILURE, 57",
+    "a task behind an undone one keeps its key, RETRY, OLD_KEY_BEHIND_UNDO, 160",
+    "a retry from a step drops what undo_on has to undo, RETRY_FROM, LEFT_BY_UNDO_ON, 327"
   })
   void shouldFindTheFaultsOfLevel7(String fault, Repairing repair, Rule rule, long first) {
     Stories stories = new Stories(LEVEL, LEVEL, EnumSet.of(Repairing.RETRY, repair));
 
     assertTrue(stories.anyBreaks(rule, first, 20_000), fault);
+  }
+
+  @Test
+  void shouldFindThatUndoOnRepeatsOnFailureWithItsKeyAtLevel7() {
+    Stories stories = new Stories(LEVEL, LEVEL, Set.of());
+
+    assertTrue(stories.anyBreaks(Rule.KEY_WITH_TWO_BODIES, 34_613, 100_000));
   }
 
   /** The stories are fixed, because level 7 has rare faults that need no repair. */

@@ -19,9 +19,13 @@ final class RandomSteps {
   private final Set<Repairing> repairs;
   private final Map<String, Step> all = new LinkedHashMap<>();
 
+  /** Whether blocks and child workflows alternate, so that both undo the same tasks. */
+  private final boolean alternates;
+
   private RandomSteps(SplittableRandom random, Set<Repairing> repairs) {
     this.random = random;
     this.repairs = repairs;
+    this.alternates = oneIn(6);
   }
 
   /** Returns all steps by their ids. The versions differ only as the repairs allow. */
@@ -29,7 +33,7 @@ final class RandomSteps {
     RandomSteps steps = new RandomSteps(random, repairs);
     Step main = new Step(Catalog.MAIN, Kind.WORKFLOW);
     steps.all.put(main.id, main);
-    steps.fillWorkflow(main, 1 + random.nextInt(3));
+    steps.fillWorkflow(main, steps.alternates ? 2 : 1 + random.nextInt(3));
     return steps.all;
   }
 
@@ -51,9 +55,7 @@ final class RandomSteps {
   private void fill(Step outer, int depth, List<Step> around) {
     int count = (outer.id.equals(Catalog.MAIN) ? 2 : 1) + random.nextInt(all.size() < 12 ? 3 : 1);
     for (int i = 0; i < count; i++) {
-      Kind task = oneIn(5) ? Kind.LOOKUP : Kind.EFFECT;
-      boolean nests = depth > 0 && all.size() < 16 && random.nextInt(5) < 2;
-      Step step = add(nests ? NESTED.get(random.nextInt(NESTED.size())) : task);
+      Step step = add(kind(outer, depth));
       for (Step earlier : outer.steps.reversed()) {
         if (!step.follows(earlier) && !oneIn(4)) {
           step.after.add(earlier);
@@ -72,12 +74,22 @@ final class RandomSteps {
     }
   }
 
+  private Kind kind(Step outer, int depth) {
+    if (alternates && depth > 0 && outer.steps.isEmpty()) {
+      return outer.kind == Kind.BLOCK ? Kind.WORKFLOW : Kind.BLOCK;
+    }
+    if (depth > 0 && all.size() < 16 && random.nextInt(5) < 2) {
+      return NESTED.get(random.nextInt(NESTED.size()));
+    }
+    return oneIn(5) ? Kind.LOOKUP : Kind.EFFECT;
+  }
+
   private static boolean isReadable(Step step) {
     return step.existsSince == 1 && (step.kind == Kind.EFFECT || step.kind == Kind.LOOKUP);
   }
 
   private void describe(Step step, int depth, List<Step> readable) {
-    step.optional = oneIn(6);
+    step.optional = oneIn(alternates && step.kind == Kind.WORKFLOW ? 2 : 6);
     step.count = 1 + random.nextInt(2);
     step.values = values(readable);
     switch (step.kind) {
