@@ -97,7 +97,7 @@ final class Endings {
       if (compensationFailed && instance.status() == Status.COMPLETED) {
         journal.broke(Rule.WENT_ON_IN_COMPENSATION, "the instance has completed");
       }
-      compensationFailed |= compensates && error.code().equals(COMPENSATION_FAILED);
+      compensationFailed = compensates && error.code().equals(COMPENSATION_FAILED);
     }
   }
 

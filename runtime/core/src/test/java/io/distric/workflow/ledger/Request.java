@@ -17,7 +17,11 @@ record Request(String key, String body, boolean undoes, Place place, UUID instan
 
   static Request of(Assignment task, Catalog catalog) {
     String body = EngineRig.text(task.input());
-    Place place = Place.of(field(body, "at"), catalog);
+    String at = field(body, "at");
+    if (at.isEmpty()) {
+      throw new IllegalStateException("task '" + task.step() + "' lacks its place: " + body);
+    }
+    Place place = Place.of(at, catalog);
     return new Request(
         task.idempotencyKey(), body, task.type().equals(UNDO), place, task.instance());
   }

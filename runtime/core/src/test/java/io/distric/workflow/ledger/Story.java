@@ -4,6 +4,7 @@ import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /** One instance with random faults and operations, followed by a time without faults. Used once. */
 final class Story {
@@ -42,7 +43,8 @@ final class Story {
     try {
       tell();
     } catch (RuntimeException e) {
-      journal.broke(Rule.INTERNAL_ERROR, e + " at " + e.getStackTrace()[0]);
+      journal.broke(Rule.INTERNAL_ERROR, e);
+      Stream.of(e.getStackTrace()).limit(12).forEach(frame -> journal.add("    at " + frame));
     }
     return journal;
   }
