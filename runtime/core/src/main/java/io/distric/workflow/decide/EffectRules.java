@@ -46,6 +46,11 @@ interface EffectRules {
   /** Prepares the steps of {@code on_failure}. Returns false if they have run for this failure. */
   boolean prepareOnFailure(InstanceDraft instance);
 
+  /**
+   * Runs the undos that a move has added during {@code on_failure}. Returns whether there are some.
+   */
+  boolean undoAfterOnFailure(InstanceDraft instance);
+
   /** Keeps the effects of an instance that has ended, and reports the end to the outer one. */
   void end(InstanceDraft instance, Status status, byte @Nullable [] output);
 

@@ -367,6 +367,8 @@ final class Flow {
   }
 
   private static void finishAfterFailure(InstanceDraft instance) {
-    instance.finish(instance.compensating ? Status.COMPENSATED : Status.FAILED, null);
+    if (!instance.rules().undoAfterOnFailure(instance)) {
+      instance.finish(instance.compensating ? Status.COMPENSATED : Status.FAILED, null);
+    }
   }
 }

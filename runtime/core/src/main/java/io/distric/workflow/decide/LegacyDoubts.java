@@ -7,14 +7,16 @@ import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.plan.StepTerms;
 import io.distric.workflow.plan.WorkflowPlan;
+import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.TaskState;
-import io.distric.workflow.state.TaskState.Stage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LegacyDoubts {
 
-  private static final String UNKNOWN =
+  static final String UNKNOWN =
       "it has started before engine level 8, and has no record of its effects, so ";
 
   private LegacyDoubts() {}
@@ -43,24 +45,90 @@ final class LegacyDoubts {
     }
     for (PlanNode node : failed.plan.nodes) {
       TaskState task = failed.tasks[node.ordinal()];
-      if (task == null || node.part() != Part.MAIN) {
-        continue;
-      }
-      boolean again = anew.get(node.ordinal());
-      if (again && hasUndo(node, failed.scope(), new TreeSet<>()) && hasRun(task)) {
-        return UNKNOWN + "it would forget what '" + node.id() + "' has to undo" + advice;
-      }
-      if ((again || !Resets.isFinished(node, task))
-          && !LegacyNestedUndos.keys(new TaskState[] {task}).isEmpty()
-          && hasTaskBehindUndo(node, failed.scope(), new TreeSet<>())) {
-        return UNKNOWN + "it cannot tell which tasks of '" + node.id() + "' need new keys" + advice;
+      if (task != null
+          && anew.get(node.ordinal())
+          && (task.runs() != null || (Compensation.undo(node) >= 0 && task.attempt() > 0))) {
+        return UNKNOWN
+            + "it would forget what '"
+            + node.id()
+            + "' has done; retry it without a step";
       }
     }
-    return null;
+    List<String> unsure = new ArrayList<>();
+    new StepSet(failed.plan, failed.tasks.clone(), failed.attempts)
+        .edit(failed.scope(), steps -> addUnsure(steps, failed.scope(), unsure));
+    return unsure.isEmpty()
+        ? null
+        : UNKNOWN
+            + "it cannot tell which tasks of '"
+            + unsure.getFirst()
+            + "' need new keys"
+            + advice;
   }
 
-  private static boolean hasRun(TaskState task) {
-    return task.attempt() > 0 || task.runs() != null || task.stage() == Stage.COMPLETED;
+  /** Adds the steps that start a nested instance again, whose keys depend on its earlier run. */
+  private static void addUnsure(StepSet steps, ChildPlans children, List<String> unsure) {
+    for (PlanNode node : steps.plan.nodes) {
+      TaskState task = steps.tasks[node.ordinal()];
+      NestedRuns runs = task == null || Resets.isFinished(node, task) ? null : task.runs();
+      if (runs == null || node.part() != Part.MAIN) {
+        continue;
+      }
+      boolean undone = runs.undone().size() > 0;
+      boolean fromFirstRound =
+          node.work() instanceof PlanNode.Repeat && runs.stopped().byNumber().size() < runs.next();
+      if ((undone && hasTaskBehindUndo(node, children, new TreeSet<>()))
+          || ((undone || fromFirstRound || runs.hasDroppedEffects())
+              && readsResults(node, children, new TreeSet<>()))) {
+        unsure.add(steps.prefix + node.id());
+      }
+    }
+  }
+
+  /** Returns whether a task inside a step can send something else in each run. */
+  static boolean readsResults(PlanNode node, ChildPlans children, Set<String> visited) {
+    WorkflowPlan plan = StepSet.innerPlan(node, children);
+    List<PlanNode> steps = inside(node, children, visited).toList();
+    Predicate<String> isInner =
+        name -> name.equals(node.id()) || (plan != null && plan.named(name) != null);
+    return steps.stream()
+        .anyMatch(
+            step ->
+                step.work() instanceof PlanNode.RunTask task
+                    ? !Requests.isHarmless(task)
+                        && task.reads().stream().map(List::getFirst).anyMatch(isInner)
+                    : step.work() instanceof PlanNode.RunNested
+                        && (step.before().length > 0 || readsResults(step, children, visited)));
+  }
+
+  private static boolean hasTaskBehindUndo(
+      PlanNode node, ChildPlans children, Set<String> visited) {
+    WorkflowPlan plan = StepSet.innerPlan(node, children);
+    for (PlanNode step : inside(node, children, visited).toList()) {
+      BitSet behind = Objects.requireNonNull(plan).followers(step.ordinal());
+      behind.set(step.ordinal(), step.work() instanceof PlanNode.Repeat);
+      if (hasTaskBehindUndo(step, children, visited)
+          || (hasUndo(step, children, new TreeSet<>())
+              && behind.stream()
+                  .anyMatch(it -> lacksUndo(plan.node(it), children, new TreeSet<>())))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean lacksUndo(PlanNode node, ChildPlans children, Set<String> visited) {
+    return (node.work() instanceof PlanNode.RunTask task
+            && task.undo() < 0
+            && !Requests.isHarmless(task))
+        || inside(node, children, visited).anyMatch(it -> lacksUndo(it, children, visited));
+  }
+
+  /** Returns a nested step that an operator has repaired. It remembers that it had effects. */
+  static TaskState repaired(PlanNode node, TaskState before, TaskState after) {
+    return before.runs() != null && LegacyNestedUndos.hadEffect(node, before)
+        ? after.with(NestedRuns.none().withDroppedEffects())
+        : after;
   }
 
   /** Returns why a move could change what the undos do, or null. */
@@ -97,31 +165,6 @@ final class LegacyDoubts {
   static boolean hasUndo(PlanNode node, ChildPlans children, Set<String> visited) {
     return Compensation.undo(node) >= 0
         || inside(node, children, visited).anyMatch(it -> hasUndo(it, children, visited));
-  }
-
-  private static boolean hasTaskBehindUndo(
-      PlanNode node, ChildPlans children, Set<String> visited) {
-    WorkflowPlan plan = StepSet.innerPlan(node, children);
-    List<PlanNode> steps = inside(node, children, visited).toList();
-    return plan != null
-        && steps.stream()
-            .anyMatch(
-                step ->
-                    hasTaskBehindUndo(step, children, visited)
-                        || (hasUndo(step, children, new TreeSet<>())
-                            && plan.followers(step.ordinal()).stream()
-                                .filter(it -> it != step.ordinal() || isLoop(step))
-                                .mapToObj(plan::node)
-                                .anyMatch(it -> lacksUndo(it, children, new TreeSet<>()))));
-  }
-
-  private static boolean isLoop(PlanNode node) {
-    return node.work() instanceof PlanNode.Repeat;
-  }
-
-  private static boolean lacksUndo(PlanNode node, ChildPlans children, Set<String> visited) {
-    return (node.work() instanceof PlanNode.RunTask task && task.undo() < 0)
-        || inside(node, children, visited).anyMatch(it -> lacksUndo(it, children, visited));
   }
 
   /** Returns the main steps that a step runs; none for a child workflow that was visited. */

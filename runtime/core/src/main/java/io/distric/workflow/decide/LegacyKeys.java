@@ -47,7 +47,7 @@ final class LegacyKeys {
         retries != null
             && Lineage.of(instance.toState(), instance.decision.instances::get).instances().stream()
                 .anyMatch(each -> each.phase == Phase.ON_FAILURE);
-    return handles ? ":failure" + (retries + 1) : "";
+    return retries != null && handles ? ":failure" + (retries + 1) : "";
   }
 
   /** Returns the key that a task has in its first run. */

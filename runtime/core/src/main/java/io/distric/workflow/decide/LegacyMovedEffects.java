@@ -1,5 +1,6 @@
 package io.distric.workflow.decide;
 
+import io.distric.command.EngineFeature;
 import io.distric.dsl.ast.TaskError;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.PlanNode;
@@ -94,6 +95,14 @@ final class LegacyMovedEffects {
         && !node.task().type().equals(MoveRefusals.READ)
         && isUnknown(task, node.id(), old.toState().attempts.past())) {
       return MoveRefusals.mayHaveHadItsEffect(old, node);
+    }
+    if (old.context.has(EngineFeature.EFFECT_RECORD)
+        && old.header.nesting != null
+        && Resets.isFinished(node, task)) {
+      return LegacyDoubts.UNKNOWN
+          + "the tasks after '"
+          + node.id()
+          + "' could get new keys; keep its parameters";
     }
     Value first = IdempotencyKeys.effect(old, oldNode.task(), InstanceScope.first(old));
     inputs.putIfAbsent(LegacyKeys.place(old.header, oldNode), IdempotencyKeys.hash(old, first));

@@ -228,13 +228,18 @@ final class LegacyRecords {
     return rest;
   }
 
-  /** Counts the tasks of the instances that were not kept. None of them may have an undo. */
+  /**
+   * Counts the tasks of the instances that were not kept. Their keys and undos must not need more.
+   */
   private void count(InstanceDraft outer, PlanNode node, int runs) {
     if (runs <= 0) {
       return;
     }
     boolean keepsUndos = outer.header.compensates() || outer.header.isInBlock();
     certain &= keepsUndos || !LegacyDoubts.hasUndo(node, outer.scope(), new TreeSet<>());
+    certain &= !LegacyDoubts.readsResults(node, outer.scope(), new TreeSet<>());
+    // Only an outermost instance remembers the first list or input of a step.
+    certain &= outer.header.nesting == null || node.before().length == 0;
     SortedMap<String, CountedEffects> all = new TreeMap<>(outer.record().counted());
     CountedEffects each =
         CountedEffects.NONE.with(

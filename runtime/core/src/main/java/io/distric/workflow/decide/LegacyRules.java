@@ -72,6 +72,11 @@ final class LegacyRules implements EffectRules {
   }
 
   @Override
+  public boolean undoAfterOnFailure(InstanceDraft instance) {
+    return false;
+  }
+
+  @Override
   public void end(InstanceDraft instance, Status status, byte @Nullable [] output) {
     LegacyEnds.end(instance, status, output);
   }

@@ -17,6 +17,7 @@ import io.distric.workflow.state.OpenInstances;
 import io.distric.workflow.state.RunPlace;
 import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
+import io.distric.workflow.state.TaskState.Stage;
 import io.distric.workflow.state.Undoing;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,7 @@ final class MovedRecords {
    * @param changed the paths of the constants and inputs that differ
    * @param continues whether its steps run on, or a retry can continue them
    * @param undone whether a compensation or a wait can undo it
+   * @param compensated whether an outer instance has finished a compensation that included it
    */
   record Pair(
       InstanceDraft old,
@@ -64,7 +66,8 @@ final class MovedRecords {
       String prefix,
       List<List<String>> changed,
       boolean continues,
-      boolean undone) {}
+      boolean undone,
+      boolean compensated) {}
 
   MovedRecords(Decision decision, NestedStarts starts) {
     this.decision = decision;
@@ -113,17 +116,21 @@ final class MovedRecords {
         before.header.compensates()
             || before.header.isInBlock()
             || record.undoing().isUnfinished()
-            || (outer != null && outer.undone));
+            || (outer != null && outer.undone),
+        outer != null && (outer.compensated || outer.old.record().undoing() == Undoing.FINISHED));
   }
 
   private EffectRecord move(Pair pair, EffectRecord record) {
     EffectRecord moved =
         counted(pair, record.mapOwn(effect -> effect(pair, record, effect)))
             .mapEnded(run -> run(pair, run));
-    // A new undo of a task that a finished compensation has left must run before its next start.
-    return moved.undoing() == Undoing.FINISHED && moved.counts().pending() > 0
-        ? moved.with(Undoing.UNFINISHED)
-        : moved;
+    // A child that has compensated starts again with new keys, so a new undo must run before.
+    RunPlace place = record.place();
+    boolean startsAgain =
+        moved.undoing() == Undoing.FINISHED
+            && !pair.compensated
+            && (place == null || place.kind() == RunPlace.Kind.CHILD);
+    return startsAgain && moved.counts().pending() > 0 ? moved.with(Undoing.UNFINISHED) : moved;
   }
 
   private Effect effect(Pair pair, EffectRecord record, Effect effect) {
@@ -147,7 +154,10 @@ final class MovedRecords {
     return moved;
   }
 
-  /** The task would get a new key, although its first request may have had its effect. */
+  /**
+   * The task would get a new key, although its first request may have had its effect. A running
+   * attempt can be sent again, and then has its old key, also if the task sets one.
+   */
   private static boolean repeatsWithOtherBody(
       Pair pair, Effect effect, PlanNode old, PlanNode node) {
     TaskState task = pair.old.tasks[old.ordinal()];
@@ -158,7 +168,7 @@ final class MovedRecords {
     return runsAgain
         && effect.request().isInDoubt()
         && !effect.is(Effect.SUPERSEDED)
-        && node.task().idempotencyKey() == null
+        && (node.task().idempotencyKey() == null || (task != null && task.stage() == Stage.RUNNING))
         && !node.task().type().equals(MoveRefusals.READ)
         && !IdempotencyKeys.effect(pair.old, old.task(), pair.old.scope())
             .equals(IdempotencyKeys.effect(pair.moved, node.task(), pair.moved.scope()));

@@ -134,7 +134,7 @@ final class MovedUndos {
     return old != null
         && sent != null
         && sent.isInDoubt()
-        && undo.task().idempotencyKey() == null
+        && (undo.task().idempotencyKey() == null || sent.open())
         && !IdempotencyKeys.effect(pair.old(), old.task(), UndoValues.scope(pair.old(), effect))
             .equals(
                 IdempotencyKeys.effect(

@@ -10,6 +10,7 @@ import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.EndedRun;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.KeyHistory;
 import io.distric.workflow.state.OpenInstances;
 import io.distric.workflow.state.RunPlace;
@@ -69,6 +70,19 @@ final class RecordRules implements EffectRules {
   }
 
   @Override
+  public boolean undoAfterOnFailure(InstanceDraft instance) {
+    EffectRecord record = instance.record();
+    boolean added = record.counts().unfinished() > 0 && !record.hasFailedUndo();
+    if (added) {
+      instance.effects = FailedUndos.repeated(record).handled(true);
+      instance.error = Objects.requireNonNull(record.cause()).failure();
+      instance.phase = Phase.COMPENSATION;
+      Compensation.undoNext(instance);
+    }
+    return added;
+  }
+
+  @Override
   public void end(InstanceDraft instance, Status status, byte @Nullable [] output) {
     NestedEnds.report(instance, status, output);
   }
@@ -76,6 +90,7 @@ final class RecordRules implements EffectRules {
   @Override
   public void startNested(
       InstanceDraft outer, InstanceHeader header, @Nullable StoppedRun stopped) {
+    Successors.supersede(outer);
     EffectRecord record =
         HandOvers.back(outer.record(), NestedStarts.place(outer, header), stopped == null);
     if (stopped == null) {

@@ -1,5 +1,6 @@
 package io.distric.workflow.decide;
 
+import io.distric.command.EngineFeature;
 import io.distric.command.Repair;
 import io.distric.command.Requester;
 import io.distric.workflow.plan.PlanNode;
@@ -7,7 +8,6 @@ import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.state.ClusterValues;
 import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.KeptValues;
 import io.distric.workflow.state.Outcome;
 import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.TaskState.Stage;
@@ -147,7 +147,9 @@ final class Repairs {
     // Compensation repeats each undo task that has not completed.
     byte[] none = node.part() == Part.UNDO ? InstanceDraft.NOTHING : null;
     byte[] result = json == null ? none : json.getBytes(StandardCharsets.UTF_8);
-    steps.tasks[node.ordinal()] = task.repaired(sender.name(), decision.context.now(), result);
+    TaskState after = task.repaired(sender.name(), decision.context.now(), result);
+    boolean isLegacy = record == null && decision.context.has(EngineFeature.EFFECT_RECORD);
+    steps.tasks[node.ordinal()] = isLegacy ? LegacyDoubts.repaired(node, task, after) : after;
     if (record != null && json != null && isTask && node.part() == Part.MAIN) {
       record = supplied(record, steps, node, json);
     }
@@ -161,10 +163,8 @@ final class Repairs {
   /** Returns a record in which a task with a supplied result has had its effect. */
   private static EffectRecord supplied(
       EffectRecord outermost, StepSet steps, PlanNode node, String json) {
-    byte[] step =
-        ("{\"status\":\"completed\",\"result\":" + json + "}").getBytes(StandardCharsets.UTF_8);
-    KeptValues.Part value = new KeptValues.Part(List.of(node.id()), KeptValues.Form.JSON, step);
-    UnaryOperator<EffectRecord> change = it -> Requests.supplied(steps.plan, it, node, value);
+
+    UnaryOperator<EffectRecord> change = it -> Requests.supplied(steps.plan, it, node, json);
     StepSet.Outer outer = steps.outer;
     return outer == null ? change.apply(outermost) : inRun(outermost, outer.run().id(), change);
   }

@@ -8,6 +8,7 @@ import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.KeptValues;
 import io.distric.workflow.state.Request;
 import io.distric.workflow.state.Undo;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,8 @@ final class Requests {
           "http.head",
           "http.options");
 
+  private static final String NO_RESULT = "{\"status\":\"failed\"}";
+
   private Requests() {}
 
   /** Records the start of an attempt, and chooses its key. */
@@ -44,12 +47,22 @@ final class Requests {
     }
     String own = IdempotencyKeys.own(instance, node);
     Effect same = IdempotencyKeys.same(record, node, own, body);
-    instance.effects =
-        record.with(
-            same == null
-                ? newEffect(
-                    instance, node, IdempotencyKeys.of(instance, node, own, body).started(body))
-                : sentAgain(instance, node, same, body));
+    Effect effect =
+        same == null
+            ? newEffect(instance, node, IdempotencyKeys.of(instance, node, own, body).started(body))
+            : sentAgain(instance, node, same, body);
+    Effect last = record.last(node.id());
+    if (last != null && last.since() != effect.since() && !last.request().isCertain()) {
+      // The step is going to have the result of another request.
+      record = record.with(last.with(last.values().with(outcome(node, NO_RESULT))));
+    }
+    instance.effects = record.with(effect);
+  }
+
+  /** Returns the variable of a step, which has its status and result. */
+  private static KeptValues.Part outcome(PlanNode node, String json) {
+    byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
+    return new KeptValues.Part(List.of(node.id()), KeptValues.Form.JSON, bytes);
   }
 
   static Effect newEffect(InstanceDraft instance, PlanNode node, Request request) {
@@ -130,11 +143,10 @@ final class Requests {
   /**
    * Returns a record in which a task has had its effect, because an operator has supplied its
    * result.
-   *
-   * @param step the variable with the status and the result of the task
    */
   static EffectRecord supplied(
-      WorkflowPlan plan, EffectRecord record, PlanNode node, KeptValues.Part step) {
+      WorkflowPlan plan, EffectRecord record, PlanNode node, String result) {
+    KeptValues.Part step = outcome(node, "{\"status\":\"completed\",\"result\":" + result + "}");
     Effect last = record.last(node.id());
     Effect effect =
         last == null || last.is(Effect.SUPERSEDED)

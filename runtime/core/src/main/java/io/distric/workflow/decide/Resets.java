@@ -69,7 +69,10 @@ final class Resets {
 
   /** Returns the state in which a dead letter repeats its failed undos. */
   static InstanceState undos(InstanceState failed) {
-    return forUndos(failed.with(FailedUndos.repeated(Objects.requireNonNull(failed.effects))));
+    EffectRecord record = FailedUndos.repeated(Objects.requireNonNull(failed.effects));
+    // A move can have added 'compensate'.
+    return forUndos(
+        failed.with(failed.header.compensates() ? record.with(Undoing.UNFINISHED) : record));
   }
 
   /** Returns the state in which an ended instance compensates, with the cause in its record. */

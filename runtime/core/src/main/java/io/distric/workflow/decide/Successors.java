@@ -6,10 +6,12 @@ import io.distric.workflow.state.Effect;
 import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.EndedRun;
 import io.distric.workflow.state.Undoing;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Supersedes effects, so that their tasks get new keys if they run again. An effect is superseded
@@ -36,8 +38,8 @@ final class Successors {
       instance.plan.followers(node.ordinal()).stream()
           .filter(ordinal -> ordinal != node.ordinal())
           .forEach(it -> after.merge(instance.plan.node(it).id(), undone.getValue(), Math::min));
-      if (node.work() instanceof PlanNode.Repeat && record.undoing() != Undoing.NONE) {
-        record = laterRounds(record, node.id(), undone.getValue());
+      if (node.work() instanceof PlanNode.Repeat) {
+        record = laterRounds(record, node.id(), undone.getValue(), undoneRound(instance, node));
       }
     }
     instance.effects =
@@ -45,18 +47,28 @@ final class Successors {
             .withoutUndoneSince();
   }
 
-  private static EffectRecord laterRounds(EffectRecord record, String loop, int since) {
-    int first =
-        record.ended().list().stream()
-            .filter(
-                run -> run.place().step().equals(loop) && run.record().undoing() != Undoing.NONE)
-            .mapToInt(run -> run.place().number())
-            .min()
-            .orElse(Integer.MAX_VALUE);
+  /** Returns the first round that a compensation has undone, or else the one that ended last. */
+  private static int undoneRound(InstanceDraft instance, PlanNode loop) {
+    boolean compensates = instance.record().undoing() != Undoing.NONE;
+    List<EndedRun> rounds =
+        instance.record().ended().list().stream()
+            .filter(run -> run.place().step().equals(loop.id()))
+            .filter(run -> !compensates || run.record().undoing() != Undoing.NONE)
+            .toList();
+    IntStream numbers = rounds.stream().mapToInt(run -> run.place().number());
+    return (compensates ? numbers.min() : numbers.reduce((_, later) -> later))
+        .orElse(Integer.MAX_VALUE);
+  }
+
+  private static EffectRecord laterRounds(EffectRecord record, String loop, int since, int round) {
     return counted(record, (step, order) -> step.equals(loop) && order > since)
         .mapEnded(
             run ->
-                run.place().step().equals(loop) && run.place().number() > first ? all(run) : run);
+                run.place().step().equals(loop)
+                        && run.place().number() > round
+                        && run.order() > since
+                    ? all(run)
+                    : run);
   }
 
   /** Supersedes what the steps of {@code on_failure} have done for earlier failures. */

@@ -4,6 +4,7 @@ import io.distric.api.Event;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.Effect;
 import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.EndedRun;
@@ -92,11 +93,13 @@ final class Undos {
   static boolean reopen(InstanceDraft outer, EndedRun run, boolean all) {
     RunPlace place = run.place();
     PlanNode node = place.in(outer.plan);
-    if (node == null || StepSet.innerPlan(node, outer.scope()) == null) {
+    WorkflowPlan plan = node == null ? null : StepSet.innerPlan(node, outer.scope());
+    if (node == null || plan == null) {
       abandon(outer, place, "this version does not run " + place.description());
       return false;
     }
-    boolean compensates = all || run.record().undoing().isUnfinished();
+    boolean ownCompensation = plan.body == null && plan.compensates && run.record().cause() != null;
+    boolean compensates = all || ownCompensation || run.record().undoing().isUnfinished();
     StoppedRun steps = run.steps();
     // A completed instance stays completed if only a child of it repeats its undos.
     UUID id =

@@ -228,12 +228,14 @@ public final class EffectRecord {
 
   /** Changes its own effects. */
   public EffectRecord mapOwn(UnaryOperator<Effect> change) {
-    return own.isEmpty() ? this : withOwn(own.stream().map(change).toList(), 0);
+    List<Effect> changed = own.stream().map(change).toList();
+    return changed.equals(own) ? this : withOwn(changed, 0);
   }
 
   /** Changes the runs of its nested instances. */
   public EffectRecord mapEnded(UnaryOperator<EndedRun> change) {
-    return ended.counts().runs() == 0 ? this : change(copy -> copy.ended = ended.map(change));
+    EndedRuns changed = ended.map(change);
+    return changed.equals(ended) ? this : change(copy -> copy.ended = changed);
   }
 
   /** Changes the records at any depth, each after those inside it, and this one last. */

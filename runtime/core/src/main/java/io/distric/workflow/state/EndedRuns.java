@@ -57,9 +57,10 @@ public final class EndedRuns {
 
   /** Returns a copy with changed runs, which keep their places. */
   public EndedRuns map(UnaryOperator<EndedRun> change) {
-    EndedRuns changed = NONE;
+    EndedRuns changed = this;
     for (EndedRun run : list()) {
-      changed = new EndedRuns(changed, 1, change.apply(run));
+      EndedRun next = change.apply(run);
+      changed = next.equals(run) ? changed : changed.with(next);
     }
     return changed;
   }
