@@ -113,7 +113,8 @@ def test_should_find_and_repair_dead_letters(client):
 
 def test_should_pause_and_start_again_with_asyncio(node, client):
     async def main(awaited, dead):
-        again = await awaited.instance(dead.id).restart({"people": 2})
+        again = await awaited.instance(dead.id).restart({"people": 2}, undo=True)
+        assert (await awaited.instance(dead.id).get())["status"] == "cancelled"
         account = await awaited.run("account", {"id": "p1", "customer": "p", "plan": "gold"})
         paused = await account.pause("holiday")
         action = await awaited.bulk_actions.start("resume", {"labels": {"customer": "p"}})

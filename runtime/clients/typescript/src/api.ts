@@ -2739,9 +2739,32 @@ export interface components {
             /** Format: date-time */
             completed_at: string | null;
             tasks: components["schemas"]["Task"][];
+            standing_effects?: components["schemas"]["StandingEffects"];
             /** @description Failed attempts that were followed by another one, at most the last 50 */
             past_attempts?: components["schemas"]["PastAttempt"][];
             warnings?: components["schemas"]["Warnings"];
+        };
+        /** @description The effects of an instance that are certain or possible, and were not undone. Absent in lists, and if the instance has no record of its effects */
+        StandingEffects: {
+            /** @description those whose undo has failed come first */
+            listed: components["schemas"]["StandingEffect"][];
+            /**
+             * Format: int64
+             * @description number of further effects
+             */
+            more: number;
+        };
+        StandingEffect: {
+            /** @description place of the task, such as each[3].charge */
+            step: string;
+            /** @description absent if no request was sent, or if the entry stands for many */
+            idempotency_key?: string;
+            /** @description whether the task has a result; otherwise the effect is only possible */
+            certain: boolean;
+            /** @description id of the undo task; absent if there is none */
+            undo?: string;
+            /** @description why the undo has failed; absent if it has not */
+            undo_error?: string;
         };
         InstancePage: {
             instances: components["schemas"]["Instance"][];
@@ -3103,13 +3126,18 @@ export interface components {
         Restart: {
             /** @description the whole input of the new instance */
             input: Record<string, unknown>;
+            /** @description true: first undoes the effects of a failed instance, and starts the new one only if that succeeds. If undo tasks still run after 10 seconds, the answer is DC-3008; repeat the request to start the new instance */
+            undo?: boolean;
         };
         MoveEffect: {
-            /** @enum {string} */
-            kind: "input" | "parameters" | "violation" | "key" | "timer" | "fire" | "skip" | "start" | "complete" | "fail" | "cancel" | "end" | "more";
+            /**
+             * @description parameters: a task behind an answered approval gets other parameters; key: the instance keeps a business key that the new version would not compute; undo: the undo of an effect is new or gets other parameters; remain: an effect cannot be undone any more, or cannot get its new undo. Expect further kinds
+             * @enum {string}
+             */
+            kind: "input" | "parameters" | "violation" | "key" | "timer" | "fire" | "skip" | "start" | "complete" | "fail" | "cancel" | "undo" | "remain" | "end" | "more";
             /** @description such as reminders[1].pause; absent for the instance itself */
             step?: string;
-            /** @description name of the input or timer, changed parameters with their approvals, violation, kept business key, task type, error, or status at the end */
+            /** @description name of the input or timer, changed parameters with their approvals, violation, kept business key, task type, error, change of an undo, why an effect remains, or status at the end */
             detail?: string;
             /**
              * Format: date-time

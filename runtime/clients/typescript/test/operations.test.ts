@@ -107,4 +107,8 @@ test("dead letters are found, repaired, started again and discarded", async () =
   assert.deepEqual(await completed.result(WAIT), { given: "all" });
   assert.deepEqual((await again.get()).input, { people: 2 });
   assert.equal((await deadLetters.discard([discarded.id]))[0]?.status, "done");
+
+  const undone = await failed("share-5");
+  assert.deepEqual((await (await undone.undoAndRestart({ people: 2 })).get()).input, { people: 2 });
+  assert.equal((await undone.get()).status, "cancelled");
 });

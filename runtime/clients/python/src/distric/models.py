@@ -188,6 +188,7 @@ class Instance(TypedDict):
     created_at: str
     completed_at: str | None
     tasks: list[Task]
+    standing_effects: NotRequired[StandingEffects]
     past_attempts: NotRequired[list[PastAttempt]]
     warnings: NotRequired[list[str]]
 
@@ -234,7 +235,7 @@ class LogLine(TypedDict):
 
 
 MoveEffect = TypedDict("MoveEffect", {
-    "kind": "Literal['input', 'parameters', 'violation', 'key', 'timer', 'fire', 'skip', 'start', 'complete', 'fail', 'cancel', 'end', 'more']",
+    "kind": "Literal['input', 'parameters', 'violation', 'key', 'timer', 'fire', 'skip', 'start', 'complete', 'fail', 'cancel', 'undo', 'remain', 'end', 'more']",
     "step": "NotRequired[str]",
     "detail": "NotRequired[str]",
     "from": "NotRequired[str]",
@@ -396,6 +397,19 @@ class SignalReceipt(TypedDict):
     refused: NotRequired[int]
     workflow_instance_id: str | None
     reason: NotRequired[str]
+
+
+class StandingEffect(TypedDict):
+    step: str
+    idempotency_key: NotRequired[str]
+    certain: bool
+    undo: NotRequired[str]
+    undo_error: NotRequired[str]
+
+
+class StandingEffects(TypedDict):
+    listed: list[StandingEffect]
+    more: int
 
 
 class StatusCounts(TypedDict):

@@ -171,7 +171,22 @@ export class InstanceHandle<Output = Json> {
 
   /** Starts a failed, compensated or cancelled instance again with a whole new input. Returns the new instance. */
   async restart(input: object, { signal }: CallOptions = {}): Promise<InstanceHandle<Output>> {
-    const body = json({ input }, "restart");
+    return this.#restart({ input }, signal);
+  }
+
+  /**
+   * Undoes the effects of a failed instance, and then does the same as `restart`. If undo tasks still run after
+   * 10 seconds, it throws the problem DC-3008; repeat the call to start the new instance.
+   */
+  async undoAndRestart(input: object, { signal }: CallOptions = {}): Promise<InstanceHandle<Output>> {
+    return this.#restart({ input, undo: true }, signal);
+  }
+
+  async #restart(
+    restart: { input: object; undo?: true },
+    signal: CallOptions["signal"],
+  ): Promise<InstanceHandle<Output>> {
+    const body = json(restart, "restart");
     const started = await this.#change({ method: "POST", path: `${this.#path}/restart`, body, signal });
     return new InstanceHandle(this.#transport, started.workflow_instance_id, started.position);
   }

@@ -123,12 +123,15 @@ class InstanceHandle:
         """Returns what `complete` would do at once, or raises its refusal. Changes nothing."""
         return self._preview_repair({"complete": step, "result": result})
 
-    def restart(self, input: object) -> "InstanceHandle":
+    def restart(self, input: object, *, undo: bool = False) -> "InstanceHandle":
         """Starts a failed, compensated or cancelled instance again with a whole new input.
 
-        Returns the handle of the new instance.
+        Returns the handle of the new instance. With `undo`, it starts only after the effects of
+        the failed one are undone. If undo tasks still run after 10 seconds, the call raises the
+        problem DC-3008; repeat it to start the new instance.
         """
-        body = json_body({"input": input}, "restart")
+        # Nodes of older releases refuse the field "undo".
+        body = json_body({"input": input, "undo": True} if undo else {"input": input}, "restart")
         new = self._change(Request("POST", f"{self._path}/restart", body=body))
         return InstanceHandle(self._transport, new["workflow_instance_id"], new.get("position"))
 

@@ -43,7 +43,7 @@ public final class InstanceJson {
   }
 
   /**
-   * Writes an instance with its tasks and their logs.
+   * Writes an instance with its tasks, their logs, and the effects that stand.
    *
    * @param waitingFor returns what a task waits for, if this is known
    * @param more adds fields
@@ -53,7 +53,12 @@ public final class InstanceJson {
       InstanceRecord instance,
       Function<TaskRecord, Optional<String>> waitingFor,
       Consumer<JsonText> more) {
-    write(out, instance, waitingFor, AttemptLogs.of(instance), more);
+    write(
+        out,
+        instance,
+        waitingFor,
+        AttemptLogs.of(instance),
+        more.andThen(_ -> effects(out, StandingEffects.of(instance))));
   }
 
   private void write(
@@ -108,6 +113,22 @@ public final class InstanceJson {
     out.endList();
     AttemptJson.past(out, instance, logs);
     out.endObject();
+  }
+
+  private static void effects(JsonText out, @Nullable StandingEffects effects) {
+    if (effects == null) {
+      return;
+    }
+    out.name("standing_effects").object().name("listed").list();
+    for (StandingEffects.Listed effect : effects.listed()) {
+      out.object().name("step").text(effect.step());
+      out.optional("idempotency_key", effect.key().isEmpty() ? null : effect.key());
+      out.name("certain").bool(effect.certain());
+      out.optional("undo", effect.undo().isEmpty() ? null : effect.undo());
+      out.optional("undo_error", effect.undoError().isEmpty() ? null : effect.undoError());
+      out.endObject();
+    }
+    out.endList().name("more").number(effects.more()).endObject();
   }
 
   private static void pause(JsonText out, @Nullable PauseMark mark) {

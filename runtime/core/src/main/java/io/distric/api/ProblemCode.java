@@ -70,6 +70,7 @@ public enum ProblemCode implements ProblemKind {
   BULK_ACTION_NOT_FOUND(3250, 404, "No such bulk action"),
   INSTANCE_ENDED(3006, 409, "Workflow instance has ended"),
   NOT_POSSIBLE(3007, 409, "Not possible in this state"),
+  UNDO_UNFINISHED(3008, 409, "Undo tasks have not finished"),
   ANSWER_NOT_ALLOWED(3020, 403, "Sender may not answer"),
   START_NOT_ALLOWED(3140, 403, "Sender may not start the workflow"),
   APPROVAL_AVOIDED(3141, 403, "Operation would avoid an approval"),

@@ -4,6 +4,7 @@ import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.command.TaggedFields;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,10 +12,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param listed at most {@link #LISTED_MAX}; those whose undo has failed come first
  * @param more the number of further ones
+ * @param undoable whether a compensation would undo any of them, or has failed to do so
  */
-public record StandingEffects(List<Listed> listed, long more) {
+public record StandingEffects(List<Listed> listed, long more, boolean undoable) {
 
   public static final int LISTED_MAX = 100;
+
+  /** Matches a part of a place that is no element or round. */
+  private static final Pattern IN_CHILD = Pattern.compile("[^\\]]\\.");
 
   /**
    * One effect.
@@ -40,7 +45,14 @@ public record StandingEffects(List<Listed> listed, long more) {
     WireReader in = new WireReader(stored);
     return new StandingEffects(
         in.list(5, () -> new Listed(in.text(), in.text(), in.flag(), in.text(), in.text())),
-        in.varint());
+        in.varint(),
+        in.flag());
+  }
+
+  /** Returns a copy that only counts the effects in child workflows and in the blocks of waits. */
+  public StandingEffects withoutChildren() {
+    List<Listed> own = listed.stream().filter(it -> !IN_CHILD.matcher(it.step).find()).toList();
+    return new StandingEffects(own, more + listed.size() - own.size(), undoable);
   }
 
   /** Adds the effects to the record of an instance. */
@@ -55,6 +67,7 @@ public record StandingEffects(List<Listed> listed, long more) {
       out.text(effect.undoError);
     }
     out.varint(more);
+    out.flag(undoable);
     return instance.with(
         instance.fields().withBytes(TaggedFields.Field.EFFECTS, out.toByteArray()));
   }

@@ -283,10 +283,22 @@ public sealed interface Command {
    * @param from id of a step that runs again with all steps after it; null: only the steps that did
    *     not complete
    * @param repair replaces the failure of a step first, or null
+   * @param undo whether no step runs again: the instance undoes its effects and ends as cancelled,
+   *     see {@link EngineFeature#RESTARTS_AFTER_UNDO}
    */
   record RetryInstance(
-      UUID instance, @Nullable String from, Requester requester, @Nullable Repair repair)
+      UUID instance,
+      @Nullable String from,
+      Requester requester,
+      @Nullable Repair repair,
+      boolean undo)
       implements Command {
+
+    /** Creates the command that continues an instance. */
+    public RetryInstance(
+        UUID instance, @Nullable String from, Requester requester, @Nullable Repair repair) {
+      this(instance, from, requester, repair, false);
+    }
 
     /** Creates the command without a repair. */
     public RetryInstance(UUID instance, @Nullable String from, Requester requester) {

@@ -104,7 +104,8 @@ final class CommandReader {
   }
 
   private static Command retry(UUID instance, @Nullable String from, TaggedFields fields) {
-    return new Command.RetryInstance(instance, from, Requester.of(fields), Repair.of(fields));
+    boolean undo = fields.text(TaggedFields.Field.UNDO) != null;
+    return new Command.RetryInstance(instance, from, Requester.of(fields), Repair.of(fields), undo);
   }
 
   private static Command move(

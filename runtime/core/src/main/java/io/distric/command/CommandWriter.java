@@ -105,7 +105,11 @@ final class CommandWriter {
     }
     if (command instanceof Command.RetryInstance retry) {
       Repair repair = retry.repair();
-      return retry.requester().fields().with(repair == null ? TaggedFields.NONE : repair.fields());
+      return retry
+          .requester()
+          .fields()
+          .with(repair == null ? TaggedFields.NONE : repair.fields())
+          .with(TaggedFields.Field.UNDO, retry.undo() ? "" : null);
     }
     if (command instanceof Command.MoveInstance move) {
       return move.requester().fields().with(move.options().fields());

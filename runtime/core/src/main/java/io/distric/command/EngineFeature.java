@@ -131,6 +131,9 @@ public enum EngineFeature {
    */
   QUEUED_RETRIES(8),
 
+  /** A restart can be checked without a start, and a dead letter can undo its effects before it. */
+  RESTARTS_AFTER_UNDO(8),
+
   /** The engine accepts each {@link PlannedTime} of a schedule once. */
   SCHEDULES(5),
 

@@ -98,6 +98,10 @@ public final class TaggedFields {
     SUPPLIED_RESULT(163, true),
     /** The input of the instance that a start repeats with a changed input. */
     EARLIER_INPUT(164, true),
+    /** Present if a start is only checked, see {@link EngineFeature#RESTARTS_AFTER_UNDO}. */
+    TRIAL_START(185, true),
+    /** Present if a dead letter undoes its effects instead of going on. */
+    UNDO(186, true),
     /** The inputs of the tasks of an ended instance, see {@code SentInputs}. */
     SENT_INPUTS(165),
     /** The effects of an instance that stand, see {@code StandingEffects}. */

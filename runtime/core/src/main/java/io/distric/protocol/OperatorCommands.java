@@ -22,6 +22,10 @@ public record OperatorCommands(int partition, List<Command> commands) {
    * Command.RaiseLevel}.
    */
   public int engineLevel() {
+    if (commands.stream()
+        .anyMatch(it -> it instanceof Command.RetryInstance retry && retry.undo())) {
+      return EngineFeature.RESTARTS_AFTER_UNDO.level();
+    }
     if (commands.stream().anyMatch(OperatorCommands::hasRepairOptions)) {
       return EngineFeature.REPAIRS.level();
     }

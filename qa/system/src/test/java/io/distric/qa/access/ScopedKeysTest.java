@@ -22,6 +22,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -102,6 +103,27 @@ final class ScopedKeysTest {
         List.of("/webhooks", "/messages?explain=true", "/workflows/bank_wait/move")) {
       expect(403, OUTSIDE, api.post(shop, path, "{}"));
     }
+  }
+
+  @Test
+  void shouldOnlyCountTheEffectsOfChildWorkflows() throws Exception {
+    // given
+    String workflows =
+        """
+        workflow shop_order { task hold: core.echo undo { task free: core.echo }  workflow pay: bank_pay }
+        workflow bank_pay { task debit: core.echo undo { task credit: core.echo } }
+        """;
+    api.run(0, api.admin, "apply -f " + Files.writeString(dir.resolve("order.distric"), workflows));
+    String path = "/instances/" + api.start("shop_order") + "?wait=result";
+
+    // when
+    JsonObject all = LocalNode.object(api.get(api.admin, path)).getJsonObject("standing_effects");
+    JsonObject own = LocalNode.object(api.get(shop, path)).getJsonObject("standing_effects");
+
+    // then
+    assertEquals("pay.debit", all.getJsonArray("listed").getJsonObject(1).getString("step"));
+    assertEquals(1, own.getJsonArray("listed").size());
+    assertEquals(1, own.getInteger("more"));
   }
 
   @Test

@@ -184,7 +184,7 @@ final class RepairTest {
         workflow pay {
           input { iban: string }
           key input.iban
-          task charge: core.echo
+          task charge: core.echo undo { task refund: core.echo }
           fail invalid: "bad_iban" after charge if input.iban == "typo"
         }
         """);
@@ -198,7 +198,7 @@ final class RepairTest {
 
     // then
     JsonObject again = new JsonObject(restart.out());
-    assertTrue(restart.err().contains("have left effects: charge"), restart::err);
+    assertTrue(restart.err().contains("were not undone: charge"), restart::err);
     assertEquals(1, kept);
     assertEquals("DE1", again.getString("business_key"));
     assertEquals(

@@ -230,6 +230,20 @@ public final class InstanceHandle {
     return call(Request.post("/instances/{}/restart", id).json(Map.of("input", input)));
   }
 
+  /**
+   * Undoes the effects of a failed instance, and then starts it again with another input. The call
+   * can be repeated: it undoes nothing twice, and starts at most one instance.
+   *
+   * @param input the whole input
+   * @return the new instance
+   * @throws ProblemException if the new instance has not started. With the code {@code DC-3008},
+   *     undo tasks are still running; repeat the call to start it
+   */
+  public Instance undoAndRestart(Object input) {
+    return call(
+        Request.post("/instances/{}/restart", id).json(Map.of("input", input, "undo", true)));
+  }
+
   private Instance call(Request request) {
     Instance instance = transport.call(request, Instance::new);
     if (!request.isRead()) {

@@ -131,6 +131,7 @@ final class ApiContractTest {
         instance.complete("s", 1),
         instance.previewSkip("s"),
         instance.previewComplete("s", 1),
+        instance.undoAndRestart(Map.of()),
         instance.restart(Map.of()));
   }
 

@@ -110,10 +110,7 @@ final class AcceptMessageProcessor {
     }
     PlannedTime planned =
         context.has(EngineFeature.SCHEDULES) ? PlannedTime.of(message.fields()) : null;
-    // The schedule has already started its workflow for this time, or misses it because of a pause.
-    if (planned != null
-        && (!state.planned.accepts(planned)
-            || state.pauses.find(Pause.Kind.SCHEDULE, planned.schedule()) != null)) {
+    if (planned != null && isLeftOut(planned)) {
       return;
     }
     List<WorkflowPlan> plans = plans(decision, message);
@@ -121,6 +118,10 @@ final class AcceptMessageProcessor {
       return;
     }
     List<UUID> ids = ids(context, message, position);
+    if (Restarts.isTrial(context, message)) {
+      decision.outcome = tryOut(context, message, ids, plans, events);
+      return;
+    }
     MessageStarts starts = starts(decision, message, ids, plans, signals);
     if (starts == null) {
       return;
@@ -143,6 +144,29 @@ final class AcceptMessageProcessor {
     if (hasId && signals == null) {
       remember(decision, message, receipt);
     }
+  }
+
+  /** The schedule has already started its workflow for this time, or misses it in a pause. */
+  private boolean isLeftOut(PlannedTime planned) {
+    return !state.planned.accepts(planned)
+        || state.pauses.find(Pause.Kind.SCHEDULE, planned.schedule()) != null;
+  }
+
+  /** Changes nothing. The receipt names only an open instance that would prevent the start. */
+  private Outcome tryOut(
+      EntryContext context,
+      AcceptMessage message,
+      List<UUID> ids,
+      List<WorkflowPlan> plans,
+      int events) {
+    Decision discarded = new Decision(context, state.instances, 0);
+    MessageStarts starts = starts(discarded, message, ids, plans, null);
+    if (starts == null) {
+      return discarded.outcome;
+    }
+    List<UUID> others = starts.created().isEmpty() ? ids : List.of();
+    return new Outcome.Accepted(
+        message.catalogVersion(), List.of(), others, state.index, events, true);
   }
 
   private static Outcome.Accepted receipt(

@@ -177,7 +177,8 @@ public final class EntryProcessor {
   private void takeKeptSignals(Decision decision) {
     for (InstanceDraft draft : decision.drafts) {
       if (state.instances.get(draft.header.high, draft.header.low) == null
-          && state.keptSignals.first(draft.header) != null) {
+          && state.keptSignals.first(draft.header) != null
+          && !DeadLetterUndos.leavesSignals(draft)) {
         decision.followUps.add(new FollowUp.TakeKept(draft.id()));
       }
     }
@@ -225,7 +226,9 @@ public final class EntryProcessor {
 
   private Outcome retry(Command.RetryInstance retry) {
     deriveRecord(retry.instance());
-    return decide(d -> new Retries(state).decide(d, retry));
+    return retry.undo()
+        ? decide(d -> DeadLetterUndos.decide(d, state, retry.instance()))
+        : decide(d -> new Retries(state).decide(d, retry));
   }
 
   private void deriveRecord(UUID instance) {

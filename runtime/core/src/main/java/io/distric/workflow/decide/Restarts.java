@@ -1,6 +1,7 @@
 package io.distric.workflow.decide;
 
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.command.Requester;
 import io.distric.command.SenderRoles;
 import io.distric.command.Starter;
@@ -20,6 +21,13 @@ import org.jspecify.annotations.Nullable;
 final class Restarts {
 
   private Restarts() {}
+
+  /** Returns whether a message only asks if its start would be allowed. */
+  static boolean isTrial(EntryContext context, Command.AcceptMessage message) {
+    return context.has(EngineFeature.RESTARTS_AFTER_UNDO)
+        && message.runs().size() == 1
+        && message.runs().getFirst().fields().text(Field.TRIAL_START) != null;
+  }
 
   /** Returns why {@code allow.start} refuses a restart; null if not, and for other starts. */
   static @Nullable String notAllowed(

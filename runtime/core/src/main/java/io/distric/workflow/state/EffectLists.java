@@ -28,7 +28,8 @@ public final class EffectLists {
       var _ = list.add(record, "", true);
     }
     var _ = list.add(record, "", false);
-    return new StandingEffects(list.listed, record.counts().standing() - list.listed.size());
+    return new StandingEffects(
+        list.listed, record.counts().standing() - list.listed.size(), record.counts().hasUndos());
   }
 
   /** Returns the record of an instance as if its open nested instances ended now. */

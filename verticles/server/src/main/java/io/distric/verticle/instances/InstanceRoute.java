@@ -1,6 +1,5 @@
 package io.distric.verticle.instances;
 
-import io.distric.access.Client;
 import io.distric.api.InstanceRecord;
 import io.distric.config.IngestConfig;
 import io.distric.verticle.http.Refused;
@@ -43,9 +42,9 @@ record InstanceRoute(
     long timeoutMillis = timeoutMillis(call);
     UUID id = PathIds.parse(call.pathParam("id"));
     if ("result".equals(wait)) {
-      new InstanceWait(call, id, () -> read(id, call.client()), reads, waits).begin(timeoutMillis);
+      new InstanceWait(call, id, () -> read(call, id), reads, waits).begin(timeoutMillis);
     } else {
-      reads.json(call, () -> read(id, call.client()).json());
+      reads.json(call, () -> read(call, id).json());
     }
   }
 
@@ -57,8 +56,8 @@ record InstanceRoute(
     }
   }
 
-  private InstanceWait.State read(UUID id, Client client) throws IOException {
-    InstanceRecord instance = instances.findFor(client, id);
-    return new InstanceWait.State(answers.json(instance), instance.status().terminal());
+  private InstanceWait.State read(Call call, UUID id) throws IOException {
+    InstanceRecord instance = instances.findFor(call.client(), id);
+    return new InstanceWait.State(answers.json(call, instance), instance.status().terminal());
   }
 }

@@ -1,5 +1,6 @@
 package io.distric.verticle.instances;
 
+import io.distric.access.Client;
 import io.distric.access.NamePatterns;
 import io.distric.api.ClusterStatus;
 import io.distric.api.InstanceFilter;
@@ -8,6 +9,7 @@ import io.distric.api.InstanceRecord;
 import io.distric.api.InstanceRecord.TaskRecord;
 import io.distric.api.InstanceSearch;
 import io.distric.api.SentInputs;
+import io.distric.api.StandingEffects;
 import io.distric.codec.JsonText;
 import io.distric.verticle.gateway.Changed;
 import io.distric.verticle.refusal.RefusedException;
@@ -110,8 +112,8 @@ public final class InstanceRoutes implements Routes {
   }
 
   /** Returns the answer to a command for an instance. */
-  public JsonText json(Changed<InstanceRecord> changed) throws IOException {
-    return PositionJson.add(json(changed.value()), changed.position());
+  public JsonText json(Call call, Changed<InstanceRecord> changed) throws IOException {
+    return PositionJson.add(json(call, changed.value()), changed.position());
   }
 
   /** Returns the answer to a command without the reason, for a client that may not read it. */
@@ -121,15 +123,22 @@ public final class InstanceRoutes implements Routes {
     return PositionJson.add(out, changed.position());
   }
 
-  public JsonText json(InstanceRecord instance) throws IOException {
+  public JsonText json(Call call, InstanceRecord instance) throws IOException {
     JsonText out = new JsonText(1024);
     WorkerSupply supply = supply();
     writer.write(
         out,
-        instance,
+        visibleTo(call.client(), instance),
         task -> supply.waitingFor(instance.id(), task),
         notes.of(instance, new Reasons(queries, supply)));
     return out;
+  }
+
+  /** A key that is limited to some workflows may not read the child workflows of an instance. */
+  static InstanceRecord visibleTo(Client client, InstanceRecord instance) {
+    StandingEffects effects =
+        client.scope().workflows().isLimited() ? StandingEffects.of(instance) : null;
+    return effects == null ? instance : effects.withoutChildren().addTo(instance);
   }
 
   private WorkerSupply supply() {

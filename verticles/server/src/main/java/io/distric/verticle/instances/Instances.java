@@ -10,7 +10,6 @@ import io.distric.api.ProblemCode;
 import io.distric.api.Receipt;
 import io.distric.api.Status;
 import io.distric.command.Command;
-import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.MoveOptions;
 import io.distric.command.Pause;
@@ -219,7 +218,7 @@ public final class Instances {
 
     boolean undone = failed.status() == Status.COMPENSATED || failed.status() == Status.CANCELLED;
     if (undone && from == null) {
-      return runAgain(failed, null, client);
+      return started(startAgain(failed, failed.input(), TaggedFields.NONE, client));
     }
     OptionalInt partition = queries.deadLetterPartition(id);
     if (partition.isEmpty()) {
@@ -261,91 +260,16 @@ public final class Instances {
                     failed, "cannot be repaired, because it is not in the list of dead letters"));
   }
 
-  /**
-   * Starts a new instance with a changed input, for a dead letter or an instance that was undone or
-   * cancelled. The dead letter is discarded.
-   *
-   * @param input the whole input, a JSON object
-   * @param warnings is told which effects can happen twice
-   */
-  public Changed<InstanceRecord> restart(
-      UUID id, byte[] input, Client client, Consumer<String> warnings) throws IOException {
-    return gateway.confirmed(() -> restart(outermost(id, "restart"), input, client, warnings));
+  /** Returns the restart with a changed input, see {@link InstanceRestarts}. */
+  InstanceRestarts restarts(byte[] input, Client client, Consumer<String> warnings) {
+    return new InstanceRestarts(this, gateway, queries, input, client, warnings);
   }
 
-  private Changed<InstanceRecord> restart(
-      InstanceRecord ended, byte[] input, Client client, Consumer<String> warnings)
-      throws IOException {
-    if (!queries.supports(EngineFeature.REPAIRS)) {
-      throw refused(
-          ended, "cannot start with a changed input before 'distric cluster finish-upgrade'");
-    }
-    if (ended.status() == Status.COMPENSATED || ended.status() == Status.CANCELLED) {
-      Changed<InstanceRecord> started = startChanged(ended, input, client);
-      warnOfRepetition(ended, warnings);
-      return started;
-    }
-    OptionalInt partition = queries.deadLetterPartition(ended.id());
-    Optional<InstanceRecord> failed = queries.forNewStart(ended.id());
-    if (partition.isEmpty() || failed.isEmpty()) {
-      throw refused(
-          ended,
-          "cannot start again, because it is no dead letter, and was not cancelled or compensated");
-    }
-    // In this order, a refused start leaves the dead letter. A repeated request starts nothing.
-    Changed<InstanceRecord> started = startChanged(failed.get(), input, client);
-    warnOfRepetition(ended, warnings);
-    try {
-      gateway.submit(partition.getAsInt(), new Command.DiscardDeadLetter(ended.id()));
-    } catch (RefusedException e) {
-      // An error would hide the new instance.
-      warnings.accept(
-          "instance %s may not have been discarded, and can run beside the new one; check it: %s"
-              .formatted(ended.id(), e.getMessage()));
-    }
-    return new Changed<>(started.value(), gateway.position());
-  }
-
-  private static void warnOfRepetition(InstanceRecord ended, Consumer<String> warnings) {
-    List<String> started =
-        ended.tasks().stream()
-            .filter(task -> task.startedAt() != 0)
-            .map(InstanceRecord.TaskRecord::step)
-            .toList();
-    if (ended.status() != Status.COMPENSATED && !started.isEmpty()) {
-      warnings.accept(
-          "a restart undoes nothing, and all tasks run again with new idempotency keys; check whether these steps of instance %s have left effects: %s"
-              .formatted(ended.id(), String.join(", ", started)));
-    }
-  }
-
-  private Changed<InstanceRecord> startChanged(InstanceRecord ended, byte[] input, Client client)
-      throws IOException {
-    Changed<InstanceRecord> started;
-    try {
-      started = runAgain(ended, input, client);
-    } catch (RefusedException e) {
-      throw e.problem().code().equals(ProblemCode.KEY_REUSED.code())
-          ? new RefusedException(
-              ProblemCode.NOT_POSSIBLE.problem(
-                  "instance %s was already started again with another input; see 'distric instance list --message %s'"
-                      .formatted(ended.id(), retryId(ended))))
-          : e;
-    }
-    if (!started.value().messageId().equals(retryId(ended))) {
-      throw new RefusedException(
-          ProblemCode.NOT_POSSIBLE.problem(
-              "instance %s was not started again, because instance %s with its business key is open"
-                  .formatted(ended.id(), started.value().id())));
-    }
-    return started;
-  }
-
-  private static String retryId(InstanceRecord ended) {
+  static String retryId(InstanceRecord ended) {
     return "retry-" + ended.id();
   }
 
-  private InstanceRecord outermost(UUID id, String verb) throws IOException {
+  InstanceRecord outermost(UUID id, String verb) throws IOException {
     InstanceRecord instance = local(id);
     InstanceRecord.Parent parent = instance.parent();
     if (parent != null) {
@@ -360,16 +284,14 @@ public final class Instances {
   /**
    * Starts a workflow in the same way as {@code POST /api/v1/workflows/ID/run}.
    *
-   * @param changed the input; null: that of the ended instance
+   * @param more further fields of the start
    */
-  private Changed<InstanceRecord> runAgain(
-      InstanceRecord ended, byte @Nullable [] changed, Client client) throws IOException {
+  Receipt startAgain(InstanceRecord ended, byte[] input, TaggedFields more, Client client) {
     TaggedFields fields =
         Starter.ofRetry(ended.fields(), client.name())
             .with(Field.MESSAGE, ended.fields().text(Field.MESSAGE))
             .with(Field.BUSINESS_KEY, ended.fields().text(Field.BUSINESS_KEY))
             .with(Field.KEY_LIMIT, ended.fields().text(Field.KEY_LIMIT));
-    byte[] input = changed == null ? ended.input() : changed;
     InboundMessage message =
         new InboundMessage(
             0,
@@ -382,14 +304,17 @@ public final class Instances {
             0,
             input.length,
             ended.workflow(),
-            changed == null ? fields : fields.withBytes(Field.EARLIER_INPUT, ended.input()),
+            fields.with(more),
             InboundMessage.Format.JSON,
             null,
             false,
             null,
             client,
             false);
-    Receipt receipt = gateway.accept(message, clock.millis());
+    return gateway.accept(message, clock.millis());
+  }
+
+  Changed<InstanceRecord> started(Receipt receipt) throws IOException {
     return new Changed<>(local(receipt.instances().getFirst()), receipt.position());
   }
 

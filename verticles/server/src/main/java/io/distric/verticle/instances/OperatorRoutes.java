@@ -1,6 +1,5 @@
 package io.distric.verticle.instances;
 
-import io.distric.access.Client;
 import io.distric.api.InstanceRecord;
 import io.distric.codec.JsonText;
 import io.distric.command.MoveOptions;
@@ -27,6 +26,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Routes that cancel a workflow instance, retry, repair or restart it, or move it to another
@@ -61,13 +61,23 @@ record OperatorRoutes(
         Objects.requireNonNullElse(call.request().getParam("reason"), "an operator cancelled it");
     boolean now = Parameters.flag(call.request(), "now");
     threads.json(
-        call, () -> answers.json(instances.cancel(within(call, id), reason, now, call.client())));
+        call,
+        () -> answers.json(call, instances.cancel(within(call, id), reason, now, call.client())));
   }
 
   private void retry(Call call) {
     UUID id = PathIds.parse(call.pathParam("id"));
     String from = call.request().getParam("from");
-    threads.json(call, () -> answers.json(instances.retry(within(call, id), from, call.client())));
+    threads.json(call, () -> retry(call, within(call, id), from));
+  }
+
+  private JsonText retry(Call call, UUID id, @Nullable String from) throws IOException {
+    Changed<InstanceRecord> retried = instances.retry(id, from, call.client());
+    if (!retried.value().id().equals(id)) {
+      InstanceRestarts.warningOfEffects(instances.local(id), call.client())
+          .ifPresent(call.warnings()::add);
+    }
+    return answers.json(call, retried);
   }
 
   private void move(Call call) {
@@ -76,7 +86,7 @@ record OperatorRoutes(
     MoveOptions options =
         new MoveOptions(stepsToRun(call.request()), Parameters.flag(call.request(), "retry"));
     if (Parameters.flag(call.request(), DRY_RUN)) {
-      threads.json(call, () -> preview(within(call, id), to, options, call.client()));
+      threads.json(call, () -> preview(call, within(call, id), to, options));
     } else {
       threads.json(call, () -> move(call, within(call, id), to, options));
     }
@@ -92,7 +102,7 @@ record OperatorRoutes(
       // This node may lag behind. The leader decides whether the move is possible.
       effects = List.of();
     }
-    JsonText moved = answers.json(instances.move(id, to, options, call.client()));
+    JsonText moved = answers.json(call, instances.move(id, to, options, call.client()));
     for (MoveEffect effect : effects) {
       if (effect.kind() == MoveEffect.Kind.KEY) {
         String subject = effect.step().isEmpty() ? "the instance" : "'" + effect.step() + "'";
@@ -103,10 +113,10 @@ record OperatorRoutes(
     return moved;
   }
 
-  private JsonText preview(UUID id, OptionalLong to, MoveOptions options, Client client)
+  private JsonText preview(Call call, UUID id, OptionalLong to, MoveOptions options)
       throws IOException {
-    List<MoveEffect> effects = instances.previewMove(id, to, options, client);
-    return MoveEffectJson.add(answers.json(instances.find(id)), effects);
+    List<MoveEffect> effects = instances.previewMove(id, to, options, call.client());
+    return MoveEffectJson.add(answers.json(call, instances.find(id)), effects);
   }
 
   private void repair(Call call) {
@@ -119,7 +129,7 @@ record OperatorRoutes(
         threads,
         body -> {
           Repair repair = repair(body);
-          if (isDryRun(body) || dryRun) {
+          if (flag(body, DRY_RUN) || dryRun) {
             return preview(call, within(call, id), repair);
           }
           Changed<InstanceRecord> changed =
@@ -128,17 +138,17 @@ record OperatorRoutes(
           String what = repair.result() == null ? "skip" : "supply the result of";
           AuditedActions.describe(
               call, List.of("done: %s step %s of instance %s".formatted(what, repair.step(), id)));
-          return answers.json(changed);
+          return answers.json(call, changed);
         });
   }
 
-  /** Nodes of older releases ignore the query parameter, but refuse this field. */
-  private static boolean isDryRun(JsonBody body) {
-    if (body.fields().fields().getOrDefault(DRY_RUN, Value.Bool.of(false))
-        instanceof Value.Bool(boolean dryRun)) {
-      return dryRun;
+  /** Nodes of older releases ignore an unknown query parameter, but refuse an unknown field. */
+  private static boolean flag(JsonBody body, String name) {
+    if (body.fields().fields().getOrDefault(name, Value.Bool.of(false))
+        instanceof Value.Bool(boolean set)) {
+      return set;
     }
-    throw RefusedException.badParameter("\"dry_run\" must be true or false", DRY_RUN);
+    throw RefusedException.badParameter("\"" + name + "\" must be true or false", name);
   }
 
   private JsonText preview(Call call, UUID id, Repair repair) throws IOException {
@@ -146,7 +156,7 @@ record OperatorRoutes(
     InstanceRecord failed = instances.find(id);
     warnings.ofRepair(failed, repair).ifPresent(call.warnings()::add);
     AuditedActions.describe(call, List.of("done: dry run of a repair of instance " + id));
-    return MoveEffectJson.add(answers.json(failed), effects);
+    return MoveEffectJson.add(answers.json(call, failed), effects);
   }
 
   private static Repair repair(JsonBody body) {
@@ -168,7 +178,7 @@ record OperatorRoutes(
     JsonBody.read(
         call,
         BYTES_MAX,
-        Set.of("input"),
+        Set.of("input", "undo"),
         threads,
         body -> {
           if (!(body.fields().fields().get("input") instanceof Value.Fields)) {
@@ -176,15 +186,17 @@ record OperatorRoutes(
                 "the body needs \"input\", an object with the whole new input", "input");
           }
           InstanceRecord ended = instances.find(within(call, id));
-          Changed<InstanceRecord> started =
-              instances.restart(id, body.json("input"), call.client(), call.warnings()::add);
+          boolean undo = flag(body, "undo");
+          InstanceRestarts restart =
+              instances.restarts(body.json("input"), call.client(), call.warnings()::add);
+          Changed<InstanceRecord> started = undo ? restart.afterUndo(id) : restart.atOnce(id);
           warnings.ofRestart(ended).ifPresent(call.warnings()::add);
           AuditedActions.describe(
               call,
               List.of(
-                  "done: restart instance %s with a changed input as %s"
-                      .formatted(id, started.value().id())));
-          return answers.json(started);
+                  "done: %s instance %s with a changed input as %s"
+                      .formatted(undo ? "undo and restart" : "restart", id, started.value().id())));
+          return answers.json(call, started);
         });
   }
 

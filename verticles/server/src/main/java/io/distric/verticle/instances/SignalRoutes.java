@@ -90,7 +90,7 @@ record SignalRoutes(
               signal.name(),
               mayRead);
           return mayRead
-              ? answers.json(changed)
+              ? answers.json(call, changed)
               : answers.plainJson(new Changed<>(withoutData(instance), changed.position()));
         });
   }

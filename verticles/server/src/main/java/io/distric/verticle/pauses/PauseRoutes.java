@@ -63,6 +63,7 @@ record PauseRoutes(
         call,
         () ->
             answers.json(
+                call,
                 instances.pause(instances.within(call.workflows(), id), reason, call.client())));
   }
 
@@ -77,7 +78,7 @@ record PauseRoutes(
           if (other != null && !other.cause().equals(Pause.Target.of(id))) {
             call.warnings().add("the instance still waits for " + other.awaited());
           }
-          return answers.json(resumed);
+          return answers.json(call, resumed);
         });
   }
 

@@ -134,6 +134,13 @@ public record Instance(JsonMap json) implements View {
     return json.objects("past_attempts", Attempt::new);
   }
 
+  /**
+   * The effects that were not undone; empty in lists, and if the instance has no record of them.
+   */
+  public Optional<StandingEffects> standingEffects() {
+    return json.findObject("standing_effects").map(StandingEffects::new);
+  }
+
   /** In the answer to a change: the position that reads at other coordinators can wait for. */
   public Optional<String> position() {
     return json.findText("position");

@@ -13,8 +13,8 @@ public record MoveEffect(JsonMap json) implements View {
 
   /**
    * One of {@code input}, {@code parameters}, {@code violation}, {@code key}, {@code timer}, {@code
-   * fire}, {@code skip}, {@code start}, {@code complete}, {@code fail}, {@code cancel}, {@code end}
-   * and {@code more}.
+   * fire}, {@code skip}, {@code start}, {@code complete}, {@code fail}, {@code cancel}, {@code
+   * undo}, {@code remain}, {@code end} and {@code more}. Newer nodes can send other kinds.
    */
   public String kind() {
     return json.text("kind");
@@ -27,7 +27,7 @@ public record MoveEffect(JsonMap json) implements View {
 
   /**
    * The name of the input or timer, the changed parameters, the violation, the kept key, the task
-   * type, the error or the status.
+   * type, the error, the change of an undo, why an effect remains, or the status.
    */
   public Optional<String> detail() {
     return json.findText("detail");

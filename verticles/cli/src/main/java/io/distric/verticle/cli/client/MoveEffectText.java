@@ -6,11 +6,21 @@ import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Terminal;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 
 /** Describes the effects of a move in lines of text. */
 final class MoveEffectText {
+
+  /** The kinds whose word does not say what happens. */
+  private static final Map<String, String> MEANINGS =
+      Map.of(
+          "parameters", "a task behind an answered approval gets other parameters",
+          "key",
+              "the instance keeps its business key, although the new version computes another one",
+          "undo", "the undo of an effect is new, or gets other parameters",
+          "remain", "an effect cannot be undone any more, or cannot get its new undo");
 
   private MoveEffectText() {}
 
@@ -28,6 +38,11 @@ final class MoveEffectText {
                     + done
                     + "; no step would start or end, and no timer would change"
                 : "the instance can be " + done + "; nothing was changed");
+    effects.stream()
+        .map(MoveEffect::kind)
+        .distinct()
+        .filter(MEANINGS::containsKey)
+        .forEach(kind -> terminal.err().println(kind + ": " + MEANINGS.get(kind)));
   }
 
   static String line(MoveEffect effect) {

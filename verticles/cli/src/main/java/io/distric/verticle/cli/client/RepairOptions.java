@@ -52,8 +52,16 @@ final class RepairOptions {
   @Option(names = "--retry", description = "For move: also retry the failed instance.")
   private boolean retry;
 
+  @Option(
+      names = "--undo",
+      description = "For restart: first undo the effects of the failed instance.")
+  private boolean undo;
+
   /** Refuses options that would have no effect, unless released versions have ignored them. */
-  void check(boolean isMove, boolean isRetry) throws CliException {
+  void check(boolean isMove, boolean isRetry, boolean isRestart) throws CliException {
+    if (undo && !isRestart) {
+      throw CliException.usage("--undo is only for 'distric instance restart'");
+    }
     if (!isMove && (retry || !run.isEmpty())) {
       throw CliException.usage("--run and --retry are only for 'distric instance move'");
     }
@@ -121,11 +129,12 @@ final class RepairOptions {
     return from == null ? instance.retry() : instance.retryFrom(from);
   }
 
-  static Instance restart(InstanceHandle instance, DataOption data, Terminal terminal)
+  Instance restart(InstanceHandle instance, DataOption data, Terminal terminal)
       throws CliException, IOException {
     if (!data.isGiven()) {
       throw CliException.usage("give the whole new input with --body or --file");
     }
-    return instance.restart(Json.raw(data.read(terminal)));
+    Json.Raw input = Json.raw(data.read(terminal));
+    return undo ? instance.undoAndRestart(input) : instance.restart(input);
   }
 }

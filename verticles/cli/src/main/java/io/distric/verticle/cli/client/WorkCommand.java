@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
       "instance cancel: stops an instance and undoes its tasks.",
       "instance retry: continues a failed instance; it can skip or complete the failed step.",
       "instance restart: starts an ended instance again with the input in --body or --file."
-          + " It undoes nothing, and all tasks run again.",
+          + " All tasks run again; only --undo undoes their effects first.",
       "instance move: moves an instance to a corrected version of its workflow.",
       "instance move --workflow ID --all: moves all open instances of a workflow.",
       "instance count: counts the open instances and dead letters of each workflow.",
@@ -143,7 +143,7 @@ public final class WorkCommand implements CliCommand {
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
-    repair.check(verb == Verb.move, verb == Verb.retry);
+    repair.check(verb == Verb.move, verb == Verb.retry, verb == Verb.restart);
     if (dryRun && !all && repair.isRepair()) {
       List<MoveEffect> effects = repair.preview(instance(node.client()), data, terminal);
       MoveEffectText.print(terminal, output, effects, "repaired");
@@ -163,8 +163,7 @@ public final class WorkCommand implements CliCommand {
       case cancel -> show(terminal, cancel(instance(node.client())));
       case retry -> show(terminal, retry(terminal, node.client()));
       case signal -> show(terminal, signal(terminal, node.client()));
-      case restart ->
-          show(terminal, RepairOptions.restart(instance(node.client()), data, terminal));
+      case restart -> show(terminal, repair.restart(instance(node.client()), data, terminal));
       case move -> move(terminal, instance(node.client()));
     }
     return ExitCode.OK;
@@ -295,6 +294,7 @@ public final class WorkCommand implements CliCommand {
     JsonArray tasks = item.getJsonArray("tasks");
     boolean hasNested = NestedInstances.areIn(item);
     item.remove("tasks");
+    item.remove("standing_effects");
     if (answer instanceof Task) {
       List.of("log", "log_dropped", "past_attempts").forEach(item::remove);
     }
@@ -312,6 +312,9 @@ public final class WorkCommand implements CliCommand {
       new ItemList("task_definition_id", "status", "attempt", "started_at", "completed_at", "error")
           .print(terminal, output, tasks);
       WhyReport.printWaiting(terminal, tasks);
+    }
+    if (answer instanceof Instance instance) {
+      StandingEffectText.print(terminal, instance);
     }
     if (hasNested) {
       terminal
