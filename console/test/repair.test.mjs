@@ -24,6 +24,7 @@ const dunning = (grace, more = '') => `workflow dunning {
 }`;
 const trip = (task) => `workflow trip { key input.id  task book: ${task} { code: "down", message: input.why } }`;
 const CATALOG = `${dunning('1d')} ${trip('core.fail')}
+  workflow stay { task room: core.echo undo { task free: core.echo }  task card: core.fail after room }
   workflow outer { workflow inner: unserved }
   workflow unserved { task call: acme.missing }
   workflow pay {
@@ -182,6 +183,24 @@ test('pauses an instance, and previews the move of one and of many', async (t) =
   await picture(page, 'move-all');
   await press(page, 'Move them');
   await see(page, /^2 moved, 1 unchanged, 0 refused$/);
+});
+
+test('lists the effects that stand, and undoes them before a new start', async (t) => {
+  const id = await fail('stay');
+  const page = await open(t, `instances/${id}`);
+  await see(page.locator('.callout'), /Not undone: room/);
+  await button(page, 'Show the effects').click();
+  await page.getByRole('row', { name: /room certain .* free/ }).waitFor();
+  await assertAccessible(page);
+
+  await button(page, 'Start again').click();
+  await dialog(page).getByLabel('First run the undo tasks').check();
+  await press(page, 'Start');
+
+  await until('the new instance is shown', () => !page.url().includes(id));
+  const { status, standing_effects: effects } = await instance(id);
+  assert.equal(status, 'cancelled');
+  assert.ok(!effects.listed.some((it) => it.step === 'room'));
 });
 
 test('skips a step, supplies a result, and starts again with a changed input', async (t) => {

@@ -44,6 +44,7 @@ export const isMove = (kind: Kind) => kind === 'move' || kind === 'move_and_retr
 
 export const EFFECTS: Record<string, string> = {
   input: 'an input changes',
+  parameters: 'an approved task changes',
   violation: 'the input does not fit',
   key: 'the old business key stays',
   timer: 'a timer changes',
@@ -53,6 +54,8 @@ export const EFFECTS: Record<string, string> = {
   complete: 'completes',
   fail: 'fails',
   cancel: 'is cancelled',
+  undo: 'its undo changes',
+  remain: 'its effect may remain',
   end: 'the instance ends',
   more: 'further effects are not listed',
 };

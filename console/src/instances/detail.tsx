@@ -13,6 +13,7 @@ import { Status } from '../ui/status.tsx';
 import { Who } from '../ui/who.tsx';
 import { Actions } from './actions.tsx';
 import { useBlocks } from './blocks.ts';
+import { EffectsNote, StandingEffects } from './effects.tsx';
 import { Graph } from './graph.tsx';
 import { Labels } from './labels.tsx';
 import {
@@ -32,7 +33,7 @@ import {
 import { Failure, StepPanel } from './step-panel.tsx';
 import { StepTable, Timeline } from './step-tables.tsx';
 
-const VIEWS = { graph: 'Graph', timeline: 'Timeline', table: 'Table', data: 'Input and output' };
+const VIEWS = { graph: 'Graph', timeline: 'Timeline', table: 'Table', effects: 'Effects', data: 'Input and output' };
 const EVENT_PAUSE_MILLIS = 300;
 /** Reasons of waits and the states of child workflows change without an event of this instance. */
 const POLL_MILLIS = 3000;
@@ -137,6 +138,7 @@ function State({ instance, steps }: { instance: Instance; steps: readonly Step[]
   return (
     <>
       <Failure of={instance.error} />
+      <EffectsNote instance={instance} onShow={() => setParameters({ view: 'effects' })} />
       {discarded && <p class="callout neutral">The instance is not a dead letter any more, so it cannot be retried.</p>}
       {isOpen(instance) && <Reason instance={instance} steps={steps} />}
       {instance.violations?.map(({ pointer, reason }) => (
@@ -176,7 +178,8 @@ function Views(props: { instance: Instance; steps: readonly Step[]; onChange: ()
   return (
     <Tabs label="View" options={VIEWS} value={view} onChange={(chosen) => setParameters({ view: chosen })}>
       <Problem error={error} />
-      {view === 'data' ? (
+      {view === 'effects' && <StandingEffects instance={instance} />}
+      {view === 'data' && (
         <div class="columns instance-data">
           <Card title="Input">
             <Json label="Input" value={instance.input} />
@@ -189,7 +192,8 @@ function Views(props: { instance: Instance; steps: readonly Step[]; onChange: ()
             )}
           </Card>
         </div>
-      ) : (
+      )}
+      {view !== 'effects' && view !== 'data' && (
         <div class="split">
           {view === 'graph' && <Graph {...shown} />}
           {view === 'timeline' && <Timeline instance={instance} {...shown} />}

@@ -7,6 +7,7 @@ import { may } from '../shell/session.ts';
 import { Button, Field } from '../ui/controls.tsx';
 import { FormDialog } from '../ui/dialog.tsx';
 import { notify } from '../ui/feedback.tsx';
+import { describeEffects } from './effects.tsx';
 import { isDeadLetter, runsNested, type Instance, type Step } from './model.ts';
 
 interface RepairProps {
@@ -68,13 +69,16 @@ function RepairDialog({
 
 export function StartAgainDialog({ instance, onClose }: { instance: Instance; onClose: () => void }) {
   const [first] = useState(() => formatJson(instance.input));
-  const failed = instance.status === 'failed';
+  // The status changes while the undo tasks run.
+  const [failed] = useState(instance.status === 'failed');
+  const [undo, setUndo] = useState(false);
+  const effects = describeEffects(instance);
   async function start(value: (name: string) => string): Promise<void> {
     const path = { id: instance.workflow_instance_id };
     const input = readJson(value('input'), 'The input');
     const started =
       failed || formatJson(input) !== first
-        ? await api('post', '/api/v1/instances/{id}/restart', { path, body: { input } })
+        ? await api('post', '/api/v1/instances/{id}/restart', { path, body: undo ? { input, undo } : { input } })
         : await api('post', '/api/v1/instances/{id}/retry', { path });
     started.warnings?.forEach(notify);
     navigate(['instances', started.workflow_instance_id]);
@@ -82,10 +86,17 @@ export function StartAgainDialog({ instance, onClose }: { instance: Instance; on
   return (
     <FormDialog title="Start again" action="Start" onSubmit={start} onClose={onClose}>
       <p>A new instance starts with this input. All its tasks run again.</p>
-      {failed && (
+      {!undo && (failed || effects) && (
         <p class="callout warn">
-          The failed instance is discarded. Its tasks are not undone, so a payment can be made twice.
+          {failed && 'The failed instance is discarded. '}Its tasks are not undone, so a payment can be made twice.{' '}
+          {effects}
         </p>
+      )}
+      {failed && (
+        <label class="row">
+          <input type="checkbox" checked={undo} onChange={(event) => setUndo(event.currentTarget.checked)} /> First run
+          the undo tasks, and start only if they succeed
+        </label>
       )}
       <Field label="Input" hint="A JSON object.">
         <textarea name="input" required rows={10} defaultValue={first} spellcheck={false} />
