@@ -86,6 +86,7 @@ final class BulkReport {
     }
     terminal.print(VisibleText.of(summary(action)));
     table(action.effects(), "count", "kind", "step", "detail", "examples");
+    MoveEffectText.explain(terminal, action.effects().stream().map(it -> it.kind()));
     table(action.refusals(), "count", "code", "message", "examples");
     action.unknown().forEach(id -> terminal.print(id + " may have been changed"));
     return ExitCode.OK;

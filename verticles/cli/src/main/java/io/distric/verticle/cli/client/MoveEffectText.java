@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /** Describes the effects of a move in lines of text. */
 final class MoveEffectText {
@@ -38,8 +39,12 @@ final class MoveEffectText {
                     + done
                     + "; no step would start or end, and no timer would change"
                 : "the instance can be " + done + "; nothing was changed");
-    effects.stream()
-        .map(MoveEffect::kind)
+    explain(terminal, effects.stream().map(MoveEffect::kind));
+  }
+
+  /** Explains the kinds of effects that were printed. */
+  static void explain(Terminal terminal, Stream<String> kinds) {
+    kinds
         .distinct()
         .filter(MEANINGS::containsKey)
         .forEach(kind -> terminal.err().println(kind + ": " + MEANINGS.get(kind)));

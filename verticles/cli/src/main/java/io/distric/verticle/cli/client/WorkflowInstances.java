@@ -7,7 +7,9 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Terminal;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The commands for all instances of a workflow: {@code instance count} and {@code move --all}. */
@@ -22,6 +24,7 @@ record WorkflowInstances(Terminal terminal, OutputOption output, Instances insta
   /** Prints a line for each instance, and a summary. Returns whether none was refused. */
   boolean move(String workflow, Move move, boolean dryRun) {
     Map<String, Integer> counts = new TreeMap<>();
+    Set<String> kinds = new TreeSet<>();
     long number =
         instances.moveAll(
             workflow,
@@ -32,6 +35,7 @@ record WorkflowInstances(Terminal terminal, OutputOption output, Instances insta
               terminal.print(line(result));
               if (!output.json() && !output.names()) {
                 result.effects().forEach(it -> terminal.print("  " + MoveEffectText.line(it)));
+                result.effects().forEach(it -> kinds.add(it.kind()));
               }
             });
     terminal
@@ -44,6 +48,7 @@ record WorkflowInstances(Terminal terminal, OutputOption output, Instances insta
                     counts.getOrDefault(dryRun ? "possible" : "done", 0),
                     counts.getOrDefault("unchanged", 0),
                     counts.getOrDefault("refused", 0)));
+    MoveEffectText.explain(terminal, kinds.stream());
     return !counts.containsKey("refused");
   }
 
