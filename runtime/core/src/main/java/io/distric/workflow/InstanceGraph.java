@@ -127,7 +127,7 @@ final class InstanceGraph {
       return record == null ? null : SentInputs.find(record, node.id());
     }
     TaskState task = instance.tasks[node.ordinal()];
-    if (task == null || !(node.work() instanceof PlanNode.RunTask work)) {
+    if (task == null || !(node.work() instanceof PlanNode.RunTask)) {
       return null;
     }
     return task.stage() == TaskState.Stage.READY

@@ -109,7 +109,12 @@ final class FailedUndos {
         changed = Requests.undone(changed, effect);
       }
     }
-    return changed.mapEnded(
-        run -> run.with(doneByHand(run.record(), prefix + run.place().name() + ".", chosen)));
+    for (EndedRun run : failedRuns(record)) {
+      EndedRun next = run.with(doneByHand(run.record(), prefix + run.place().name() + ".", chosen));
+      if (next.counts().undone() > run.counts().undone()) {
+        changed = changed.with(next).withUndone(run.place().step(), run.since());
+      }
+    }
+    return changed;
   }
 }

@@ -301,7 +301,7 @@ final class InstanceDraft {
    * only events about their tasks.
    */
   void emit(Status status, byte @Nullable [] output, Event.@Nullable Failure cause) {
-    if (plan.body != null) {
+    if (plan.body != null || Undos.onlyPassesOn(this)) {
       return;
     }
     decision.events.add(

@@ -136,11 +136,14 @@ final class InstanceScope implements Scope, ChildPlans {
         || loop == null
         || FIXED.contains(name)
         || loop.ordinal() != nesting.ordinal()
-        || !(value instanceof Value.Fields(SequencedMap<String, Value> fields))
-        || !fields.containsKey(ROUND)) {
+        || !(loop.work() instanceof PlanNode.Repeat)
+        || !loop.id().equals(name)) {
       return value;
     }
-    LinkedHashMap<String, Value> own = new LinkedHashMap<>(fields);
+    LinkedHashMap<String, Value> own = new LinkedHashMap<>();
+    if (value instanceof Value.Fields(var fields)) {
+      own.putAll(fields);
+    }
     own.put(ROUND, Value.Num.of(nesting.number() + 1L));
     return new Value.Fields(own);
   }

@@ -2,13 +2,16 @@ package io.distric.workflow.decide;
 
 import io.distric.api.Event;
 import io.distric.command.ChildWorkflows;
+import io.distric.dsl.ast.Step;
 import io.distric.workflow.plan.ChildPlans;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.plan.StepTerms;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.NestedRuns;
+import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
+import io.distric.workflow.state.TaskState.Stage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -55,8 +58,14 @@ final class LegacyDoubts {
       }
     }
     List<String> unsure = new ArrayList<>();
-    new StepSet(failed.plan, failed.tasks.clone(), failed.attempts)
-        .edit(failed.scope(), steps -> addUnsure(steps, failed.scope(), unsure));
+    forRestarts(
+        failed,
+        (place, node, undone) -> {
+          if (readsResults(node, failed.scope(), new TreeSet<>())
+              || (undone && hasTaskBehindUndo(node, failed.scope(), new TreeSet<>()))) {
+            unsure.add(place);
+          }
+        });
     return unsure.isEmpty()
         ? null
         : UNKNOWN
@@ -66,23 +75,37 @@ final class LegacyDoubts {
             + advice;
   }
 
-  /** Adds the steps that start a nested instance again, whose keys depend on its earlier run. */
-  private static void addUnsure(StepSet steps, ChildPlans children, List<String> unsure) {
+  /** Gets a step that starts a nested instance again, of which nothing was kept. */
+  private interface Restart {
+    void accept(String place, PlanNode node, boolean undone);
+  }
+
+  private static void forRestarts(InstanceDraft instance, Restart action) {
+    new StepSet(instance.plan, instance.tasks.clone(), instance.attempts)
+        .edit(instance.scope(), steps -> forRestarts(steps, action));
+  }
+
+  private static void forRestarts(StepSet steps, Restart action) {
     for (PlanNode node : steps.plan.nodes) {
       TaskState task = steps.tasks[node.ordinal()];
       NestedRuns runs = task == null || Resets.isFinished(node, task) ? null : task.runs();
-      if (runs == null || node.part() != Part.MAIN) {
+      if (task == null || runs == null || node.part() != Part.MAIN) {
         continue;
       }
       boolean undone = runs.undone().size() > 0;
       boolean fromFirstRound =
-          node.work() instanceof PlanNode.Repeat && runs.stopped().byNumber().size() < runs.next();
-      if ((undone && hasTaskBehindUndo(node, children, new TreeSet<>()))
-          || ((undone || fromFirstRound || runs.hasDroppedEffects())
-              && readsResults(node, children, new TreeSet<>()))) {
-        unsure.add(steps.prefix + node.id());
+          node.work() instanceof PlanNode.Repeat
+              && task.stage() == Stage.FAILED
+              && runs.next() > 0
+              && !canContinue(runs.stopped().get(runs.next() - 1));
+      if (undone || fromFirstRound || runs.hasDroppedEffects()) {
+        action.accept(steps.prefix + node.id(), node, undone);
       }
     }
+  }
+
+  private static boolean canContinue(@Nullable StoppedRun run) {
+    return run != null && !run.hasCompleted();
   }
 
   /** Returns whether a task inside a step can send something else in each run. */
@@ -133,21 +156,50 @@ final class LegacyDoubts {
 
   /** Returns why a move could change what the undos do, or null. */
   static @Nullable String ofMove(InstanceDraft old, InstanceDraft moved) {
-    return undoTerms(old).equals(undoTerms(moved))
+    if (!undoTerms(old).equals(undoTerms(moved))) {
+      return UNKNOWN
+          + "its undo tasks could get other values than their tasks had; move it to a version"
+          + " with the same undo tasks, constants and 'compensate'";
+    }
+    List<PlanNode> again = new ArrayList<>();
+    forRestarts(old, (_, node, _) -> again.add(node));
+    return again.isEmpty() || taskTerms(moved).containsAll(taskTerms(old))
         ? null
         : UNKNOWN
-            + "its undo tasks could get other values than their tasks had; move it to a version"
-            + " with the same undo tasks, constants and 'compensate'";
+            + "tasks of '"
+            + again.getFirst().id()
+            + "' could send other parameters with their old keys; keep the parameters of tasks"
+            + " without an undo";
   }
 
-  /** Returns everything that decides what the undos of an instance and its children do. */
-  private static Set<String> undoTerms(InstanceDraft instance) {
+  /** Returns the parameters of the tasks without an undo, and the inputs of the children. */
+  private static Set<String> taskTerms(InstanceDraft instance) {
+    Set<String> terms = new TreeSet<>();
+    for (WorkflowPlan plan : plans(instance)) {
+      StepTerms steps = new StepTerms(plan, instance.context.language());
+      for (Step step : plan.source.allSteps()) {
+        if (!(step instanceof Step.Task task && task.undo().isPresent())) {
+          long hash =
+              step instanceof Step.Task ? steps.parameters(step.id()) : steps.settings(step.id());
+          terms.add(plan.workflow + " " + step.id() + " " + hash);
+        }
+      }
+    }
+    return terms;
+  }
+
+  private static List<WorkflowPlan> plans(InstanceDraft instance) {
     List<WorkflowPlan> plans = new ArrayList<>(List.of(instance.plan));
     ChildWorkflows.of(instance.header.fields).versions().keySet().stream()
         .flatMap(child -> Stream.ofNullable(instance.scope().child(child)))
         .forEach(plans::add);
+    return plans;
+  }
+
+  /** Returns everything that decides what the undos of an instance and its children do. */
+  private static Set<String> undoTerms(InstanceDraft instance) {
     Set<String> terms = new TreeSet<>();
-    for (WorkflowPlan plan : plans) {
+    for (WorkflowPlan plan : plans(instance)) {
       if (Arrays.stream(plan.nodes)
           .anyMatch(it -> hasUndo(it, instance.scope(), new TreeSet<>()))) {
         long hash = new StepTerms(plan, instance.context.language()).undos();

@@ -71,6 +71,13 @@ final class LegacyKeys {
         beforeMove == null
             ? effect.equals(IdempotencyKeys.effect(instance, node.task(), first))
             : beforeMove.equals(IdempotencyKeys.hash(instance, effect));
+    // Only a retry from a step or a move can give the repetition of an undo other values.
+    same |=
+        node.part() == PlanNode.Part.UNDO
+            && instance.context.has(EngineFeature.EFFECT_RECORD)
+            && instance.task(node.ordinal()).attempt() > 1
+            && instance.header.history.first().isEmpty()
+            && instance.header.history.inputs().isEmpty();
     return (undos == 0 ? "" : ":again" + undos)
         + (same ? "" : ":" + IdempotencyKeys.hash(instance, effect));
   }

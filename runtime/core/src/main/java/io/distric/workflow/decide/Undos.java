@@ -129,10 +129,9 @@ final class Undos {
     EffectRecord record = run.record().reopened(true);
     EffectRecord.Cause cause = record.cause();
     if (cause == null || !same || Blocks.isInterruption(cause)) {
+      String why = reopen.compensates() ? " is undone" : " repeats undo tasks inside this one";
       String reason =
-          cause == null
-              ? "workflow instance " + outer.id() + " is undone"
-              : cause.failure().message();
+          cause == null ? "workflow instance " + outer.id() + why : cause.failure().message();
       record =
           record.withCause(
               new EffectRecord.Cause(new Event.Failure(Compensation.CANCELLED, reason), ""));
@@ -143,6 +142,15 @@ final class Undos {
     InstanceDraft nested = outer.decision.reopen(Resets.forUndos(ended.with(record)));
     Resets.cancelOpenSteps(nested);
     Flow.retry(nested);
+  }
+
+  /** Returns whether an instance has opened again only for the undos of those inside it. */
+  static boolean onlyPassesOn(InstanceDraft instance) {
+    EffectRecord record = instance.effects;
+    return record != null
+        && record.isReopened()
+        && record.undoing() == Undoing.NONE
+        && Compensation.cancelled(instance);
   }
 
   /** Fails the undos of a nested instance that cannot open again. */

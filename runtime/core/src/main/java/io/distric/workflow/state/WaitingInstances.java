@@ -89,7 +89,8 @@ public final class WaitingInstances {
     BUSY;
 
     static Activity of(InstanceState instance) {
-      Activity activity = instance.bytes > INSTANCE_BYTES_MAX ? BUSY : WAITS;
+      Activity activity = hasManyEnded(instance) ? CHANGES_SOON : WAITS;
+      activity = instance.bytes > INSTANCE_BYTES_MAX ? BUSY : activity;
       for (TaskState task : instance.tasks) {
         if (task == null) {
           continue;
@@ -102,6 +103,10 @@ public final class WaitingInstances {
         }
       }
       return activity;
+    }
+
+    private static boolean hasManyEnded(InstanceState instance) {
+      return instance.effects != null && instance.effects.ended().runs() > NESTED_MAX;
     }
 
     private static boolean hasManyNested(TaskState task) {

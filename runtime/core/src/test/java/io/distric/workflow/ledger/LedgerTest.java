@@ -1,5 +1,6 @@
 package io.distric.workflow.ledger;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.random.Cases;
@@ -40,6 +41,14 @@ final class LedgerTest {
     Stories stories = new Stories(LEVEL, LEVEL, Set.of());
 
     assertTrue(stories.anyBreaks(Rule.KEY_WITH_TWO_BODIES, 34_613, 100_000));
+  }
+
+  /** Commit a4f23fec has computed the hash. It changes with the generator of the stories. */
+  @Test
+  void shouldDecideAsTheReleaseOfLevel7() {
+    Stories stories = new Stories(LEVEL, LEVEL, EnumSet.allOf(Repairing.class));
+
+    assertEquals(0L, stories.hash(1500));
   }
 
   /** The stories are fixed, because level 7 has rare faults that need no repair. */

@@ -2,6 +2,8 @@ package io.distric.workflow.ledger;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.distric.workflow.EngineRig;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
@@ -70,6 +72,18 @@ final class Stories {
       }
     }
     return false;
+  }
+
+  /** Returns a hash of the requests, outcomes and snapshots of some stories. */
+  long hash(int count) {
+    long hash = 0;
+    for (int number = 0; number < count; number++) {
+      hash = 31 * hash + run(number).lines.hashCode();
+      if (partition != null) {
+        hash = 31 * hash + Arrays.hashCode(EngineRig.snapshot(partition.engine));
+      }
+    }
+    return hash;
   }
 
   /** Runs the earlier stories of a catalog, on whose engine the ids and times of a story depend. */

@@ -1,0 +1,85 @@
+package io.distric.workflow.decide;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.command.Command;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Instances from engine level 7 get a record, or refuse what would need one. */
+final class LegacyRecordsTest {
+
+  private static final String FLOW =
+      """
+      const FEE = %d
+      workflow main {
+        foreach each: n in [1, 2] {
+          task charge: t.charge { n: n * FEE } undo { task refund: t.refund { n: n * FEE } }
+        }
+        wait go: signal("go") after each
+        task ship: t.ship after go
+        %s
+      }
+      """;
+
+  private static final String COMPENSATE = "on failure { compensate }";
+
+  @Test
+  void shouldRefundTheOldFeeAfterAMove() {
+    // given
+    MoveRig rig = upgraded(FLOW.formatted(5, COMPENSATE));
+
+    // when
+    String effects = rig.move(FLOW.formatted(9, COMPENSATE));
+    long open = rig.world.rig.engine.gauges().openInstances();
+    rig.world.run(new Command.CancelInstance(rig.world.instance(), "stop"));
+
+    // then
+    assertEquals("", effects);
+    assertEquals(1, open);
+    assertEquals(List.of("charge 5", "charge 10", "refund 10", "refund 5"), rig.world.effects);
+  }
+
+  @Test
+  void shouldRefuseWhatNeedsElementsThatWereNotKept() {
+    // given
+    MoveRig rig = upgraded(FLOW.formatted(5, ""));
+    rig.world.failing.put("ship", "down");
+    var _ = rig.signal("go");
+
+    // when
+    String move = rig.move(FLOW.formatted(5, COMPENSATE));
+    String from = rig.apply(new Command.RetryInstance(rig.world.instance(), "each"));
+    rig.world.repairAndRetry(null);
+
+    // then
+    assertTrue(move.contains("has no record of its effects"), move);
+    assertTrue(from.contains("it would forget what 'each' has done"), from);
+    assertEquals("completed", rig.world.status());
+    assertEquals(List.of("charge 5", "charge 10", "ship"), rig.world.effects);
+  }
+
+  @Test
+  void shouldNotGoOnAfterACompensationThatLevel7HasFailed() {
+    // given
+    MoveRig rig = new MoveRig(FLOW.formatted(5, ""), "{}", 7);
+    rig.world.failing.put("ship", "down");
+    var _ = rig.move(FLOW.formatted(5, COMPENSATE));
+    var _ = rig.signal("go");
+    rig.world.run(new Command.RaiseLevel(8));
+
+    // when
+    String retry = rig.apply(new Command.RetryInstance(rig.world.instance(), null));
+
+    // then
+    assertEquals("failed compensation_failed", rig.world.status());
+    assertTrue(retry.contains("could go on from an effect that was undone"), retry);
+  }
+
+  private static MoveRig upgraded(String flow) {
+    MoveRig rig = new MoveRig(flow, "{}", 7);
+    rig.world.run(new Command.RaiseLevel(8));
+    return rig;
+  }
+}
