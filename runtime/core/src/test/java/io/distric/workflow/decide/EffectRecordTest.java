@@ -226,7 +226,7 @@ final class EffectRecordTest {
     for (; !applied.assignments().isEmpty(); rounds++) {
       Assignment task = EngineRig.only(applied);
       rig.apply(new Command.CompleteTask(task.task(), task.attempt(), result));
-      rig.log.replaceAll(_ -> new byte[0]);
+      rig.log.set(rig.log.size() - 1, new byte[0]);
       applied = rig.advance(1000);
     }
 
@@ -241,6 +241,7 @@ final class EffectRecordTest {
 
   private static EngineRig rig(String steps) {
     EngineRig rig = new EngineRig();
+    rig.diskLanguage = null;
     rig.workflows.put("main", TestWorld.read("workflow main { " + steps + " }").getFirst());
     return rig;
   }

@@ -63,10 +63,20 @@ final class LegacyRecordsTest {
   @Test
   void shouldNotGoOnAfterACompensationThatLevel7HasFailed() {
     // given
-    MoveRig rig = new MoveRig(FLOW.formatted(5, ""), "{}", 7);
+    String flow =
+        """
+        workflow main { workflow pay: payment  task ship: t.ship after pay  on failure { compensate } }
+        workflow payment {
+          task check: t.check
+          task charge: t.charge after check undo { task refund: t.refund }
+        }
+        """;
+    MoveRig rig = new MoveRig(flow, "{}", 7);
+    rig.world.failing.put("charge", "declined");
+    rig.world.start("{}");
+    rig.world.failing.clear();
     rig.world.failing.put("ship", "down");
-    var _ = rig.move(FLOW.formatted(5, COMPENSATE));
-    var _ = rig.signal("go");
+    rig.world.retry("pay");
     rig.world.run(new Command.RaiseLevel(8));
 
     // when

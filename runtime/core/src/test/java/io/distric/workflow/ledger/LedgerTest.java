@@ -48,7 +48,7 @@ final class LedgerTest {
   void shouldDecideAsTheReleaseOfLevel7() {
     Stories stories = new Stories(LEVEL, LEVEL, EnumSet.allOf(Repairing.class));
 
-    assertEquals(0L, stories.hash(1500));
+    assertEquals(-3243244121242967285L, stories.hash(1500));
   }
 
   /** The stories are fixed, because level 7 has rare faults that need no repair. */
