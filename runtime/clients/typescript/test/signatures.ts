@@ -97,8 +97,16 @@ function ofFunction(name: string, { parameters, type }: ts.SignatureDeclaration)
 function alternatives(type: ts.TypeNode | undefined): string[] {
   if (!type) return [];
   if (ts.isUnionTypeNode(type)) return type.types.flatMap(alternatives);
+  if (ts.isIntersectionTypeNode(type)) {
+    const [only, ...more] = type.types.filter((it) => !hasOnlyOptionalFields(it));
+    if (only && more.length === 0) return [text(type), ...alternatives(only)];
+  }
   // The tests of the HTTP API compare the nested types, which are generated from its description.
   return [ts.isTypeLiteralNode(type) ? "an object" : text(type)];
+}
+
+function hasOnlyOptionalFields(type: ts.TypeNode): boolean {
+  return ts.isTypeLiteralNode(type) && type.members.every((member) => member.questionToken);
 }
 
 function text(node: ts.Node): string {
