@@ -52,10 +52,9 @@ final class Attempts {
         retryable
             && instance.context.has(EngineFeature.UNDO_OF_EARLIER_ATTEMPTS)
             && instance.task(ordinal).mayHaveTakenEffect();
-    boolean unknown = known && TaskError.leavesEffectUnknown(exactCode);
-    instance.mayHaveTakenEffect(ordinal, earlier || unknown);
-    Request.End answer = retryable ? Request.End.NO_EFFECT : Request.End.REFUSED;
-    Requests.ended(instance, instance.plan.node(ordinal), unknown ? Request.End.UNKNOWN : answer);
+    instance.mayHaveTakenEffect(
+        ordinal, earlier || known && TaskError.leavesEffectUnknown(exactCode));
+    Requests.failed(instance, instance.plan.node(ordinal), exactCode, retryable);
     TaskPolicy policy = instance.header.policy(ordinal);
     boolean mayRetry =
         instance.context.has(EngineFeature.RETRY_BY_ERROR_CODE)

@@ -37,7 +37,8 @@ final class ElementLabels {
 
   private ElementLabels() {}
 
-  static ChunkedList<String> of(InstanceDraft instance, PlanNode node, List<Value> list) {
+  /** Returns null if it cannot tell which elements have run before. */
+  static @Nullable ChunkedList<String> of(InstanceDraft instance, PlanNode node, List<Value> list) {
     PlanNode.Foreach loop = (PlanNode.Foreach) node.work();
     WorkflowPlan.Body body = loop.body().body;
     Map<String, byte[]> recorded = recorded(instance, node);
@@ -46,9 +47,15 @@ final class ElementLabels {
     }
     ReadParts parts = loop.reads().variable(body.item());
     List<Value> elements = compared(parts, list);
-    List<Value> first =
-        compared(parts, recorded.isEmpty() ? firstList(instance, loop) : list(instance, recorded));
-    int[] numbers = equalElements(first, elements, !recorded.isEmpty());
+    List<Value> computed = compared(parts, firstList(instance, loop));
+    List<Value> known = compared(parts, list(instance, recorded));
+    boolean complete = !recorded.isEmpty() && !hasCounted(instance.record(), node);
+    if (!complete
+        && !IntStream.range(0, known.size()).allMatch(i -> fits(known.get(i), computed, i))) {
+      return null;
+    }
+    List<Value> first = complete ? known : computed;
+    int[] numbers = equalElements(first, elements, complete);
     addChangedElements(first, elements, numbers);
     Map<String, Integer> copies = new LinkedHashMap<>();
     List<@Nullable String> labels = new ArrayList<>();
@@ -57,8 +64,10 @@ final class ElementLabels {
       if (number < 0) {
         String hash = IdempotencyKeys.hash(instance, elements.get(i));
         String label = hash + "-" + copies.merge(hash, 1, Integer::sum);
+        // An element of the first list that has sent nothing keeps its number.
         boolean unused =
-            !recorded.isEmpty()
+            complete
+                && fits(elements.get(i), computed, i)
                 && !recorded.containsKey(label)
                 && !recorded.containsKey(Integer.toString(i));
         labels.add(unused ? null : label);
@@ -75,25 +84,23 @@ final class ElementLabels {
     return ChunkedList.of(labels);
   }
 
-  /**
-   * Returns the elements of earlier runs by their labels. Returns none if the record does not have
-   * all that have sent a request.
-   */
+  private static boolean fits(Value element, List<Value> list, int position) {
+    return element == Value.Missing.MISSING
+        || (position < list.size() && list.get(position).equals(element));
+  }
+
+  private static boolean hasCounted(EffectRecord record, PlanNode node) {
+    return record.counted().keySet().stream()
+        .anyMatch(path -> path.startsWith(node.id() + CountedEffects.INSIDE));
+  }
+
+  /** Returns the elements of earlier runs that the record has, by their labels. */
   private static Map<String, byte[]> recorded(InstanceDraft instance, PlanNode node) {
     Map<String, byte[]> elements = new TreeMap<>();
     EffectRecord record = instance.effects;
-    if (record == null
-        || record.counted().keySet().stream()
-            .anyMatch(path -> path.startsWith(node.id() + CountedEffects.INSIDE))) {
-      return elements;
-    }
-    for (EndedRun run : record.ended().list()) {
-      byte[] element = run.input();
-      if (run.place().step().equals(node.id())) {
-        if (element == null) {
-          return new TreeMap<>();
-        }
-        elements.put(run.place().label(), element);
+    for (EndedRun run : record == null ? List.<EndedRun>of() : record.ended().list()) {
+      if (run.place().step().equals(node.id()) && run.input() != null) {
+        elements.put(run.place().label(), run.input());
       }
     }
     return elements;

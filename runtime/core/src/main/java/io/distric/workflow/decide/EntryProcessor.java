@@ -417,9 +417,13 @@ public final class EntryProcessor {
           cause.message(),
           fault);
     }
-    Decision decision = newDecision();
-    Flow.abort(rescued(decision, instance, broken), Status.FAILED, cause);
-    apply(decision);
+    apply(
+        DeepStack.get(
+            () -> {
+              Decision decision = newDecision();
+              Flow.abort(rescued(decision, instance, broken), Status.FAILED, cause);
+              return decision;
+            }));
   }
 
   /**

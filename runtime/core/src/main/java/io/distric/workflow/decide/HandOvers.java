@@ -6,6 +6,7 @@ import io.distric.workflow.state.Effect;
 import io.distric.workflow.state.EffectCounts;
 import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.EndedRun;
+import io.distric.workflow.state.KeptValues;
 import io.distric.workflow.state.RunPlace;
 import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.Undoing;
@@ -16,21 +17,21 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes records between nested instances and outer ones. A record that nothing depends on is
- * reduced to counts beyond a limit, so that a long loop without undo tasks does not grow.
+ * Passes records between nested instances and outer ones. Beyond a limit, a record that nothing is
+ * going to undo is reduced to counts, so that such a loop does not grow.
  */
 final class HandOvers {
 
   /** Number of nested instances, at all depths, up to which a record has all details. */
   static final int RUNS_MAX = 1000;
 
-  /** Number of the first rounds of a {@code repeat} of which a record has all details. */
-  static final int ROUNDS_MAX = 20;
+  /** Number of the first elements or rounds of each loop of which a record has all details. */
+  private static final int FIRST_RUNS = 20;
 
   /** Estimated memory of a record above which its loops start nothing more, in bytes. */
   static final long BYTES_MAX = 256L << 20;
 
-  /** Size up to which the input of an instance without undo tasks is kept, in bytes. */
+  /** Size up to which the input of a child workflow without undo tasks is kept, in bytes. */
   private static final int INPUT_BYTES_MAX = 1 << 10;
 
   private static final Event.Failure NO_CAUSE = new Event.Failure(Compensation.CANCELLED, "");
@@ -48,11 +49,14 @@ final class HandOvers {
     boolean mayReopen =
         counts.hasUndos()
             || counts.unfinished() > 0
-            || (record.cause() != null && counts.standing() > 0);
+            || (record.cause() != null && counts.standing() > 0 && ended.plan.body == null);
     StoppedRun steps = stopped == null && mayReopen ? ended.stopped(NO_CAUSE, null, 0) : stopped;
     byte[] input = ended.header.input;
-    return new EndedRun(
-        record, 0, 0, steps, steps != null || input.length <= INPUT_BYTES_MAX ? input : null);
+    // A retry compares the elements of a new list with those of the record.
+    boolean keepsInput =
+        steps != null || ended.plan.body != null || input.length <= INPUT_BYTES_MAX;
+    EffectRecord kept = record.mapOwn(it -> it.isUndone() ? it.with(KeptValues.NONE) : it);
+    return new EndedRun(kept, 0, 0, steps, keepsInput ? input : null);
   }
 
   /** Adds what the nested instance with an id has left to the record of the outer one. */
@@ -61,14 +65,12 @@ final class HandOvers {
     EffectRecord inner = ended.record();
     EffectCounts counts = inner.counts();
     EndedRun old = record.ended().get(ended.place());
-    if (old == null && counts.needed() == 0 && !mayContinue(ended)) {
-      if (inner.isEmpty()) {
-        return;
-      }
-      if (isBeyondLimits(record, ended)) {
-        outer.effects = counted(record, ended);
-        return;
-      }
+    if (old == null && inner.isEmpty() && !mayContinue(ended)) {
+      return;
+    }
+    if (old == null ? isOnlyCounted(outer, ended) : isDoneForGood(outer, ended)) {
+      outer.effects = counted(old == null ? record : record.without(old), ended);
+      return;
     }
     int stood = old == null ? 0 : old.since();
     if (old != null && stood > 0 && counts.undone() > old.record().counts().undone()) {
@@ -100,26 +102,69 @@ final class HandOvers {
     return run.record().cause() != null && run.steps() != null;
   }
 
-  private static boolean isBeyondLimits(EffectRecord outer, EndedRun run) {
-    return (run.place().kind() == RunPlace.Kind.ROUND && run.place().number() >= ROUNDS_MAX)
-        || outer.ended().runs() + run.counts().runs() > RUNS_MAX;
+  private static boolean isOnlyCounted(InstanceDraft outer, EndedRun run) {
+    if (run.place().number() < FIRST_RUNS || mayContinue(run)) {
+      return false;
+    }
+    EffectCounts counts = run.counts();
+    boolean full = outer.record().ended().runs() + counts.runs() > RUNS_MAX;
+    if (counts.needed() == 0) {
+      return full || run.place().kind() == RunPlace.Kind.ROUND;
+    }
+    return full
+        && !outer.header.compensates()
+        && !outer.header.isInBlock()
+        && counts.needed() == counts.pending()
+        && counts.undone() + counts.failed() == 0;
+  }
+
+  /** An outermost instance that compensates never runs a step again. */
+  private static boolean isDoneForGood(InstanceDraft outer, EndedRun run) {
+    return outer.header.nesting == null
+        && outer.record().undoing().isUnfinished()
+        && outer.record().ended().runs() > RUNS_MAX
+        && run.record().undoing() == Undoing.FINISHED
+        && !run.counts().hasUndos();
   }
 
   private static EffectRecord counted(EffectRecord outer, EndedRun run) {
     SortedMap<String, CountedEffects> all = new TreeMap<>(outer.counted());
-    count(all, run, "", outer.position() + 1, false);
-    return outer.withCounted(all);
+    Map<String, String> undos = new TreeMap<>();
+    count(all, undos, run, "", outer.position() + 1, false);
+    EffectRecord record = outer.withCounted(all);
+    for (Map.Entry<String, String> undo : undos.entrySet()) {
+      if (record.last(undo.getKey()) == null) {
+        record = record.with(Effect.ofMany(undo.getKey(), undo.getValue(), record.position() + 1));
+      }
+    }
+    return record;
   }
 
+  /**
+   * Adds the effects of a run to the counts.
+   *
+   * @param undos gets the undo tasks of the effects that stand, by the paths of their tasks
+   */
   private static void count(
-      Map<String, CountedEffects> all, EndedRun run, String outside, int order, boolean failure) {
+      Map<String, CountedEffects> all,
+      Map<String, String> undos,
+      EndedRun run,
+      String outside,
+      int order,
+      boolean failure) {
     String prefix = outside + run.place().step() + CountedEffects.INSIDE;
     boolean onFailure = failure || run.place().onFailure();
     EffectRecord record = run.record();
     for (Effect effect : record.own()) {
+      boolean hasUndo = effect.awaitsUndo() && !onFailure;
+      if (hasUndo) {
+        undos.put(prefix + effect.step(), effect.requireUndo().step());
+      }
       CountedEffects one =
           CountedEffects.NONE.with(
-              effect.stands() ? 1 : 0, order, onFailure || effect.is(Effect.ON_FAILURE));
+              effect.stands() && !hasUndo ? 1 : 0,
+              order,
+              onFailure || effect.is(Effect.ON_FAILURE));
       all.merge(prefix + effect.step(), one, CountedEffects::plus);
     }
     record
@@ -130,7 +175,7 @@ final class HandOvers {
                     prefix + path,
                     some.with(some.count(), order, onFailure || some.onFailure()),
                     CountedEffects::plus));
-    record.ended().list().forEach(inner -> count(all, inner, prefix, order, onFailure));
+    record.ended().list().forEach(inner -> count(all, undos, inner, prefix, order, onFailure));
   }
 
   /**

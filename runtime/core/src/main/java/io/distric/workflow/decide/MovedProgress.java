@@ -57,8 +57,11 @@ final class MovedProgress {
     }
     List<byte @Nullable []> items = new ArrayList<>();
     elements.forEach(element -> items.add(moved.context.language().print(element)));
-    NestedRuns changed =
-        runs.withItems(ChunkedList.of(items), ElementLabels.of(moved, node, elements));
+    ChunkedList<String> labels = ElementLabels.of(moved, node, elements);
+    if (labels == null) {
+      return step + "has started elements that differ in that version; try again when it has ended";
+    }
+    NestedRuns changed = runs.withItems(ChunkedList.of(items), labels);
     int started =
         Math.max(runs.next(), Math.max(runs.results().size(), runs.stopped().byNumber().size()));
     for (int i = 0; i < started; i++) {

@@ -165,13 +165,21 @@ final class MovedRecords {
         node.part() == Part.MAIN
             ? pair.continues && (task == null || !Resets.isFinished(node, task))
             : task != null && !task.stage().ended();
+    boolean running = task != null && task.stage() == Stage.RUNNING;
     return runsAgain
         && effect.request().isInDoubt()
         && !effect.is(Effect.SUPERSEDED)
-        && (node.task().idempotencyKey() == null || (task != null && task.stage() == Stage.RUNNING))
+        && (running || !choosesItsKey(pair, effect, node))
         && !node.task().type().equals(MoveRefusals.READ)
         && !IdempotencyKeys.effect(pair.old, old.task(), pair.old.scope())
             .equals(IdempotencyKeys.effect(pair.moved, node.task(), pair.moved.scope()));
+  }
+
+  /** With the same key and other parameters, an undo would not know which of them have counted. */
+  private static boolean choosesItsKey(Pair pair, Effect effect, PlanNode node) {
+    return node.task().idempotencyKey() != null
+        && (node.task().undo() < 0
+            || !effect.request().key().equals(IdempotencyKeys.own(pair.moved, node)));
   }
 
   /** Returns the task with an id, or null. */

@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class MovedUndos {
 
-  private static final KeptValues ALL_LOST =
-      KeptValues.NONE.with(new KeptValues.Part(List.of(), KeptValues.Form.LOST));
-
   private final Set<MoveEffect> changes = new LinkedHashSet<>();
 
   // The ids of the ended instances of which the record lacks the results, or the input.
@@ -120,6 +117,13 @@ final class MovedUndos {
       changes.add(
           new MoveEffect(MoveEffect.Kind.UNDO, pair.prefix() + undo.id(), "gets other parameters"));
     }
+    // An operator could expect that such a constant corrects the undo.
+    for (List<String> path : pair.changed()) {
+      if (reads(undo, path) && !reads(old, path) && moved.values().covers(path)) {
+        String detail = "keeps the old value of '" + String.join(".", path) + "'";
+        changes.add(new MoveEffect(MoveEffect.Kind.UNDO, undo.id(), detail));
+      }
+    }
     return moved;
   }
 
@@ -149,18 +153,21 @@ final class MovedUndos {
       Pair pair, Effect effect, PlanNode task, @Nullable PlanNode undo) {
     KeptValues values = effect.values();
     for (List<String> path : pair.changed()) {
-      KeptValues.Part part = UndoValues.copy(pair.old(), path);
+      boolean whole = pair.old().plan.body == null && reads(undo, path);
+      KeptValues.Part part =
+          UndoValues.copy(
+              pair.old(), path, whole ? Integer.MAX_VALUE : UndoValues.SHARED_BYTES_MAX);
       if (UndoValues.isMissing(part) && !reads(task, path) && !reads(undo, path)) {
         continue;
       }
-      boolean fits =
-          part.bytes().length <= UndoValues.SHARED_BYTES_MAX
-              || (pair.old().plan.body == null && reads(undo, path));
+
       // After another run, the input of a child is no longer that of the effect.
       boolean known =
           !effect.is(Effect.EARLIER_RUN)
               || ValueSource.of(pair.old(), effect.step(), path).kind() == ValueSource.Kind.FIXED;
-      values = values.with(fits && known ? part : new KeptValues.Part(path, KeptValues.Form.LOST));
+      values =
+          values.with(
+              part.hasCopy() && known ? part : new KeptValues.Part(path, KeptValues.Form.LOST));
     }
     return values;
   }
@@ -209,14 +216,13 @@ final class MovedUndos {
     if (effect.undo() != null) {
       remains(place, "the record has no details of it for that version");
     }
-    return effect.with(ALL_LOST);
+    return effect.with(KeptValues.LOST);
   }
 
   /** Returns the entry that stands for the counted effects of a task with a new undo. */
   Effect ofCounted(Pair pair, String path, String undo, int position) {
     remains(pair.prefix() + path, "the record has only counted these effects");
-    Request request = new Request("", "", 0, Request.State.CERTAIN, false);
-    return new Effect(path, request, position, position, 0, ALL_LOST, new Undo(undo));
+    return Effect.ofMany(path, undo, position);
   }
 
   /** Returns the record of a nested instance whose step or workflow the new version lacks. */
@@ -225,7 +231,7 @@ final class MovedUndos {
         .filter(effect -> effect.undo() != null && effect.stands())
         .forEach(effect -> remains(prefix + effect.step(), "that version does not have its task"));
     return record
-        .mapOwn(effect -> effect.with(ALL_LOST))
+        .mapOwn(effect -> effect.with(KeptValues.LOST))
         .mapEnded(run -> run.with(withoutPlan(prefix + run.place().name() + ".", run.record())));
   }
 

@@ -48,6 +48,7 @@ final class NestedSteps {
 
   private static final String NO_LIST = "foreach_no_list";
   private static final String TOO_MANY = "foreach_too_long";
+  private static final String OTHER_LIST = "foreach_other_list";
   private static final String ROUNDS = "repeat_max";
   private static final String EFFECTS = "too_many_effects";
 
@@ -81,8 +82,13 @@ final class NestedSteps {
         case Value.Items(var elements) -> {
           List<byte @Nullable []> json = new ArrayList<>(elements.size());
           elements.forEach(element -> json.add(instance.context.language().print(element)));
-          items = ChunkedList.of(json);
-          labels = ElementLabels.of(instance, node, elements);
+          ChunkedList<String> matched = ElementLabels.of(instance, node, elements);
+          if (matched == null) {
+            failure = unmatched(node);
+          } else {
+            items = ChunkedList.of(json);
+            labels = matched;
+          }
         }
         case Value other ->
             failure =
@@ -105,6 +111,16 @@ final class NestedSteps {
     } else {
       startNext(instance, ordinal, work);
     }
+  }
+
+  private static Event.Failure unmatched(PlanNode node) {
+    return new Event.Failure(
+        OTHER_LIST,
+        "'"
+            + node.id()
+            + "' has another list than before, and the record has too few details of the earlier"
+            + " one to keep the idempotency keys; check its effects, then skip the step or restart"
+            + " the instance");
   }
 
   /** Continues a step after a retry by an operator. */

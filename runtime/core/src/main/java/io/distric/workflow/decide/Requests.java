@@ -1,5 +1,6 @@
 package io.distric.workflow.decide;
 
+import io.distric.dsl.ast.TaskError;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
 import io.distric.workflow.plan.WorkflowPlan;
@@ -27,6 +28,10 @@ final class Requests {
           "http.get",
           "http.head",
           "http.options");
+
+  /** Final errors with which the receiver has not judged the request, or still works on its key. */
+  private static final List<String> NO_VERDICT =
+      List.of("bad_input", "forbidden", "unknown_type", "http_401", "http_403", "http_409");
 
   private static final String NO_RESULT = "{\"status\":\"failed\"}";
 
@@ -109,6 +114,13 @@ final class Requests {
     return effect.values().without(part -> part.path().indexOf(effect.step()) == 0);
   }
 
+  /** Records an attempt that has ended with an error. */
+  static void failed(InstanceDraft instance, PlanNode node, String exactCode, boolean retryable) {
+    boolean refused = !retryable && !NO_VERDICT.contains(exactCode);
+    Request.End answer = refused ? Request.End.REFUSED : Request.End.NO_EFFECT;
+    ended(instance, node, TaskError.leavesEffectUnknown(exactCode) ? Request.End.UNKNOWN : answer);
+  }
+
   /** Records the end of the last attempt of a step. Does nothing for steps that are no tasks. */
   static void ended(InstanceDraft instance, PlanNode node, Request.End end) {
     EffectRecord record = instance.effects;
@@ -149,7 +161,7 @@ final class Requests {
     KeptValues.Part step = outcome(node, "{\"status\":\"completed\",\"result\":" + result + "}");
     Effect last = record.last(node.id());
     Effect effect =
-        last == null || last.is(Effect.SUPERSEDED)
+        last == null || last.is(Effect.SUPERSEDED | Effect.EARLIER_RUN)
             ? newEffect(plan, record, node, new Request("", ":supplied" + record.position(), 0))
             : last;
     return effect.request().isCertain()

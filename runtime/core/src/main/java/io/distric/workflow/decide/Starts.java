@@ -125,11 +125,12 @@ final class Starts {
     }
   }
 
-  /** Returns whether a waiting instance has steps from before its retry. */
+  /** Returns whether a waiting instance has steps or effects from before its retry. */
   static boolean isQueuedRetry(InstanceDraft instance) {
     return instance.phase.isPending()
         && instance.context.has(EngineFeature.QUEUED_RETRIES)
-        && Arrays.stream(instance.tasks).anyMatch(Objects::nonNull);
+        && (Arrays.stream(instance.tasks).anyMatch(Objects::nonNull)
+            || (instance.effects != null && !instance.effects.isEmpty()));
   }
 
   /** Starts the next instance with the same key, after this one has been applied. */

@@ -10,6 +10,8 @@ import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.Effect;
 import io.distric.workflow.state.KeptValues;
+import java.util.Collection;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,9 @@ final class UndoValues {
 
   /** Size up to which each element or round gets its own copy of a shared value, in bytes. */
   static final int SHARED_BYTES_MAX = 4 << 10;
+
+  /** Estimated size of a value with its name, without its text and the values inside it. */
+  private static final int VALUE_BYTES = 16;
 
   /** The variables of an undo task: those of its instance, with the copies in their places. */
   private record KeptScope(Scope current, KeptValues values, WorkflowLanguage language)
@@ -100,9 +105,8 @@ final class UndoValues {
     if (values.covers(path) || !(own || source.kind() == ValueSource.Kind.OUTER)) {
       return values;
     }
-    KeptValues.Part part = copy(instance, path);
-    boolean fits = own || part.bytes().length <= SHARED_BYTES_MAX;
-    return values.with(fits ? part : new KeptValues.Part(path, KeptValues.Form.SHARED));
+    KeptValues.Part part = copy(instance, path, own ? Integer.MAX_VALUE : SHARED_BYTES_MAX);
+    return values.with(part);
   }
 
   /** Copies the remaining values of an undo that begins, so that its repetition sends the same. */
@@ -112,7 +116,7 @@ final class UndoValues {
       ValueSource.Kind kind = ValueSource.of(instance, effect.step(), path).kind();
       if (!values.covers(path)
           && (kind == ValueSource.Kind.REASON || kind == ValueSource.Kind.OPEN)) {
-        values = values.with(copy(instance, path));
+        values = values.with(copy(instance, path, Integer.MAX_VALUE));
       }
     }
     return effect.with(values);
@@ -132,21 +136,28 @@ final class UndoValues {
         && ValueCodec.read(new WireReader(part.bytes()), 0) == Value.Missing.MISSING;
   }
 
-  /** Copies the current value at a path, or at its beginning if that has no fields. */
-  static KeptValues.Part copy(InstanceDraft instance, List<String> path) {
+  /**
+   * Copies the current value at a path, or at its beginning if that has no fields.
+   *
+   * @param bytesMax a value that is larger than about this size is only marked as shared
+   */
+  static KeptValues.Part copy(InstanceDraft instance, List<String> path, int bytesMax) {
     try {
-      return read(instance, path);
+      return read(instance, path, bytesMax);
     } catch (RuntimeException fault) {
       // This is also called when an instance ends because of such an error.
       return new KeptValues.Part(path, KeptValues.Form.LOST);
     }
   }
 
-  private static KeptValues.Part read(InstanceDraft instance, List<String> path) {
+  private static KeptValues.Part read(InstanceDraft instance, List<String> path, int bytesMax) {
     Value value = instance.scope().lookup(path.getFirst());
     int depth = 1;
     while (depth < path.size() && value instanceof Value.Fields(var fields)) {
       value = fields.getOrDefault(path.get(depth++), Value.Missing.MISSING);
+    }
+    if (bytesMax < Integer.MAX_VALUE && roomAfter(value, bytesMax) < 0) {
+      return new KeptValues.Part(path, KeptValues.Form.SHARED);
     }
     List<String> reached = List.copyOf(path.subList(0, depth));
     // Only constants have types that JSON lacks, and only JSON can have any depth.
@@ -160,5 +171,20 @@ final class UndoValues {
     WireWriter out = new WireWriter(32);
     ValueCodec.write(out, value);
     return new KeptValues.Part(reached, KeptValues.Form.TYPED, out.toByteArray());
+  }
+
+  /** Subtracts the rough size of a value from a number of bytes, and stops below zero. */
+  private static long roomAfter(Value value, long room) {
+    Collection<Value> inside = List.of();
+    if (value instanceof Value.Fields(var fields)) {
+      inside = fields.values();
+    } else if (value instanceof Value.Items(var elements)) {
+      inside = elements;
+    }
+    long left = room - (value instanceof Value.Text(String text) ? text.length() : 0) - VALUE_BYTES;
+    for (Iterator<Value> each = inside.iterator(); left >= 0 && each.hasNext(); ) {
+      left = roomAfter(each.next(), left);
+    }
+    return left;
   }
 }

@@ -242,9 +242,15 @@ public final class StepTerms {
         : hash(fixedTime + " " + pause.limit().until().isPresent(), ends(pause));
   }
 
-  /** Returns a hash of the parameters of a task. */
+  /** Returns a hash of the parameters of a task, without the headers of an HTTP task. */
   public long parameters(String id) {
-    return steps.get(id) instanceof Step.Task task ? ofParameters(task.type(), task.params()) : 0;
+    if (!(steps.get(id) instanceof Step.Task task)) {
+      return 0;
+    }
+    boolean isHttp = UrlTemplate.isHttp(task.type());
+    return ofParameters(
+        task.type(),
+        task.params().stream().filter(it -> !(isHttp && it.key().equals("headers"))).toList());
   }
 
   /** Returns a hash of the undo tasks, and of the defaults and inputs that they could read. */
@@ -327,7 +333,8 @@ public final class StepTerms {
   private long ofParameters(String text, List<Expr.Entry> params) {
     return hash(
         text + params.stream().map(Expr.Entry::key).toList(),
-        params.stream().map(Expr.Entry::value).toList());
+        params.stream().map(Expr.Entry::value).toList(),
+        this::fixedField);
   }
 
   private long hash(String text, List<Expr> expressions) {

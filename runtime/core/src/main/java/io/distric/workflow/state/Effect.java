@@ -38,6 +38,13 @@ public record Effect(
 
   private static final long OVERHEAD = 120;
 
+  /** Creates the entry for counted effects with an undo, which lacks the values to run. */
+  public static Effect ofMany(String path, String undo, int position) {
+    Request request = new Request("", "", 0, Request.State.CERTAIN, false);
+    return new Effect(path, request, position, position, 0, KeptValues.LOST, new Undo(undo));
+  }
+
+  /** Returns whether it has one of some flags. */
   public boolean is(int flag) {
     return (flags & flag) != 0;
   }

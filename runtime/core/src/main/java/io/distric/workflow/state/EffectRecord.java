@@ -189,6 +189,10 @@ public final class EffectRecord {
         });
   }
 
+  public EffectRecord without(EndedRun run) {
+    return change(copy -> copy.ended = ended.without(run));
+  }
+
   public EffectRecord with(Undoing state) {
     return change(copy -> copy.undoing = state);
   }

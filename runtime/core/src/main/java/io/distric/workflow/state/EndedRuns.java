@@ -55,6 +55,10 @@ public final class EndedRuns {
     return new EndedRuns(old == null ? this : new EndedRuns(this, -1, old), 1, run);
   }
 
+  EndedRuns without(EndedRun run) {
+    return new EndedRuns(this, -1, run);
+  }
+
   /** Returns a copy with changed runs, which keep their places. */
   public EndedRuns map(UnaryOperator<EndedRun> change) {
     EndedRuns changed = this;

@@ -14,6 +14,9 @@ public record KeptValues(List<Part> parts) {
 
   public static final KeptValues NONE = new KeptValues(List.of());
 
+  /** No value is known any more. */
+  public static final KeptValues LOST = new KeptValues(List.of(new Part(List.of(), Form.LOST)));
+
   private static final long OVERHEAD = 60;
 
   /** The forms of a part. The ordinals are stored: only append constants. */

@@ -6,17 +6,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.InstanceRecord;
 import io.distric.api.StandingEffects;
+import io.distric.command.ChildWorkflows;
 import io.distric.command.Command;
+import io.distric.command.TaggedFields;
+import io.distric.dsl.ast.Options;
 import io.distric.protocol.Assignment;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.TestWorld;
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Retries read the record of effects. The package {@code ledger} has random cases. */
 final class EffectRecordTest {
@@ -24,6 +32,15 @@ final class EffectRecordTest {
   private static final String BOOK =
       "task book: t.book { n: quote.result } undo { task cancel: t.cancel { n: quote.result, id:"
           + " book.result.id } }";
+
+  private static final String PAYMENTS =
+      """
+      workflow main { workflow all: child  fail stop: "no" after all }
+      workflow child {
+        task fetch: t.fetch
+        foreach each: item in fetch.result { task pay: t.pay { n: item.n } }
+      }
+      """;
 
   @Test
   void shouldUndoEachRunOfAStepWithItsOwnValuesTheLastOneFirst() {
@@ -216,7 +233,7 @@ final class EffectRecordTest {
     EngineRig rig =
         rig(
             "repeat all: until false with { every: 1s, max: 5000 } { task a: t.a undo { task u: t.u"
-                + " } }");
+                + " } } on failure { compensate }");
     Applied applied = rig.start("main", "{}");
     UUID instance = EngineRig.instance(applied);
     byte[] result = EngineRig.bytes("\"" + "x".repeat(1 << 18) + "\"");
@@ -233,6 +250,99 @@ final class EffectRecordTest {
     // then
     assertEquals("too_many_effects", rig.engine.find(instance).orElseThrow().error().code());
     assertTrue(rounds > 1000 && rounds <= 1024, "rounds: " + rounds);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"http_402, false", "http_409, true", "http_401, true", "forbidden, true"})
+  void shouldUndoAPossibleEffectUnlessItsReceiverHasRefusedIt(String code, boolean undone) {
+    // given
+    EngineRig rig =
+        rig(
+            "task a: t.a with { retry: { attempts: 2 } } undo { task u: t.u }  on failure {"
+                + " compensate }");
+    rig.fail(EngineRig.only(rig.start("main", "{}")), "timeout", true);
+
+    // when
+    Applied applied = rig.fail(EngineRig.only(rig.advance(60_000)), code, false);
+
+    // then
+    assertEquals(undone ? List.of("u") : List.of(), EngineRig.steps(applied));
+  }
+
+  @Test
+  void shouldRecognizeLargeElementsInAnotherOrderInAChild() {
+    // given
+    TestWorld world = new TestWorld(PAYMENTS);
+    String large = "{'n':2,'note':'" + "x".repeat(2000) + "'}";
+    world.reads.put("fetch", "[{'n':1}," + large + "]");
+    world.start("{}");
+
+    // when
+    world.reads.put("fetch", "[" + large + ",{'n':1},{'n':3}]");
+    world.retry("all");
+
+    // then
+    assertEquals(List.of("pay 1", "pay 2", "pay 3"), world.effects);
+  }
+
+  @Test
+  void shouldFailALoopWhoseCountedElementsItCannotRecognize() {
+    // given
+    EngineRig rig = rig("");
+    TestWorld.read(PAYMENTS).forEach(it -> rig.workflows.put(it.id(), it));
+    List<String> list = IntStream.range(0, 1100).mapToObj(n -> "{\"n\":" + n + "}").toList();
+    UUID instance = runAll(rig, startWithChild(rig), list.toString());
+
+    // when
+    runAll(rig, rig.apply(new Command.RetryInstance(instance, "all")), list.reversed().toString());
+
+    // then
+    assertEquals("foreach_other_list", rig.engine.find(instance).orElseThrow().error().code());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', 1001", "on failure { compensate }, 0"})
+  void shouldKeepFewElementsInADeadLetter(String onFailure, int standing) {
+    // given
+    EngineRig rig =
+        rig(
+            "task fetch: t.fetch  foreach each: n in fetch.result { task a: t.a undo { task u: t.u"
+                + " } } fail stop: \"no\" after each "
+                + onFailure);
+
+    // when
+    Applied started = rig.start("main", "{}");
+    runAll(rig, started, IntStream.range(0, 5000).boxed().toList().toString());
+
+    // then
+    assertTrue(rig.engine.gauges().deadLetterBytes() < 2 << 20, rig.engine.gauges()::toString);
+    assertEquals(
+        standing,
+        rig.engine
+            .find(EngineRig.instance(started))
+            .map(EffectRecordTest::effects)
+            .map(it -> it.listed().size() + it.more() - 1)
+            .orElse(0L));
+  }
+
+  private static Applied startWithChild(EngineRig rig) {
+    String children = ChildWorkflows.of(new TreeMap<>(Map.of("child", 1L))).toText();
+    TaggedFields fields = TaggedFields.NONE.with(TaggedFields.Field.CHILD_WORKFLOWS, children);
+    Command.Run run =
+        new Command.Run("rule", "main", 1, TestWorld.json("{}"), Options.NONE, fields);
+    return rig.apply(EngineRig.message("client", "m", List.of(run), List.of()));
+  }
+
+  /** Completes all tasks; {@code fetch} returns a list. Returns the instance that ended last. */
+  private static UUID runAll(EngineRig rig, Applied first, String list) {
+    ArrayDeque<Assignment> running = new ArrayDeque<>(first.assignments());
+    Applied last = first;
+    while (!running.isEmpty()) {
+      Assignment task = running.remove();
+      last = rig.complete(task, task.step().equals("fetch") ? list : "{}");
+      running.addAll(last.assignments());
+    }
+    return last.finished().getLast().id();
   }
 
   private static long bytes(EngineRig rig) {
