@@ -4,6 +4,8 @@ import static io.distric.workflow.decide.StartRig.instance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.command.Command;
+import io.distric.command.Entry;
+import io.distric.command.MoveOptions;
 import io.distric.command.Pause;
 import io.distric.workflow.EngineRig;
 import java.util.List;
@@ -64,6 +66,35 @@ final class KeyQueueTest {
     // then
     assertEquals("cancelled", EngineRig.finished(cancelled).status().word());
     assertEquals(List.of("a 3", "b 3"), rig.world.effects);
+  }
+
+  @Test
+  void shouldUndoTheEarlierRunOfAQueuedRetryThatIsCancelled() {
+    // given: the retry repeats all steps, so only the record tells of the first run
+    String text =
+        """
+        rule r { when n is present  run main { n: n } with { key: "k", on_running: "wait" } }
+        workflow main {
+          foreach each: i in [input.n] { task pay: t.pay { n: i } undo { task back: t.back { n: i } } }
+          fail no: "no" after each if input.n == 1
+          wait w: 1h after no
+        }
+        """;
+    StartRig queue = new StartRig(text);
+    UUID one = instance(queue.send("{'n':1}"));
+    queue.send("{'n':2}");
+    List<Entry.Definition> next =
+        queue.world.nextVersion(text.replace("after no", "after no  on failure { compensate }"));
+    queue.world.run(
+        new Command.MoveInstance(
+            one, next.getFirst().version(), next, GuardRig.OTTO, MoveOptions.NONE));
+    queue.world.run(new Command.RetryInstance(one, "each"));
+
+    // when
+    queue.world.run(new Command.CancelInstance(one, "stop", false, GuardRig.OTTO));
+
+    // then
+    queue.assertRequests("pay 1", "pay 2", "back 1");
   }
 
   @ParameterizedTest
