@@ -39,6 +39,9 @@ final class ApprovedTasks {
   /** The steps that have yet to complete. */
   final Set<String> unfinished = new TreeSet<>();
 
+  /** The steps with a result that a retry keeps. Those of nested instances are unfinished too. */
+  final Set<String> kept = new TreeSet<>();
+
   private final ChildPlans children;
   private final Function<UUID, @Nullable InstanceState> instances;
   private final Map<String, String> places = new TreeMap<>();
@@ -101,6 +104,8 @@ final class ApprovedTasks {
       places.putIfAbsent(run.key(node), prefix + node.id());
       if (runs) {
         unfinished.add(run.key(node));
+      } else if (continues) {
+        kept.add(run.key(node));
       }
       if (node.work() instanceof PlanNode.RunTask && !approvals.isEmpty()) {
         (runs ? open : ended)
@@ -117,11 +122,9 @@ final class ApprovedTasks {
     if (inner == null) {
       return;
     }
-    List<Run> begun = begun(run, node, inner);
-    begun.forEach(each -> add(each, prefix, approvals, runs));
-    boolean isLoop =
-        node.work() instanceof PlanNode.Foreach || node.work() instanceof PlanNode.Repeat;
-    if ((isLoop || begun.isEmpty()) && visited.add(run.key(node) + runs + approvals)) {
+    begun(run, node, inner).forEach(each -> add(each, prefix, approvals, runs));
+    // Each can run from its beginning: as the next element, or after its compensation or abortion.
+    if (visited.add(run.key(node) + runs + approvals)) {
       add(run.nested(inner, List.of(), List.of()), prefix, approvals, runs);
     }
   }

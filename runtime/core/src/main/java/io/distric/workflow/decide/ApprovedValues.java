@@ -13,6 +13,7 @@ import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.MoveEffect;
 import io.distric.workflow.state.OpenInstances;
 import io.distric.workflow.state.Protection;
+import io.distric.workflow.state.TaskState;
 import io.distric.workflow.state.Term;
 import io.distric.workflow.state.Term.Aspect;
 import java.util.ArrayList;
@@ -112,7 +113,8 @@ final class ApprovedValues {
     ApprovedTasks tasks = tasks(anew);
     Set<String> repeated = flow.withInner(keys(anew.stream().boxed()));
     // Each retry runs the unfinished steps.
-    repeated.removeAll(tasks(new BitSet()).unfinished);
+    ApprovedTasks plain = tasks(new BitSet());
+    repeated.removeIf(it -> plain.unfinished.contains(it) && !plain.kept.contains(it));
     ParameterChanges changes = new ParameterChanges(flow, repeated);
     Map<String, ParameterChanges> ofSeen = new TreeMap<>();
     covered(tasks)
@@ -194,7 +196,8 @@ final class ApprovedValues {
                 withRoles(approvals).forEach(it -> lost.add(new Loss(it, change)));
               }
             });
-    added.forEach(task -> noteAdded(task, after, next));
+    List<String> refusing = added.isEmpty() ? List.of() : mayHaveRefused(family);
+    added.forEach(task -> noteAdded(task, after, next, refusing));
     rememberForLater(before, after, next, changes);
     return verdict("that version");
   }
@@ -221,13 +224,35 @@ final class ApprovedValues {
         && (now == null || !now.isTask() || now.condition.hash() != old.condition.hash());
   }
 
+  /** Returns the approvals that are not passed, and whose refusal may have caused a failure. */
+  private List<String> mayHaveRefused(List<OpenInstances.Moved> family) {
+    // A retry removes the error, and the step that has failed may wait for a pause or a worker.
+    List<String> repeated = new ArrayList<>();
+    for (OpenInstances.Moved member : family) {
+      InstanceState each = member.before();
+      WorkflowPlan plan = each.header.plan;
+      each.attempts.past().forEach(it -> repeated.add(Protection.key(plan.workflow, it.step())));
+      for (PlanNode node : plan.nodes) {
+        TaskState task = each.tasks[node.ordinal()];
+        if (task != null && task.stage() == TaskState.Stage.RESET) {
+          repeated.add(Protection.key(plan.workflow, node.id()));
+        }
+      }
+    }
+    List<Protection> failedBefore = protections.overriddenBy(repeated).toList();
+    return protections.ahead(instance).stream()
+        .filter(it -> instance.error != null || failedBefore.contains(it))
+        .map(Protection::key)
+        .toList();
+  }
+
   /** A new task could go around the refusal at which an instance has failed. */
-  private void noteAdded(String task, ApprovedTasks after, Protections next) {
+  private void noteAdded(
+      String task, ApprovedTasks after, Protections next, List<String> refusing) {
     List<Protection> approvals = guards(next, after.open.get(task));
     list(after.place(task), "a new task", approvals);
-    List<String> ahead = protections.ahead(instance).stream().map(Protection::key).toList();
     withRoles(approvals)
-        .filter(it -> instance.error != null && ahead.contains(it.key()))
+        .filter(it -> refusing.contains(it.key()))
         .forEach(
             it ->
                 lost.add(

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.distric.command.Command;
+import io.distric.command.Pause;
 import io.distric.qa.random.Cases;
 import io.distric.qa.random.Seed;
 import io.distric.workflow.TestWorld;
@@ -126,6 +127,22 @@ final class AnswerReadersTest {
 
     // then
     assertRefused(APPROVAL_AVOIDED, "the approval 'ok'", moved);
+  }
+
+  @Test
+  void shouldNotAddATaskBesideARefusalThatARetryRepeats() {
+    // given
+    String text = workflows("ASK task no: core.fail if ok.result.ok == false");
+    MoveRig rig = refused(text, "no");
+    rig.world.run(
+        new Command.PauseWork(new Pause.Target(Pause.Kind.TASK_TYPE, "core.fail"), "", "otto"));
+    assertEquals(DONE, rig.apply(new Command.RetryInstance(rig.world.instance(), null, OTTO)));
+
+    // when
+    String moved = rig.move(text.replace("task pay:", "task new: t.pay after ok  task pay:"));
+
+    // then
+    assertRefused(APPROVAL_AVOIDED, "the new task 'new' can ignore its answer", moved);
   }
 
   @Test

@@ -267,6 +267,32 @@ final class ApprovedValuesTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          workflow c: child after ok                                                   | c.pay
+          wait w: 1d after ok while { task pay: t.pay { to: "A" }  wait p: 1h after pay } | w[while].pay
+          """)
+  void shouldCoverTheCompletedTasksOfANestedInstanceThatCanStartAgain(String step, String task) {
+    // given
+    String text =
+        """
+        workflow main { %s  %s }
+        workflow child { task pay: t.pay { to: "A" }  wait p: 1h after pay }
+        """
+            .formatted(ASK, step);
+    MoveRig rig = new MoveRig(text, "{}");
+    approve(rig, MARIA);
+
+    // when
+    String moved = rig.move(text.replace("\"A\"", "\"B\""));
+
+    // then
+    assertRefused(APPROVAL_AVOIDED, "the task '" + task + "' (to)", moved);
+  }
+
+  @ParameterizedTest
   @CsvSource({"after ok, true", "'', false"})
   void shouldLetEachOperatorRepeatOnlyALookupThatTheApproverCannotHaveSeen(
       String after, boolean allowed) {
