@@ -155,7 +155,10 @@ final class BackupTest {
     }
     Path damaged = dir.resolve("damaged.backup");
     byte[] bytes = Files.readAllBytes(backup);
-    bytes[bytes.length / 2] ^= 1;
+    // A single byte could be in the header of an entry, where only a time of day would change.
+    for (int i = 0; i < 128; i++) {
+      bytes[bytes.length / 2 + i] ^= 1;
+    }
     Files.write(damaged, bytes);
     Path half = dir.resolve("half.backup");
     Files.write(half, Arrays.copyOf(Files.readAllBytes(backup), bytes.length / 2));

@@ -42,8 +42,12 @@ final class IdempotencyKeys {
 
   /** Returns the key that a task sets itself, or null. */
   static @Nullable String own(InstanceDraft instance, PlanNode node) {
+    return node.task().idempotencyKey() == null ? null : own(node, instance.scope(node));
+  }
+
+  static @Nullable String own(PlanNode node, Scope scope) {
     CompiledExpression own = node.task().idempotencyKey();
-    return own == null ? null : KeyText.of(own.evaluate(instance.scope(node)));
+    return own == null ? null : KeyText.of(own.evaluate(scope));
   }
 
   /** Returns the hash of the parts of an input that decide about its effect. */

@@ -50,7 +50,7 @@ final class MoveRefusals {
     return header.nesting == null ? "" : " in '" + header.nesting.step() + "'";
   }
 
-  private static String step(InstanceDraft instance, String id) {
+  static String step(InstanceDraft instance, String id) {
     return "step '" + id + "'" + inside(instance.header);
   }
 }

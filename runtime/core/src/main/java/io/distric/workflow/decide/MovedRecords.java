@@ -17,7 +17,6 @@ import io.distric.workflow.state.OpenInstances;
 import io.distric.workflow.state.RunPlace;
 import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
-import io.distric.workflow.state.TaskState.Stage;
 import io.distric.workflow.state.Undoing;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +47,7 @@ final class MovedRecords {
   private final Set<String> open = new TreeSet<>();
 
   private final MovedUndos undos = new MovedUndos();
+  private final MovedRequests requests = new MovedRequests();
   private int visited;
   private @Nullable String obstacle;
 
@@ -91,6 +91,7 @@ final class MovedRecords {
       family.set(i, new OpenInstances.Moved(before, after.with(move(pair, record))));
     }
     if (obstacle == null) {
+      decision.consequences.addAll(requests.repeated());
       decision.consequences.addAll(undos.changes());
     }
     return obstacle;
@@ -137,49 +138,15 @@ final class MovedRecords {
 
     PlanNode old = task(pair.old, effect.step());
     PlanNode node = task(pair.moved, effect.step());
-    if (old != null
-        && node != null
-        && effect.equals(record.last(effect.step()))
-        && repeatsWithOtherBody(pair, effect, old, node)) {
-      refuse(MoveRefusals.mayHaveHadItsEffect(pair.old, node));
+    if (old != null && node != null && effect.equals(record.last(effect.step()))) {
+      refuse(requests.ofTask(pair, effect, old, node));
     }
     if (!effect.request().mayHaveEffect() || effect.isUndone()) {
       return undos.withoutEffect(pair, effect);
     }
     Effect moved = undos.of(pair, effect, old, node);
-    PlanNode undo = UndoValues.undoOf(pair.moved.plan, moved);
-    if (undo != null && MovedUndos.repeatsWithOtherBody(pair, effect, moved, undo)) {
-      refuse(MoveRefusals.mayHaveHadItsEffect(pair.old, undo));
-    }
+    refuse(MovedRequests.ofUndo(pair, effect, moved));
     return moved;
-  }
-
-  /**
-   * The task would get a new key, although its first request may have had its effect. A running
-   * attempt can be sent again, and then has its old key, also if the task sets one.
-   */
-  private static boolean repeatsWithOtherBody(
-      Pair pair, Effect effect, PlanNode old, PlanNode node) {
-    TaskState task = pair.old.tasks[old.ordinal()];
-    boolean runsAgain =
-        node.part() == Part.MAIN
-            ? pair.continues && (task == null || !Resets.isFinished(node, task))
-            : task != null && !task.stage().ended();
-    boolean running = task != null && task.stage() == Stage.RUNNING;
-    return runsAgain
-        && effect.request().isInDoubt()
-        && !effect.is(Effect.SUPERSEDED)
-        && (running || !choosesItsKey(pair, effect, node))
-        && !node.task().type().equals(MoveRefusals.READ)
-        && !IdempotencyKeys.effect(pair.old, old.task(), pair.old.scope())
-            .equals(IdempotencyKeys.effect(pair.moved, node.task(), pair.moved.scope()));
-  }
-
-  /** With the same key and other parameters, an undo would not know which of them have counted. */
-  private static boolean choosesItsKey(Pair pair, Effect effect, PlanNode node) {
-    return node.task().idempotencyKey() != null
-        && (node.task().undo() < 0
-            || !effect.request().key().equals(IdempotencyKeys.own(pair.moved, node)));
   }
 
   /** Returns the task with an id, or null. */

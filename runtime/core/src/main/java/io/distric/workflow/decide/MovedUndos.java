@@ -10,7 +10,6 @@ import io.distric.workflow.state.EffectRecord;
 import io.distric.workflow.state.EndedRun;
 import io.distric.workflow.state.KeptValues;
 import io.distric.workflow.state.MoveEffect;
-import io.distric.workflow.state.Request;
 import io.distric.workflow.state.Undo;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -129,20 +128,6 @@ final class MovedUndos {
 
   private static byte[] input(InstanceDraft instance, Effect effect, PlanNode undo) {
     return undo.task().input().bind(UndoValues.scope(instance, effect));
-  }
-
-  /** Returns whether an undo that may have had its effect would get a new key. */
-  static boolean repeatsWithOtherBody(Pair pair, Effect effect, Effect moved, PlanNode undo) {
-    PlanNode old = UndoValues.undoOf(pair.old().plan, effect);
-    Request sent = old == null ? null : effect.requireUndo().request();
-    return old != null
-        && sent != null
-        && sent.isInDoubt()
-        && (undo.task().idempotencyKey() == null || sent.open())
-        && !IdempotencyKeys.effect(pair.old(), old.task(), UndoValues.scope(pair.old(), effect))
-            .equals(
-                IdempotencyKeys.effect(
-                    pair.moved(), undo.task(), UndoValues.scope(pair.moved(), moved)));
   }
 
   /**

@@ -20,8 +20,8 @@ final class MoveEffectText {
           "parameters", "a task behind an answered approval gets other parameters",
           "key",
               "the instance keeps its business key, although the new version computes another one",
-          "undo", "the undo of an effect is new, or gets other parameters",
-          "remain", "an effect cannot be undone any more, or cannot get its new undo");
+          "undo", "the undo of an effect is new or changes, or keeps an old value",
+          "remain", "an effect may remain, because it cannot be undone or gets a second one");
 
   private MoveEffectText() {}
 
