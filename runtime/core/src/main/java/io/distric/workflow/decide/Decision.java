@@ -39,7 +39,7 @@ final class Decision {
   /** The changes other than {@link #drafts}, in order. They are applied before the drafts. */
   final List<Change<?>> changes = new ArrayList<>(1);
 
-  /** What a move or repair changes for later tasks and undos. Only a dry run reads this. */
+  /** The tasks and undos that a move or repair changes. Only a dry run reads this. */
   final List<MoveEffect> consequences = new ArrayList<>(0);
 
   /** The task attempt that a worker has to start, or null. */

@@ -31,7 +31,7 @@ interface EffectRules {
   /** Returns whether a task that has ended has another key than in the first run. */
   boolean hasOtherKey(InstanceDraft instance, PlanNode node, Scope first);
 
-  /** Undoes what has to be undone, and ends an instance whose running tasks have ended. */
+  /** Starts the compensation of an instance whose running tasks have ended, or ends it. */
   void compensate(InstanceDraft instance);
 
   /** Starts the next undo. If there is none, ends the compensation. */

@@ -157,7 +157,7 @@ final class MovedRecords {
         : null;
   }
 
-  /** Counted effects cannot be undone. With a new undo they become one entry that says so. */
+  /** Counted effects cannot be undone. If their task gets an undo, one entry reports this. */
   private EffectRecord counted(Pair pair, EffectRecord record) {
     SortedMap<String, CountedEffects> all = new TreeMap<>(record.counted());
     EffectRecord moved = record;

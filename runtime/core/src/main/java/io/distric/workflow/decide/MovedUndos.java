@@ -131,8 +131,8 @@ final class MovedUndos {
   }
 
   /**
-   * Keeps the old values of what the move changes. A value that the old version did not have stays
-   * missing only if the task or its undo read it.
+   * Copies the old value of each constant and input that the move changes. A value that the old
+   * version did not have stays missing only if the task or its undo read it.
    */
   private static KeptValues changedValues(
       Pair pair, Effect effect, PlanNode task, @Nullable PlanNode undo) {
@@ -146,7 +146,7 @@ final class MovedUndos {
         continue;
       }
 
-      // After another run, the input of a child is no longer that of the effect.
+      // The input of a child belongs to its last run.
       boolean known =
           !effect.is(Effect.EARLIER_RUN)
               || ValueSource.of(pair.old(), effect.step(), path).kind() == ValueSource.Kind.FIXED;
@@ -190,7 +190,7 @@ final class MovedUndos {
         || (source.isEarlierRound() && inLaterRound.contains(source.owner()));
   }
 
-  /** Such an effect was made by a task that a version has removed, or stands for counted ones. */
+  /** Moves an effect whose task a version has removed, or the entry of counted effects. */
   private Effect withoutTask(Pair pair, Effect effect, String place) {
     List<String> steps = CountedEffects.steps(effect.step());
     WorkflowPlan plan = MovedRecords.planOf(pair.moved(), steps);
@@ -204,7 +204,7 @@ final class MovedUndos {
     return effect.with(KeptValues.LOST);
   }
 
-  /** Returns the entry that stands for the counted effects of a task with a new undo. */
+  /** Creates one entry for all counted effects of a task that gets an undo. */
   Effect ofCounted(Pair pair, String path, String undo, int position) {
     remains(pair.prefix() + path, "the record has only counted these effects");
     return Effect.ofMany(path, undo, position);

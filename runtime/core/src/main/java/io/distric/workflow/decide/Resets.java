@@ -84,7 +84,7 @@ final class Resets {
     for (PlanNode node : plan.nodes) {
       TaskState task = tasks[node.ordinal()];
       Event.Failure own = task == null || task.runs() == null ? null : task.runs().failure();
-      // The error of such a step has also told of its failed undos.
+      // Remove the failed undos from the error of the step.
       if (task != null && own != null && task.stage() == Stage.FAILED && !node.optional()) {
         tasks[node.ordinal()] = task.failed(task.order(), task.completedAt(), own);
       }

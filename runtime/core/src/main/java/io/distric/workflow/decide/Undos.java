@@ -137,7 +137,7 @@ final class Undos {
               new EffectRecord.Cause(new Event.Failure(Compensation.CANCELLED, reason), ""));
     }
     record = reopen.compensates() ? record.with(Undoing.UNFINISHED) : record;
-    // An instance that only stands in for the real one has no failure to handle.
+    // An instance with a new id runs only undo tasks, and not on_failure.
     record = same ? record : record.handled(true);
     InstanceDraft nested = outer.decision.reopen(Resets.forUndos(ended.with(record)));
     Resets.cancelOpenSteps(nested);

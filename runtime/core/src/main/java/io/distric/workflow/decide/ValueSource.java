@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a value comes from that an undo task reads, and so what can change it.
+ * The source of a value that an undo task reads. It decides when the value must be copied.
  *
  * @param owner the instance that has the value
  * @param isStep whether the value belongs to a step, and is no input or element
