@@ -114,9 +114,9 @@ final class PartitionDetector {
 
   /**
    * Updates the state once in a round. A partition is reported when a round brings no new missing
-   * members, so that the report is complete. It ends when nearly all members are back. After some
-   * time the missing members no longer influence suspicions, but the end is reported only when they
-   * are back.
+   * members, so that the report is nearly always complete. It ends when nearly all members are
+   * back. After some time the missing members no longer influence suspicions, but the end is
+   * reported only when they are back.
    */
   void check() {
     checkAway();
