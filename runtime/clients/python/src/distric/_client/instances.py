@@ -232,7 +232,7 @@ class Instances:
             "approvals": approvals or None,
             "position": position,
             "limit": page_size,
-            **dict.fromkeys(without, False),
+            **{str(flag): False for flag in without},
         }
         pages = self._transport.pages(Request("GET", "/instances", query), "instances")
         return itertools.chain.from_iterable(pages)
