@@ -124,9 +124,13 @@ final class NamespaceCreationIT {
         "the frozen coordinator has joined",
         () ->
             Files.readString(identity).contains("JOINED")
-                && logs(frozen, name).filter(it -> it.getJsonArray("members").size() == 3).count()
-                    == 3);
+                && logs(frozen, name).filter(NamespaceCreationIT::canVote).count() == 3);
     assertVotes(frozen, name);
+  }
+
+  /** Ratis does not count the vote of an empty replica, which could have lost its disk. */
+  private static boolean canVote(JsonObject log) {
+    return log.getJsonArray("members").size() == 3 && log.getLong("applied") > 0;
   }
 
   /** Freezes another coordinator, so that the namespace needs the vote of this one. */
