@@ -55,7 +55,7 @@ final class DecisionApplier {
   }
 
   private void apply(InstanceDraft draft) {
-    if (draft.finished != null) {
+    if (draft.finished != null && !Undos.onlyPassesOn(draft)) {
       finished.add(draft.finished);
     }
     InstanceState after = draft.toState();

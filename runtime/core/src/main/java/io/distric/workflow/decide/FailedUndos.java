@@ -112,7 +112,8 @@ final class FailedUndos {
     for (EndedRun run : failedRuns(record)) {
       EndedRun next = run.with(doneByHand(run.record(), prefix + run.place().name() + ".", chosen));
       if (next.counts().undone() > run.counts().undone()) {
-        changed = changed.with(next).withUndone(run.place().step(), run.since());
+        changed = changed.with(next);
+        changed = run.since() == 0 ? changed : changed.withUndone(run.place().step(), run.since());
       }
     }
     return changed;

@@ -78,7 +78,8 @@ final class HandOvers {
     }
     boolean reopened = old != null && inner.isReopened();
     int order = old != null && reopened ? old.order() : record.position() + 1;
-    int since = stood > 0 ? stood : order;
+    // Later steps do not go on from an effect whose undo has failed before they start.
+    int since = stood > 0 || counts.pending() == 0 ? stood : order;
     EndedRun source = old != null && reopened && !isOwn(old, id) ? old : ended;
     if (old != null && source.equals(old) && inner.undoing() == Undoing.NONE) {
       inner = inner.withCause(old.record().cause()).handled(old.record().isHandled());

@@ -228,7 +228,7 @@ final class MovedRecords {
     Pair pair = pair(outer, state(before, run), state(after, run), run.record(), continues);
     EffectRecord moved = move(pair, run.record());
     undos.leave(outer.old.id());
-    int since = run.since() == 0 && moved.counts().hasUndos() ? run.order() : run.since();
+    int since = run.since() == 0 && moved.counts().pending() > 0 ? run.order() : run.since();
     return new EndedRun(moved, run.order(), since, steps, run.input());
   }
 

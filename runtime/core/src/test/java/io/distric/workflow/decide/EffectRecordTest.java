@@ -162,6 +162,34 @@ final class EffectRecordTest {
   }
 
   @Test
+  void shouldKeepTheKeyOfATaskThatRanAfterAnUndoHadFailed() {
+    // given
+    TestWorld world =
+        new TestWorld(
+            """
+            workflow main {
+              workflow extra: child with { optional: true }
+              task pay: t.pay after extra
+            }
+            workflow child {
+              task book: t.book undo { task cancel: t.cancel }
+              fail no: "full" after book
+              on failure { compensate }
+            }
+            """);
+    world.failing.putAll(Map.of("cancel", "down", "pay", "timeout"));
+    world.start("{}");
+
+    // when
+    world.repairAndRetry(null);
+    world.retry(null);
+
+    // then
+    assertEquals(List.of("book", "pay", "cancel"), world.effects);
+    assertEquals("completed", world.status());
+  }
+
+  @Test
   void shouldKeepTheKeyOfAnElementThatAMoveHasPutInAnotherPosition() {
     // given
     String flow = "workflow main { foreach each: n in %s { task pay: t.pay { n: n } } }";
