@@ -10,7 +10,7 @@ final class Effect {
   final Request request;
   final Place place;
 
-  /** The effects before this one that stood when it was sent. */
+  /** The effects before this one that stood, without a begun undo, when it was sent. */
   final Set<Effect> basis = new HashSet<>();
 
   /** For a task of {@code on failure}: the failure for which it was sent first. */

@@ -29,6 +29,7 @@ final class Ledger {
   private final Map<String, Effect> byKey = new HashMap<>();
   private final Map<String, Effect> lastByPlace = new LinkedHashMap<>();
   private final Map<String, String> bodies = new HashMap<>();
+  private final Map<String, @Nullable Effect> triedUndos = new HashMap<>();
 
   /** The keys of the undos that the provider has carried out, and their effects. */
   private final Map<String, @Nullable Effect> undos = new HashMap<>();
@@ -75,7 +76,10 @@ final class Ledger {
       checkOldKey(effect, failure);
     }
     for (Effect other : effects) {
-      if (other.stands() && other.isAnswered() && effect.place.isBehind(other.place)) {
+      if (other.stands()
+          && !other.undoOpen
+          && other.isAnswered()
+          && effect.place.isBehind(other.place)) {
         effect.basis.add(other);
       }
     }
@@ -149,7 +153,12 @@ final class Ledger {
     if (undos.containsKey(request.key())) {
       return undos.get(request.key());
     }
-    Effect effect = target(request);
+    Effect found = target(request);
+    // Among equal requests without an effect, a repeated undo means the same one as before.
+    Effect earlier = triedUndos.get(request.key());
+    Effect effect =
+        earlier != null && found != null && !found.made && !earlier.made ? earlier : found;
+    triedUndos.put(request.key(), effect);
     if (effect != null && !effect.undone) {
       effect.undoOpen = true;
       effect.undone = arrives;
