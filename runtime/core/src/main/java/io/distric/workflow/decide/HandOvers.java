@@ -73,8 +73,10 @@ final class HandOvers {
       return;
     }
     int stood = old == null ? 0 : old.since();
-    if (old != null && stood > 0 && counts.undone() > old.record().counts().undone()) {
-      record = record.withUndone(ended.place().step(), stood);
+    if (old != null
+        && counts.undone() > old.record().counts().undone()
+        && (stood > 0 || hasRunAddedUndo(old.record(), inner))) {
+      record = record.withUndone(ended.place().step(), stood > 0 ? stood : old.order());
     }
     boolean reopened = old != null && inner.isReopened();
     int order = old != null && reopened ? old.order() : record.position() + 1;
@@ -92,6 +94,24 @@ final class HandOvers {
                 counts.hasUndos() ? since : 0,
                 source.steps(),
                 source.input()));
+  }
+
+  /** Returns whether an effect that had no undo at the last end was undone, after a move. */
+  private static boolean hasRunAddedUndo(EffectRecord before, EffectRecord after) {
+    for (Effect effect : before.own()) {
+      if (effect.undo() == null
+          && effect.stands()
+          && after.own().stream().anyMatch(it -> it.since() == effect.since() && it.isUndone())) {
+        return true;
+      }
+    }
+    for (EndedRun run : before.ended().list()) {
+      EndedRun later = after.ended().get(run.place());
+      if (later != null && hasRunAddedUndo(run.record(), later.record())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** An instance with another id has only stood in for the one that made the effects. */
