@@ -37,6 +37,9 @@ final class Effect {
   /** Whether an operator has left it open if the effect stands. No rule applies then. */
   boolean doubtful;
 
+  /** Whether its undo may have failed without a request, by {@code cancel --now}. */
+  boolean abandoned;
+
   Effect(int id, Request request) {
     this.id = id;
     this.request = request;

@@ -78,6 +78,7 @@ final class Ledger {
     for (Effect other : effects) {
       if (other.stands()
           && !other.undoOpen
+          && !other.abandoned
           && other.isAnswered()
           && effect.place.isBehind(other.place)) {
         effect.basis.add(other);
@@ -237,6 +238,7 @@ final class Ledger {
   /** Books that an operator has ended an instance without waiting for its undos. */
   void cancelledNow() {
     effects.forEach(it -> it.doubtful |= it.undoOpen);
+    effects.forEach(it -> it.abandoned = true);
   }
 
   /** Returns the effects inside a step that stand, although they have an undo in a version. */
