@@ -131,6 +131,8 @@ final class ProviderDifferencesTest {
         Map.of(
             "the type 'logout+jwt'", holder("logout+jwt", token("u")),
             "the type 'ID'", holder(token("u").put("typ", "ID")),
+            "bound to a key", holder(token("u").put("cnf", new JsonObject().put("x5t#S256", "h"))),
+            "type 'DPoP'", holder(token("u").put("typ", "DPoP")),
             "the claim 'at_hash'", holder(token("u").put("at_hash", "h")),
             "lacks the scope 'distric'", holder(token("u").put("scp", "openid distric.read")),
             "but for [other]", holder(token("u").put("aud", "other")),

@@ -24,6 +24,11 @@ record AccessToken(JsonObject header, Claims claims) {
     if (sign.isPresent()) {
       throw new SsoException("the token is no access token, because it has " + sign.get());
     }
+    if (isBound()) {
+      throw new SsoException(
+          "the token is bound to a key or certificate (claim 'cnf' or type 'DPoP'), whose proof"
+              + " this node cannot check; ask the provider for a bearer token");
+    }
     String required = claims.config().tokenScope();
     if (!required.isEmpty() && !scopes().contains(required)) {
       throw new SsoException(
@@ -51,6 +56,12 @@ record AccessToken(JsonObject header, Claims claims) {
     return Stream.of("client_id", "cid")
         .flatMap(claim -> claims.text(claim).stream())
         .anyMatch(claims.subject()::equals);
+  }
+
+  /** Whether only the owner of a key may use the token (RFC 7800, 8705 and 9449). */
+  private boolean isBound() {
+    return claims.json().getValue("cnf") != null
+        || claims.text("typ").orElse("").equalsIgnoreCase("DPoP");
   }
 
   /** Most providers do not mark access tokens, so only the signs of other types can be checked. */
