@@ -47,6 +47,9 @@ public record EndpointMessage(
 
     /** Slack tests the URL, and expects this text back. The request is no message. */
     record Challenge(String text) implements Answer {}
+
+    /** Slack tests the certificate of the server, and expects status 200. This is no message. */
+    record CertificateCheck() implements Answer {}
   }
 
   /** Maximum length of an id or key. */
@@ -67,7 +70,7 @@ public record EndpointMessage(
         form ? formAsJson(endpoint, FormBody.read(body, length)) : Arrays.copyOf(body, length);
     Value payload = parse(json);
     Answer answer = answer(endpoint, payload, form);
-    if (answer instanceof Answer.Challenge) {
+    if (answer instanceof Answer.Challenge || answer instanceof Answer.CertificateCheck) {
       return new EndpointMessage(json, null, null, Map.of(), answer);
     }
     String id = find("message id", endpoint.id(), headers, payload);
@@ -90,6 +93,19 @@ public record EndpointMessage(
         json, id, find("partition key", endpoint.key(), headers, payload), passed, answer);
   }
 
+  /** Returns whether a body is the check of the certificate, which Slack sends unsigned. */
+  public static boolean isCertificateCheck(RequestHeaders headers, byte[] body, int length) {
+    try {
+      return isForm(headers, body, length) && checksCertificate(FormBody.read(body, length));
+    } catch (EndpointRefusal unreadable) {
+      return false;
+    }
+  }
+
+  private static boolean checksCertificate(Value form) {
+    return Paths.field(form, "ssl_check").equals(new Value.Text("1"));
+  }
+
   private static Answer answer(Endpoint endpoint, Value payload, boolean form) {
     if (endpoint.signature().scheme() != Endpoint.Scheme.SLACK) {
       return new Answer.Receipt();
@@ -97,6 +113,9 @@ public record EndpointMessage(
     if (Paths.field(payload, "type").equals(new Value.Text("url_verification"))
         && Paths.field(payload, "challenge") instanceof Value.Text(var text)) {
       return new Answer.Challenge(text);
+    }
+    if (form && checksCertificate(payload)) {
+      return new Answer.CertificateCheck();
     }
     return form ? new Answer.Empty() : new Answer.Receipt();
   }

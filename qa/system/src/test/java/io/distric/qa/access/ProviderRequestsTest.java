@@ -131,6 +131,26 @@ final class ProviderRequestsTest {
   }
 
   @Test
+  void shouldAnswerNoUnsignedRequestOfSlackButItsCheckOfTheCertificate() throws Exception {
+    // when
+    HttpResponse<String> check = postUnsigned("ssl_check=1&token=x");
+    HttpResponse<String> signed = post("chat", "secret", "ssl_check=1&token=x");
+    HttpResponse<String> withFields = postUnsigned("ssl_check=1&trigger_id=t2&text=unsigned-text");
+
+    // then
+    assertEquals("200 ", check.statusCode() + " " + check.body());
+    assertEquals("200 ", signed.statusCode() + " " + signed.body());
+    assertEquals(200, withFields.statusCode());
+    assertFalse(isOnDisk("unsigned-text"));
+    assertEquals(401, postUnsigned("ssl_check=0&trigger_id=t3").statusCode());
+    assertEquals(401, postUnsigned("ssl_check=1&token=" + "x".repeat(2000)).statusCode());
+  }
+
+  private static HttpResponse<String> postUnsigned(String form) throws Exception {
+    return node.post("/hooks/chat", "application/x-www-form-urlencoded", form.getBytes(UTF_8));
+  }
+
+  @Test
   void shouldRefuseTheRequestsOfAnEndpointWithARoleThatTheOperatorDoesNotAllow() throws Exception {
     // when
     HttpResponse<String> refused = post("greedy", "secret", "{}");

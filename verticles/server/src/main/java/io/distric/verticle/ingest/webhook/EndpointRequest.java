@@ -42,6 +42,9 @@ final class EndpointRequest implements Upload.Receiver {
   private static final int OK = 200;
   private static final int RETRY_SECONDS = 30;
 
+  /** A longer body without a signature is not parsed. */
+  private static final int UNSIGNED_BYTES_MAX = 1024;
+
   private final Server server;
   private final Endpoint endpoint;
   private final HttpServerRequest request;
@@ -79,8 +82,43 @@ final class EndpointRequest implements Upload.Receiver {
       checkEncoding();
       Upload.read(request, this, server.bodyBytesMax(), server.unverified());
     } catch (EndpointRefusal e) {
-      Upload.drop(request, server.bodyBytesMax());
-      refuse(e, List.of());
+      if (e.reason() == Reason.NO_SIGNATURE
+          && endpoint.signature().scheme() == Endpoint.Scheme.SLACK) {
+        Upload.read(request, new Unsigned(e), server.bodyBytesMax(), server.unverified());
+      } else {
+        Upload.drop(request, server.bodyBytesMax());
+        refuse(e, List.of());
+      }
+    }
+  }
+
+  /** Answers Slack's check of the certificate, and refuses each other body. */
+  private final class Unsigned implements Upload.Receiver {
+
+    private final EndpointRefusal refusal;
+
+    Unsigned(EndpointRefusal refusal) {
+      this.refusal = refusal;
+    }
+
+    @Override
+    public void received(HttpServerRequest same, byte[] bytes, int length) {
+      if (length <= UNSIGNED_BYTES_MAX
+          && EndpointMessage.isCertificateCheck(request::getHeader, bytes, length)) {
+        var _ = answerEmpty();
+      } else {
+        refuse(refusal, List.of());
+      }
+    }
+
+    @Override
+    public void tooLarge(HttpServerRequest same) {
+      refuse(refusal, List.of());
+    }
+
+    @Override
+    public void tooMuch(HttpServerRequest same) {
+      refuse(refusal, List.of());
     }
   }
 
@@ -131,6 +169,8 @@ final class EndpointRequest implements Upload.Receiver {
         var _ =
             HttpResponses.json(
                 request, OK, new JsonText(128).object().name("challenge").text(text).endObject());
+      } else if (message.answer() instanceof EndpointMessage.Answer.CertificateCheck) {
+        var _ = answerEmpty();
       } else {
         send(message);
       }
@@ -190,10 +230,13 @@ final class EndpointRequest implements Upload.Receiver {
     var _ =
         switch (reply) {
           case Problem problem -> HttpResponses.problem(request, problem);
-          case Receipt _ when expected instanceof EndpointMessage.Answer.Empty ->
-              HttpResponses.send(request, OK, "text/plain", Buffer.buffer());
+          case Receipt _ when expected instanceof EndpointMessage.Answer.Empty -> answerEmpty();
           case Receipt receipt -> server.responses().receipt(request, receipt);
         };
+  }
+
+  private Future<?> answerEmpty() {
+    return HttpResponses.send(request, OK, "text/plain", Buffer.buffer());
   }
 
   private void refuse(EndpointRefusal refusal, List<String> faults) {
