@@ -23,6 +23,8 @@ final class KafkaProducers {
   /** The number of attempts that use each open producer. */
   private final Map<KafkaProducer<byte[], byte[]>, Integer> users = new HashMap<>();
 
+  private boolean closed;
+
   KafkaProducers(KafkaSettings settings) {
     this.settings = settings;
   }
@@ -60,9 +62,14 @@ final class KafkaProducers {
     }
   }
 
+  synchronized boolean isClosed() {
+    return closed;
+  }
+
   void close() {
     List<KafkaProducer<byte[], byte[]>> open;
     synchronized (this) {
+      closed = true;
       open = List.copyOf(users.keySet());
     }
     open.forEach(this::discard);

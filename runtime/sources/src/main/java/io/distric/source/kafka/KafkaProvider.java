@@ -24,6 +24,6 @@ public final class KafkaProvider implements SourceProvider {
 
   @Override
   public SendingTask sender(NodeConfig config) throws IOException {
-    return new KafkaSendTask(config.kafka(), KafkaSettings.of(config.kafka()));
+    return new KafkaSendTask(config.kafka(), new KafkaProducers(KafkaSettings.of(config.kafka())));
   }
 }

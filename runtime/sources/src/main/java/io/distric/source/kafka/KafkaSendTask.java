@@ -34,12 +34,15 @@ final class KafkaSendTask implements SendingTask {
   /** A working broker confirms a record within this time, so that its producer can stay open. */
   private static final long GRACE_MILLIS = 250;
 
+  /** Maximum number of tries in one attempt. Its time limit normally ends them earlier. */
+  private static final int TRIES_MAX = 100;
+
   private final KafkaConfig config;
   private final KafkaProducers producers;
 
-  KafkaSendTask(KafkaConfig config, KafkaSettings settings) {
+  KafkaSendTask(KafkaConfig config, KafkaProducers producers) {
     this.config = config;
-    this.producers = new KafkaProducers(settings);
+    this.producers = producers;
   }
 
   @Override
@@ -64,13 +67,7 @@ final class KafkaSendTask implements SendingTask {
     } catch (IllegalArgumentException e) {
       return TaskOutcome.rejected("bad_input", String.valueOf(e.getMessage()));
     }
-    try {
-      return send(record);
-    } catch (InterruptException e) {
-      throw new InterruptedException();
-    } catch (KafkaException e) {
-      return failure(e, topic, false);
-    }
+    return send(record);
   }
 
   private static boolean allows(String allowed, String topic) {
@@ -121,26 +118,72 @@ final class KafkaSendTask implements SendingTask {
     return SendingTask.content(value);
   }
 
+  /** Sends a record, and sends it again if another attempt closes its producer. */
   private TaskOutcome send(ProducerRecord<byte[], byte[]> record) throws InterruptedException {
+    boolean sent = false;
+    for (int tries = 0; tries < TRIES_MAX && !producers.isClosed(); tries++) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      try {
+        return sendOnce(record);
+      } catch (ProducerClosedException closed) {
+        sent |= closed.hadRecord;
+      } catch (ExecutionException e) {
+        Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+        return sent ? unconfirmed(cause) : failure(cause, record.topic(), true);
+      } catch (InterruptException e) {
+        throw new InterruptedException();
+      } catch (KafkaException e) {
+        // The closed producer would have waited for a broker, so its successor does too.
+        if (!sent || !(e instanceof RetriableException)) {
+          return sent ? unconfirmed(e) : failure(e, record.topic(), false);
+        }
+      }
+    }
+    return sent
+        ? TaskOutcome.failed(
+            "connection_lost", "Kafka has not confirmed the record before its producer closed")
+        : TaskOutcome.failed("connect_failed", "the producer closed before it took the record");
+  }
+
+  private TaskOutcome sendOnce(ProducerRecord<byte[], byte[]> record)
+      throws ProducerClosedException, ExecutionException, InterruptedException {
     KafkaProducer<byte[], byte[]> producer = producers.take();
+    boolean knowsTopic = false;
     try {
       // This fails if no broker knows the topic. The record has then certainly not been sent.
       var _ = producer.partitionsFor(record.topic());
+      knowsTopic = true;
       RecordMetadata stored = deliver(producer, record);
       return TaskOutcome.completed(
           Map.of("partition", stored.partition(), "offset", stored.offset()));
-    } catch (ExecutionException e) {
-      return producers.isOpen(producer)
-          ? failure(Objects.requireNonNullElse(e.getCause(), e), record.topic(), true)
-          : TaskOutcome.failed(
-              "connection_lost", "Kafka has not confirmed the record before its producer closed");
-    } catch (IllegalStateException e) {
-      if (producers.isOpen(producer)) {
-        throw e;
+    } catch (InterruptException e) {
+      throw e;
+    } catch (ExecutionException | KafkaException | IllegalStateException e) {
+      if (!producers.isOpen(producer)) {
+        throw new ProducerClosedException(e);
       }
-      return TaskOutcome.failed("connect_failed", "the producer closed before it took the record");
+      if (knowsTopic && e instanceof KafkaException) {
+        // A producer stays unusable after some errors, such as a refused login.
+        producers.discard(producer);
+      }
+      throw e;
     } finally {
       producers.release(producer);
+    }
+  }
+
+  /** Another attempt, or the end of the worker, has closed the producer. */
+  private static final class ProducerClosedException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    /** Whether Kafka may have the record. */
+    final boolean hadRecord;
+
+    ProducerClosedException(Exception cause) {
+      super(cause);
+      this.hadRecord = cause instanceof ExecutionException;
     }
   }
 
@@ -157,13 +200,12 @@ final class KafkaSendTask implements SendingTask {
         producers.discard(producer);
       }
       throw e;
-    } catch (InterruptException e) {
-      throw e;
-    } catch (KafkaException e) {
-      // A producer stays unusable after some errors, such as a refused login.
-      producers.discard(producer);
-      throw e;
     }
+  }
+
+  private static TaskOutcome unconfirmed(Throwable fault) {
+    return TaskOutcome.failed(
+        "connection_lost", "Kafka has not confirmed the record: " + fault.getMessage());
   }
 
   private TaskOutcome failure(Throwable fault, String topic, boolean sent) {
@@ -177,9 +219,7 @@ final class KafkaSendTask implements SendingTask {
               "Kafka has refused access; give the user the permission WRITE for '" + topic + "'");
       case RecordTooLargeException _, InvalidRecordException _, InvalidTopicException _ ->
           TaskOutcome.rejected("bad_input", "Kafka refuses the record: " + fault.getMessage());
-      case RetriableException _ when sent ->
-          TaskOutcome.failed(
-              "connection_lost", "Kafka has not confirmed the record: " + fault.getMessage());
+      case RetriableException _ when sent -> unconfirmed(fault);
       default ->
           TaskOutcome.failed(
               sent ? "connection_lost" : "connect_failed", KafkaFaults.explain(fault, config));
