@@ -12,6 +12,8 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
@@ -19,6 +21,7 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
 /**
  * The databases that tasks can use, by name. The file {@code databases.properties} has lines such
@@ -36,6 +39,9 @@ final class Databases {
 
   /** Ends the settings, advisory locks, cursors and temporary tables of a session in PostgreSQL. */
   private static final String POSTGRES_RESET = "discard all";
+
+  private static final String READ_ONLY = "readOnly";
+  private static final Pattern READ_ONLY_IN_URL = Pattern.compile("(?i)[?&;]readOnly=([^&;]*)");
 
   private final Map<String, HikariConfig> settings = new TreeMap<>();
   private final Map<String, String> resets = new TreeMap<>();
@@ -104,6 +110,8 @@ final class Databases {
     pool.setAutoCommit(false);
     pool.setPoolName("distric-" + name);
     pool.setJdbcUrl(url);
+    // The pool sets this on each connection, whatever the driver was told.
+    pool.setReadOnly(readsOnly(name, url, section));
     String connections = take(section, "connections", CONNECTIONS);
     if (!connections.matches("[1-9][0-9]{0,3}")) {
       throw new IOException(
@@ -134,6 +142,22 @@ final class Databases {
     return pool;
   }
 
+  /** Either the URL or a line of the file can forbid changes. */
+  private boolean readsOnly(String name, String url, Properties section) throws IOException {
+    List<String> values = new ArrayList<>();
+    READ_ONLY_IN_URL.matcher(url).results().forEach(found -> values.add(found.group(1)));
+    section.stringPropertyNames().stream()
+        .filter(READ_ONLY::equalsIgnoreCase)
+        .forEach(key -> values.add(section.getProperty(key)));
+    for (String value : values) {
+      if (!value.matches("(?i)true|false|1|0|on|off|yes|no")) {
+        throw new IOException(
+            "%s: readOnly of %s must be true or false, but is '%s'".formatted(file, name, value));
+      }
+    }
+    return values.stream().anyMatch(value -> value.matches("(?i)true|1|on|yes"));
+  }
+
   private void requireDriver(String name, String url) throws IOException {
     try {
       DriverManager.getDriver(url);
@@ -155,6 +179,11 @@ final class Databases {
 
   Set<String> names() {
     return settings.keySet();
+  }
+
+  /** Whether the operator has forbidden changes in one of the {@link #names}. */
+  boolean isReadOnly(String name) {
+    return Objects.requireNonNull(settings.get(name)).isReadOnly();
   }
 
   /**

@@ -97,6 +97,13 @@ public final class SqlTask implements TaskPlugin {
     if (!databases.names().contains(name)) {
       return TaskOutcome.rejected("bad_input", databases.unknownMessage(name));
     }
+    boolean readOnly = databases.isReadOnly(name);
+    if (readOnly && statements.stream().anyMatch(it -> it.text().leavesTransaction())) {
+      return TaskOutcome.rejected(
+          "bad_input",
+          "database '%s' has readOnly, so no statement may follow a commit or rollback; remove it"
+              .formatted(name));
+    }
     Connection connection;
     try {
       connection = databases.connect(name, context.resultBytesMax());
@@ -105,6 +112,13 @@ public final class SqlTask implements TaskPlugin {
     }
     boolean reusable = false;
     try {
+      if (readOnly && !reportsReadOnly(connection)) {
+        return TaskOutcome.rejected(
+            "bad_input",
+            ("the driver of database '%s' ignores readOnly; remove this setting, and use an"
+                    + " account that may only read")
+                .formatted(name));
+      }
       Transaction transaction = new Transaction(name, connection, statements, context);
       TaskOutcome outcome = work.apply(transaction);
       // Closing takes a moment, so a session that is not reused also needs the reset for its locks.
@@ -115,6 +129,14 @@ public final class SqlTask implements TaskPlugin {
       return outcome;
     } finally {
       databases.release(name, connection, reusable);
+    }
+  }
+
+  private static boolean reportsReadOnly(Connection connection) {
+    try {
+      return connection.isReadOnly();
+    } catch (SQLException unsupported) {
+      return false;
     }
   }
 

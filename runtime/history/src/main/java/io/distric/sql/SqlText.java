@@ -18,6 +18,7 @@ record SqlText(List<String> verbs) {
   private static final Set<String> CHANGING = Set.of("insert", "update", "delete", "merge");
   private static final Set<String> READING = Set.of("select", "values", "table");
   private static final Set<String> COMMITTING = Set.of("commit", "end");
+  private static final Set<String> ENDING = Set.of("commit", "end", "rollback", "abort", "prepare");
   private static final Set<String> CONTROLLING =
       Set.of("begin", "start", "rollback", "abort", "prepare");
 
@@ -74,6 +75,11 @@ record SqlText(List<String> verbs) {
   /** Whether a statement follows a {@code commit}, so that an error can leave changes behind. */
   boolean continuesAfterCommit() {
     return verbs.reversed().stream().skip(1).anyMatch(COMMITTING::contains);
+  }
+
+  /** Whether a statement follows the end of a transaction, and so is not a part of it. */
+  boolean leavesTransaction() {
+    return verbs.reversed().stream().skip(1).anyMatch(ENDING::contains);
   }
 
   /** Whether the text may leave settings, temporary tables or the like in its session. */

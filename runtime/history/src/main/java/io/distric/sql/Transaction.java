@@ -123,6 +123,10 @@ final class Transaction {
       if (commitsItself || !(procedure || NOT_IN_TRANSACTION.equals(e.getSQLState()))) {
         throw e;
       }
+      // Only a transaction keeps a statement from writing.
+      if (connection.isReadOnly()) {
+        throw e;
+      }
       // Nothing is stored yet, so the text can run again without a transaction around it.
       connection.rollback();
       commitsInParts = procedure;

@@ -45,7 +45,12 @@ final class SqlSessionTest {
         """
             .formatted(server.url().replace("distric@", ""), PostgresServer.PASSWORD);
     String text =
-        database.replace("NAME", "shop") + database.replace("NAME", "kept") + "kept.reset=";
+        database.replace("NAME", "shop")
+            + (database.replace("NAME", "kept") + "kept.reset=\n")
+            + (database.replace("NAME", "line") + "line.readOnly=true\n")
+            + database
+                .replace("NAME", "url")
+                .replaceFirst("\n", "?readOnly=true&readOnlyMode=always\n");
     Path file = Files.writeString(dir.resolve("databases.properties"), text);
     task = new SqlTask(new Databases(file, Duration.ofMinutes(1)));
   }
@@ -100,6 +105,35 @@ final class SqlSessionTest {
 
     // then
     assertEquals(List.of(Map.of("a", "a")), rows("kept", "select current_setting('app.tenant') a"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          insert into fixed values (1)                | sql_25006
+          begin; insert into fixed values (1); commit | sql_25006
+          commit; insert into fixed values (1)        | bad_input
+          rollback; insert into fixed values (1)      | bad_input
+          call commit_and_insert()                    | sql_2D000
+          """)
+  void shouldChangeNothingInADatabaseThatIsReadOnly(String sql, String code) {
+    // given
+    rows("shop", "create table if not exists fixed (n int)");
+    rows(
+        "shop",
+        "create or replace procedure commit_and_insert() language plpgsql as"
+            + " $$ begin commit; insert into fixed values (1); end $$");
+
+    for (String database : List.of("line", "url")) {
+      // when
+      TaskOutcome outcome = run(database, sql);
+
+      // then
+      assertEquals(code, assertInstanceOf(TaskOutcome.Failed.class, outcome).code());
+      assertEquals(List.of(), rows(database, "select n from fixed"));
+    }
   }
 
   private static Object rows(String database, String sql) {
