@@ -104,6 +104,7 @@ public enum ProblemCode implements ProblemKind {
   WRONG_NAMESPACE(5461, 403, "Wrong namespace"),
   NAMESPACE_REFUSED(5462, 409, "Change of a namespace refused"),
   NAMESPACE_ELSEWHERE(5463, 503, "Namespace is on other coordinators"),
+  BACKUP_FAILED(5481, 503, "Backup failed"),
   TOKEN_NOT_FOUND(5017, 404, "No such key"),
   FACTS_UNAVAILABLE(5020, 503, "Windows or live tables cannot be reached"),
   WINDOW_NOT_FOUND(5021, 404, "No such window"),

@@ -106,7 +106,7 @@ final class BackupRoutes implements Routes {
       Problem problem =
           failed instanceof RefusedException refused
               ? refused.problem()
-              : ProblemCode.OVERLOADED.retry(
+              : ProblemCode.BACKUP_FAILED.retry(
                   "the backup failed: " + FailureText.of(failed), RETRY_SECONDS);
       out.fail(() -> HttpResponses.problem(call.request(), problem));
     } finally {
