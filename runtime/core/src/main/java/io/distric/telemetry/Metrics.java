@@ -144,6 +144,9 @@ public final class Metrics {
   /** Gauge: size of the files of waiting instances in bytes, by tag {@link #PARTITION}. */
   public static final String INSTANCES_DISK_BYTES = "distric.instances.disk.bytes";
 
+  /** Gauge: 1 while waiting instances cannot be written to disk, by tag {@link #PARTITION}. */
+  public static final String INSTANCES_DISK_FAILING = "distric.instances.disk.failing";
+
   /** Counter: ended workflow instances, by tag {@link #STATUS}. */
   public static final String INSTANCES_ENDED = "distric.instances.ended";
 

@@ -45,6 +45,9 @@ public final class InstanceFiles implements AutoCloseable {
   private int created;
   private boolean closed;
 
+  /** Whether instances stay in the heap, because the last attempt to write them has failed. */
+  volatile boolean unwritable;
+
   private InstanceFiles(Path folder, int segmentBytes) {
     this.folder = folder;
     this.segmentBytes = segmentBytes;
@@ -70,6 +73,11 @@ public final class InstanceFiles implements AutoCloseable {
   /** Returns the size of all files in bytes. */
   public long bytes() {
     return bytes.get();
+  }
+
+  /** Returns whether instances stay in the heap, because they cannot be written. */
+  public boolean isUnwritable() {
+    return unwritable;
   }
 
   /** Keeps the files that the current state needs, so that a view of it can be read later. */

@@ -216,8 +216,11 @@ public final class WaitingInstances {
       do {
         moved = moveBatch(disk, store, now);
       } while (moved && needsRoom(disk));
-      return compact(store) || moved;
+      moved |= compact(store);
+      disk.files().unwritable = false;
+      return moved;
     } catch (IOException failed) {
+      disk.files().unwritable = true;
       if (isOverfull(disk)) {
         throw store.fail("writing waiting instances, for which the heap has no room,", failed);
       }

@@ -2,6 +2,7 @@ package io.distric.workflow.state;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -397,6 +398,7 @@ final class InstanceFilesTest {
       it.rig.apply(new Command.SendSignal(id, "other", TestWorld.json("{}"), "ann"));
       Files.delete(blocked);
       it.rig.advance(WaitingInstances.RETRY_MILLIS - 1);
+      assertTrue(it.files.isUnwritable());
       assertEquals(0, it.onDisk());
 
       // when
@@ -404,6 +406,7 @@ final class InstanceFilesTest {
 
       // then
       assertTrue(it.onDisk() > 100, () -> it.onDisk() + " instances");
+      assertFalse(it.files.isUnwritable());
       assertEquals("", it.rig.engine.fault());
       assertArrayEquals(EngineRig.snapshot(it.rig.replayed()), EngineRig.snapshot(it.rig.engine));
     }

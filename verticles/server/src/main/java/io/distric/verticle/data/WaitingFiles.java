@@ -34,6 +34,7 @@ final class WaitingFiles implements AutoCloseable {
     opened.add(files);
     Tags tags = Tags.of(Metrics.PARTITION, Integer.toString(partition));
     registry.gauge(Metrics.INSTANCES_DISK_BYTES, tags, files, InstanceFiles::bytes);
+    registry.gauge(Metrics.INSTANCES_DISK_FAILING, tags, files, it -> it.isUnwritable() ? 1 : 0);
     return new InstanceDisk(files, () -> StorageLimits.openBytesMax(config));
   }
 

@@ -348,12 +348,21 @@ public final class Diagnosis {
 
   private void checkNode(Report report) {
     Metrics metrics = report.metrics();
+    boolean unwritable = metrics.sum("distric_instances_disk_failing") > 0;
+    String freeDisk =
+        "free space on the disk of the folder instances/, or repair it; the log of the node has the"
+            + " path and the error";
+    if (unwritable) {
+      addProblem(
+          report.name() + " cannot write waiting instances to disk, so that they fill its memory",
+          freeDisk);
+    }
     for (Metrics.Sample sample : metrics.positive("distric_messages_shed_total").toList()) {
       String limit = sample.labels().getOrDefault("limit", "");
       addHint(
           "%s has refused %.0f messages since its start because of the limit %s"
               .formatted(report.name(), sample.value(), limit),
-          shedAdvice(limit));
+          unwritable && limit.equals("coordinate.openBytesMax") ? freeDisk : shedAdvice(limit));
     }
     long lag = metrics.sum("distric_history_lag");
     if (lag > HISTORY_LAG_MAX) {

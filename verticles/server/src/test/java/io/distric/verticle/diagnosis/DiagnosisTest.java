@@ -56,6 +56,22 @@ final class DiagnosisTest {
   }
 
   @Test
+  void shouldNameTheDiskOfWaitingInstances() {
+    // given
+    String metrics = HEALTHY + "distric_instances_disk_failing{partition=\"0\"} 1.0\n";
+
+    // when
+    List<String> found = findings(cluster("n1", "n1", "n2", "n3"), nodes("active"), metrics);
+
+    // then
+    assertEquals(
+        List.of(
+            "problem: http://n1 cannot write waiting instances to disk, so that they fill its"
+                + " memory"),
+        found);
+  }
+
+  @Test
   void shouldReportTheShortestTimeAfterWhichIdsAreForgotten() {
     // given
     String metrics =
