@@ -3848,6 +3848,8 @@ export interface components {
              * @description messages a second at each of its coordinators; 0: no limit
              */
             rate_per_second: number;
+            /** @description only in the answer to a creation: secrets, settings and folders that apply to it because of its name */
+            inherits?: string[];
             /**
              * Format: date-time
              * @description null or absent for default
@@ -8070,6 +8072,8 @@ export interface operations {
             query: {
                 /** @description name of the namespace, as a confirmation */
                 confirm: string;
+                /** @description whether the answer names the files and settings that remain */
+                report?: boolean;
             };
             header?: never;
             path: {
@@ -8080,6 +8084,18 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
+            /** @description The namespace is deleted, and a report was requested */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description secrets, settings and folders that apply to the next namespace with this name */
+                        remains: string[];
+                    };
+                };
+            };
             /** @description The namespace is deleted */
             204: {
                 headers: {

@@ -66,7 +66,12 @@ public final class ClusterJson {
 
   /** Writes a namespace as an object. */
   public static void namespace(JsonText out, ClusterStatus.Namespace namespace) {
-    out.object();
+    namespaceFields(out.object(), namespace);
+    out.endObject();
+  }
+
+  /** Adds the fields of a namespace to an open object. */
+  public static void namespaceFields(JsonText out, ClusterStatus.Namespace namespace) {
     out.name("name").text(namespace.name());
     out.name("state").text(namespace.state());
     out.name("coordinators").texts(namespace.coordinators());
@@ -74,7 +79,6 @@ public final class ClusterJson {
     out.name("memory_percent").number(namespace.memoryPercent());
     out.name("rate_per_second").number(namespace.ratePerSecond());
     out.name("created_at").timeOrNothing(namespace.createdAt());
-    out.endObject();
   }
 
   /**

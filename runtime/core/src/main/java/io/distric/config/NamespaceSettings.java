@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the configuration of a namespace from that of its node. */
@@ -95,6 +97,34 @@ public final class NamespaceSettings {
   public static String watchedFolder(NodeConfig node, String name) {
     String folder = child(node.namespaces().catalogDir(), name);
     return !folder.isEmpty() && Files.isDirectory(Path.of(folder)) ? folder : "";
+  }
+
+  /**
+   * Describes the files and settings of a node that apply to each namespace with a name, for the
+   * operator.
+   */
+  public static List<String> following(NodeConfig node, String name) {
+    List<String> found = new ArrayList<>();
+    addIfExists(found, "the secrets in ", child(node.secrets().dir(), name));
+    addIfExists(found, "the settings in ", child(node.namespaces().configDir(), name + ".yaml"));
+    addIfExists(found, "the watched folder ", watchedFolder(node, name));
+    Pattern entry = Pattern.compile("(^|[,\\s])" + Pattern.quote(name + "/"));
+    if (entry.matcher(node.oidc().roles()).find()) {
+      found.add("the roles %s/* in oidc.roles".formatted(name));
+    }
+    if (entry.matcher(node.tls().clients()).find()) {
+      found.add("the roles %s/* in tls.clients".formatted(name));
+    }
+    if (!node.replica().skipEntriesOf(name).isEmpty()) {
+      found.add("the entries %s/* in replica.skipEntries".formatted(name));
+    }
+    return found;
+  }
+
+  private static void addIfExists(List<String> found, String what, String path) {
+    if (!path.isEmpty() && Files.exists(Path.of(path))) {
+      found.add(what + Path.of(path).toAbsolutePath().normalize());
+    }
   }
 
   private static @Nullable Path file(NamespacesConfig config, String name) throws IOException {

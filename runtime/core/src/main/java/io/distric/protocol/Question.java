@@ -18,6 +18,9 @@ public record Question(String topic, byte[] body) {
   /** Whether the coordinator can be a first member of a new namespace. The answer is empty. */
   public static final String ROLL_CALL = "roll-call";
 
+  /** The files and settings for the namespace whose name is the body, as lines of text. */
+  public static final String NAMESPACE_REMAINS = "namespace-remains";
+
   /** Creates a question without a body. */
   public Question(String topic) {
     this(topic, new byte[0]);

@@ -32,6 +32,35 @@ final class NamespaceSettingsTest {
   }
 
   @Test
+  void shouldNameTheFilesAndSettingsThatFollowAName() throws IOException {
+    // given
+    Path secrets = Files.createDirectories(dir.resolve("secrets/pay"));
+    Path rules = Files.createDirectories(dir.resolve("rules/pay"));
+    Path settings = Files.writeString(dir.resolve("pay.yaml"), "");
+    NodeConfig node =
+        ConfigLoader.with(
+            Map.of(
+                "secrets.dir", dir.resolve("secrets").toString(),
+                "namespaces.catalogDir", dir.resolve("rules").toString(),
+                "namespaces.configDir", dir.toString(),
+                "tls.certificateFile", "c",
+                "tls.keyFile", "k",
+                "tls.authoritiesFile", "a",
+                "tls.coordinators", "n",
+                "tls.clients", "viewer=a, pay/client=b"));
+
+    // then
+    assertEquals(
+        List.of(
+            "the secrets in " + secrets,
+            "the settings in " + settings,
+            "the watched folder " + rules,
+            "the roles pay/* in tls.clients"),
+        NamespaceSettings.following(node, "pay"));
+    assertEquals(List.of(), NamespaceSettings.following(node, "ay"));
+  }
+
+  @Test
   void shouldNotInheritBrokersPluginsOrFolders() throws IOException {
     // given
     NodeConfig node =

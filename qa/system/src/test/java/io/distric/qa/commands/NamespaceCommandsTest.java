@@ -54,6 +54,8 @@ final class NamespaceCommandsTest {
             "false",
             "http.key",
             ADMIN,
+            "secrets.dir",
+            Files.createDirectories(dir.resolve("secrets")).toString(),
             "ports.tcp",
             "0");
   }
@@ -105,6 +107,26 @@ final class NamespaceCommandsTest {
     assertNotEquals(0, run(key, "token whoami"));
     assertNotEquals(0, run(ADMIN, "get rules --namespace trial"));
     assertTrue(console.err().contains("DC-5460"), console.err());
+  }
+
+  @Test
+  void shouldNameTheSecretsThatOutliveANamespace() throws Exception {
+    // given
+    succeed(ADMIN, "namespace create reused --on n0");
+    assertEquals("", console.err());
+    Path folder = Files.createDirectories(dir.resolve("secrets/reused"));
+    Path secret = Files.writeString(folder.resolve("token"), "old");
+    String named = "the secrets in " + folder + ", on n0, n1, n2";
+
+    // when
+    succeed(ADMIN, "namespace delete reused --confirm reused");
+    String deletion = console.err();
+    succeed(ADMIN, "namespace create reused --on n0");
+
+    // then
+    assertTrue(deletion.contains(named), deletion);
+    assertTrue(console.err().contains(named), console.err());
+    assertTrue(Files.exists(secret));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.distric.client;
 
+import io.distric.client.json.Json;
 import io.distric.client.model.Namespace;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,5 +92,16 @@ public final class Namespaces {
   public void delete(String name, String confirmation) {
     transport.read(
         Request.delete("/namespaces/{}", name).query("confirm", confirmation), text -> text);
+  }
+
+  /**
+   * Does the same as {@link #delete}, and describes the secrets, settings and folders that remain
+   * on the coordinators. They apply to the next namespace with this name. A node of an older
+   * release describes none.
+   */
+  public List<String> deleteAndReport(String name, String confirmation) {
+    return transport.read(
+        Request.delete("/namespaces/{}", name).query("confirm", confirmation).query("report", true),
+        text -> text.isEmpty() ? List.of() : Json.parseObject(text).texts("remains"));
   }
 }

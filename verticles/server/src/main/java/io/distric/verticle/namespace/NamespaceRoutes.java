@@ -14,6 +14,7 @@ import io.distric.verticle.route.BlockingReads;
 import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.JsonBody;
+import io.distric.verticle.route.Parameters;
 import io.distric.verticle.route.Routes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -33,10 +34,12 @@ final class NamespaceRoutes implements Routes {
   private static final String RATE = "rate_per_second";
 
   private final NamespaceCommands commands;
+  private final NamespaceRemains remains;
   private final BlockingReads threads = new BlockingReads(INFLIGHT_MAX);
 
-  NamespaceRoutes(NamespaceCommands commands) {
+  NamespaceRoutes(NamespaceCommands commands, NamespaceRemains remains) {
     this.commands = commands;
+    this.remains = remains;
   }
 
   @Override
@@ -73,7 +76,9 @@ final class NamespaceRoutes implements Routes {
           "invalid name '%s'; %s".formatted(name, NamespaceInfo.NAME_FORM), NAME);
     }
     List<String> nodes = body.fields().fields().containsKey(COORDINATORS) ? nodes(body) : List.of();
-    return json(commands.create(author, name, nodes, limits(body)));
+    JsonText out = new JsonText(256).object();
+    ClusterJson.namespaceFields(out, commands.create(author, name, nodes, limits(body)));
+    return out.name("inherits").texts(remains.of(name)).endObject();
   }
 
   private void place(Call call) {
@@ -106,6 +111,15 @@ final class NamespaceRoutes implements Routes {
           "deleting removes all data and keys of the namespace '%s'; to confirm, add ?confirm=%s"
               .formatted(name, name),
           "confirm");
+    }
+    if (Parameters.flag(call.request(), "report")) {
+      threads.json(
+          call,
+          () -> {
+            commands.delete(author, name);
+            return new JsonText(256).object().name("remains").texts(remains.of(name)).endObject();
+          });
+      return;
     }
     threads.run(
         call,

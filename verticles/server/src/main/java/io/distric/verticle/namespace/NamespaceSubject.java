@@ -35,7 +35,7 @@ public record NamespaceSubject(RunningNamespace home, Budgets budgets, Namespace
 
   @Override
   public List<Routes> routes() {
-    return List.of(new NamespaceRoutes(home.cluster.namespaces()));
+    return List.of(new NamespaceRoutes(home.cluster.namespaces(), new NamespaceRemains(home)));
   }
 
   /** Begins to open the namespaces in the background. They close before all other parts. */
@@ -46,6 +46,7 @@ public record NamespaceSubject(RunningNamespace home, Budgets budgets, Namespace
     Namespaces namespaces = new Namespaces(host, home.health, handsOver);
     home.resources.add("namespaces", namespaces);
     namespaces.start(home.jobs);
+    new NamespaceRemains(home).listen();
     new RestoredNamespaces(data, host).start(home.jobs);
   }
 }

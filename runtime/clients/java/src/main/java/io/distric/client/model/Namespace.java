@@ -44,6 +44,14 @@ public record Namespace(JsonMap json) implements View {
     return (int) json.number("rate_per_second");
   }
 
+  /**
+   * The secrets, settings and folders of the coordinators that apply to it because of its name.
+   * Only the answer to its creation describes them.
+   */
+  public List<String> inherits() {
+    return json.containsKey("inherits") ? json.texts("inherits") : List.of();
+  }
+
   /** Empty for {@code default}. */
   public Optional<Instant> createdAt() {
     return json.findTime("created_at");

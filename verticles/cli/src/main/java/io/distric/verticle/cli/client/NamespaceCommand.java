@@ -136,7 +136,13 @@ public final class NamespaceCommand implements CliCommand {
     String created = name();
     List<String> coordinators = on == null ? List.of() : nodeIds(on);
     Namespaces.Limits limits = limits();
-    print(terminal, output, List.of(namespaces().create(created, coordinators, limits)));
+    Namespace namespace = namespaces().create(created, coordinators, limits);
+    print(terminal, output, List.of(namespace));
+    warn(
+        terminal,
+        "The namespace uses these files and settings. Remove those that were meant for an earlier"
+            + " namespace with this name, before you create keys:",
+        namespace.inherits());
   }
 
   private void place(Terminal terminal) throws CliException, InterruptedException {
@@ -172,11 +178,27 @@ public final class NamespaceCommand implements CliCommand {
                   + " instances, history and keys. To do so, add --confirm %s")
               .formatted(deleted, deleted));
     }
-    namespaces().delete(deleted, confirm);
+    List<String> remains = namespaces().deleteAndReport(deleted, confirm);
     terminal.print(
         output.json()
-            ? new JsonObject().put("name", deleted).put("deleted", true).encode()
+            ? new JsonObject()
+                .put("name", deleted)
+                .put("deleted", true)
+                .put("remains", remains)
+                .encode()
             : "namespace '%s' is deleted".formatted(deleted));
+    warn(
+        terminal,
+        "These files and settings remain. Remove them, or the next namespace with this name uses"
+            + " them:",
+        remains);
+  }
+
+  private static void warn(Terminal terminal, String heading, List<String> items) {
+    if (!items.isEmpty()) {
+      terminal.printError(heading);
+      items.forEach(item -> terminal.printError("  " + item));
+    }
   }
 
   private Namespaces namespaces() throws CliException {
