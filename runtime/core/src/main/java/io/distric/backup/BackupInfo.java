@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 
@@ -22,6 +23,7 @@ import java.util.TreeMap;
  *     a backup of a cluster
  * @param namespaces ids of the namespaces that the backup of a cluster has besides {@code default},
  *     by their names
+ * @param budget the limits of the only namespace; empty for a cluster, and for older releases
  */
 public record BackupInfo(
     String release,
@@ -31,7 +33,8 @@ public record BackupInfo(
     boolean history,
     Map<String, Position> logs,
     String namespace,
-    Map<String, String> namespaces) {
+    Map<String, String> namespaces,
+    Optional<NamespaceBudget> budget) {
 
   static final String FILE = "backup.properties";
   private static final String FORMAT = "1";
@@ -70,6 +73,7 @@ public record BackupInfo(
     if (!namespace.isEmpty()) {
       text.append(NAMESPACE + "=").append(namespace).append('\n');
     }
+    budget.ifPresent(it -> text.append(it.text()));
     namespaces.forEach((name, id) -> text.append(CONTAINED + name + "=" + id).append('\n'));
     out.write(text.toString().getBytes(StandardCharsets.UTF_8));
   }
@@ -103,7 +107,8 @@ public record BackupInfo(
         Boolean.parseBoolean(values.getProperty("history")),
         logs,
         values.containsKey(NAMESPACE) ? name(values.getProperty(NAMESPACE)) : "",
-        namespaces);
+        namespaces,
+        NamespaceBudget.read(values));
   }
 
   /** The name becomes part of a path. */

@@ -6,6 +6,7 @@ import io.distric.replica.Replicas;
 import io.distric.replica.StoredLogs;
 import io.distric.storage.DurableFile;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -13,6 +14,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The restored or recovered data of a namespace. It waits in a folder {@code namespaces/restored-*}
@@ -22,14 +27,17 @@ import java.util.List;
  * @param id its new id
  * @param replaces id of the namespace in the list whose place it takes; empty if it is added
  * @param name the name with which it is added; empty if it replaces a namespace
+ * @param budget the limits with which it is added; empty for the defaults
  */
-public record RestoredNamespace(Path folder, String id, String replaces, String name) {
+public record RestoredNamespace(
+    Path folder, String id, String replaces, String name, Optional<NamespaceBudget> budget) {
 
   /** The folder of the namespaces in a data folder. */
   static final String NAMESPACES = "namespaces";
 
   private static final String PREFIX = "restored-";
   private static final String MARK = "restored";
+  private static final String BUDGET = "budget";
   private static final String REPLACES = "replaces ";
   private static final String ADDS = "adds ";
 
@@ -41,11 +49,17 @@ public record RestoredNamespace(Path folder, String id, String replaces, String 
    * @param namespace its name in the backup
    * @param name its name in the cluster
    * @param hold whether it starts no work until it is released
+   * @param memoryPercent replaces the share in the backup
    * @return the description of its data
    * @throws IOException if this is not possible; the message is for the operator
    */
   public static BackupInfo create(
-      Path backup, String namespace, Path dataFolder, String name, boolean hold)
+      Path backup,
+      String namespace,
+      Path dataFolder,
+      String name,
+      boolean hold,
+      OptionalInt memoryPercent)
       throws IOException {
     Path data = dataFolder.toAbsolutePath().normalize();
     requireFree(data, name);
@@ -56,6 +70,10 @@ public record RestoredNamespace(Path folder, String id, String replaces, String 
       String node = IdentityFile.read(data).nodeId();
       BackupInfo info = fill(backup, namespace, new RestoredData(part, node, hold));
       requireSamePartitions(info, data);
+      Optional<NamespaceBudget> budget = budget(info, memoryPercent);
+      if (budget.isPresent()) {
+        DurableFile.replace(part.resolve(BUDGET), budget.get().text());
+      }
       DurableFile.replace(part.resolve(MARK), ADDS + name + "\n");
       RestoredFolder.copyOwner(data, part);
       DurableFile.force(part);
@@ -117,6 +135,13 @@ public record RestoredNamespace(Path folder, String id, String replaces, String 
     }
   }
 
+  private static Optional<NamespaceBudget> budget(BackupInfo info, OptionalInt memoryPercent) {
+    int rate = info.budget().map(NamespaceBudget::ratePerSecond).orElse(0);
+    return memoryPercent.isEmpty()
+        ? info.budget()
+        : Optional.of(new NamespaceBudget(memoryPercent.getAsInt(), rate));
+  }
+
   /** Returns the folder in which data waits. The label is a name or an id. */
   static Path folderOf(Path data, String label) {
     return data.resolve(NAMESPACES).resolve(PREFIX + label);
@@ -151,12 +176,29 @@ public record RestoredNamespace(Path folder, String id, String replaces, String 
     String mark = Files.readString(folder.resolve(MARK)).strip();
     IdentityFile identity = IdentityFile.read(folder);
     if (!identity.hasIds() || !(mark.startsWith(ADDS) || mark.startsWith(REPLACES))) {
-      throw new IOException("'" + folder + "' is damaged; delete it, and restore it again");
+      throw damaged(folder, null);
     }
     return mark.startsWith(ADDS)
-        ? new RestoredNamespace(folder, identity.clusterId(), "", mark.substring(ADDS.length()))
+        ? new RestoredNamespace(
+            folder, identity.clusterId(), "", mark.substring(ADDS.length()), readBudget(folder))
         : new RestoredNamespace(
-            folder, identity.clusterId(), mark.substring(REPLACES.length()), "");
+            folder, identity.clusterId(), mark.substring(REPLACES.length()), "", Optional.empty());
+  }
+
+  private static Optional<NamespaceBudget> readBudget(Path folder) throws IOException {
+    Properties values = new Properties();
+    try (InputStream in = Files.newInputStream(folder.resolve(BUDGET))) {
+      values.load(in);
+      return NamespaceBudget.read(values);
+    } catch (NoSuchFileException none) {
+      return Optional.empty();
+    } catch (IllegalArgumentException invalid) {
+      throw damaged(folder, invalid);
+    }
+  }
+
+  private static IOException damaged(Path folder, @Nullable Exception cause) {
+    return new IOException("'" + folder + "' is damaged; delete it, and restore it again", cause);
   }
 
   /**
@@ -172,6 +214,7 @@ public record RestoredNamespace(Path folder, String id, String replaces, String 
       if (waiting.id().equals(id)) {
         RestoredFolder.rename(waiting.folder(), target);
         DurableFile.force(data.resolve(NAMESPACES));
+        Files.deleteIfExists(target.resolve(BUDGET));
         Files.delete(target.resolve(MARK));
       }
     }

@@ -361,6 +361,9 @@ public enum EngineFeature {
   /** A load that lacks memory replaces the unfinished loads of its table. */
   LOADS_REPLACE_LOADS(7),
 
+  /** With the default limit, a load does not count the rows that it will replace. */
+  ROOM_FOR_RELOADS(8),
+
   /** The log of the catalog stores namespaces, their keys, and copies of their audit records. */
   NAMESPACES(7),
 

@@ -151,13 +151,20 @@ public final class ConfigLoader {
     Setting setting = settings.get(key.dotted());
     try {
       Object known = given.get(key.dotted());
-      Object value = known != null ? known : ValueParser.read(key.type(), setting.value());
+      Object value = known != null ? known : read(key, setting);
       values.put(key.dotted(), value);
       return value;
     } catch (IllegalArgumentException e) {
       settings.fault(setting, String.valueOf(e.getMessage()));
       return ValueParser.read(key.type(), key.fallback());
     }
+  }
+
+  private static Object read(ConfigKey key, Setting setting) {
+    Object value = ValueParser.read(key.type(), setting.value());
+    return value instanceof MemorySize size && setting.origin().kind() == Origin.Kind.DEFAULT
+        ? size.asDefault()
+        : value;
   }
 
   private void violated(String section, Constraints.Violation violation) {

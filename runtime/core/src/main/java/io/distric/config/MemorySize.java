@@ -8,15 +8,16 @@ import java.util.regex.Pattern;
  *
  * @param nodeBytes the amount in bytes for all namespaces of the node together
  * @param share whether the configuration contains a percentage
+ * @param set whether the operator has set it; see {@link StoredLimit}
  * @param scope the namespace that has a part of the amount
  */
-public record MemorySize(long nodeBytes, boolean share, Scope scope) {
+public record MemorySize(long nodeBytes, boolean share, boolean set, Scope scope) {
 
   private static final Pattern SHARE = Pattern.compile("([1-9][0-9]?)%");
 
   /** Creates an amount that no other namespace shares. */
   public MemorySize(long bytes, boolean share) {
-    this(bytes, share, Scope.NODE);
+    this(bytes, share, true, Scope.NODE);
   }
 
   /**
@@ -43,7 +44,12 @@ public record MemorySize(long nodeBytes, boolean share, Scope scope) {
 
   /** Returns the part of this amount that a namespace has. */
   MemorySize in(Scope namespace) {
-    return new MemorySize(nodeBytes, share, namespace);
+    return new MemorySize(nodeBytes, share, set, namespace);
+  }
+
+  /** Returns the same amount as the default of a setting. */
+  MemorySize asDefault() {
+    return new MemorySize(nodeBytes, share, false, scope);
   }
 
   /** Returns the current amount in bytes. It changes with the budgets of the namespaces. */

@@ -85,6 +85,9 @@ public final class FactsCodec {
       out.varint(maintain.level());
       out.signed(maintain.wall());
     }
+    if (EngineFeature.ROOM_FOR_RELOADS.isIn(maintain.level())) {
+      out.flag(maintain.limits().reloads());
+    }
   }
 
   private static void write(WireWriter out, Keep keep) {
@@ -152,6 +155,19 @@ public final class FactsCodec {
     return commands;
   }
 
+  private static Maintain maintainWithLevel(WireReader in) {
+    long now = in.signed();
+    byte[] secret = in.bytes();
+    FactsLimits limits = FactsLimits.read(in);
+    long catalogVersion = in.varint();
+    List<Long> windows = in.list(Long.BYTES, in::i64);
+    int level = in.varintIn(FactsState.LEVEL_MIN, EngineFeature.LEVEL_MAX);
+    long wall = in.signed();
+    boolean reloads = EngineFeature.ROOM_FOR_RELOADS.isIn(level) && in.flag();
+    return new Maintain(
+        now, secret, limits.withReloads(reloads), catalogVersion, windows, level, wall);
+  }
+
   private static FactsCommand command(WireReader in) {
     int tag = in.u8();
     return switch (tag) {
@@ -162,15 +178,7 @@ public final class FactsCodec {
               FactsLimits.read(in),
               in.varint(),
               in.list(Long.BYTES, in::i64));
-      case MAINTAIN_WITH_LEVEL ->
-          new Maintain(
-              in.signed(),
-              in.bytes(),
-              FactsLimits.read(in),
-              in.varint(),
-              in.list(Long.BYTES, in::i64),
-              in.varintIn(FactsState.LEVEL_MIN, EngineFeature.LEVEL_MAX),
-              in.signed());
+      case MAINTAIN_WITH_LEVEL -> maintainWithLevel(in);
       case COUNT -> {
         List<WindowShape> shapes = new ArrayList<>();
         yield new Count(in.varint(), in.list(1, () -> message(in, shapes)));

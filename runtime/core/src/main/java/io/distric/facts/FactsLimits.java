@@ -2,7 +2,6 @@ package io.distric.facts;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
-import io.distric.config.NodeConfig;
 import java.time.Duration;
 import java.util.stream.LongStream;
 
@@ -16,6 +15,7 @@ import java.util.stream.LongStream;
  * @param idMillis how long an id is remembered
  * @param keptMillis how long a message is kept
  * @param tableBytes memory for the rows of live tables
+ * @param reloads whether a load can exceed this memory by the rows that it will replace
  */
 public record FactsLimits(
     long windowBytes,
@@ -24,7 +24,8 @@ public record FactsLimits(
     long latenessMillis,
     long idMillis,
     long keptMillis,
-    long tableBytes) {
+    long tableBytes,
+    boolean reloads) {
 
   /** The limits before the first leader has set its own. */
   static final FactsLimits NONE = new FactsLimits(0, 0, 0, 0, 0, 0, 0);
@@ -32,19 +33,24 @@ public record FactsLimits(
   /** Covers the wait for a leader, and the difference between the clocks of coordinators. */
   static final Duration DELAY_MAX = Duration.ofMinutes(2);
 
-  /** Returns the limits that a node sets when it leads. */
-  public static FactsLimits of(NodeConfig config) {
-    Duration late = config.kafka().enabled() ? config.facts().latenessMax() : Duration.ZERO;
-    return new FactsLimits(
-        config.facts().windowBytesMax().bytes(),
-        config.facts().idBytesMax().bytes(),
-        config.journal().messages() ? config.facts().keptBytesMax().bytes() : 0,
-        late.plus(DELAY_MAX).toMillis(),
-        config.coordinate().dedupWindow().toMillis(),
-        config.journal().retention().toMillis(),
-        config.facts().tableBytesMax().bytes());
+  /** Creates limits without room for reloads. */
+  public FactsLimits(
+      long windowBytes,
+      long idBytes,
+      long keptBytes,
+      long latenessMillis,
+      long idMillis,
+      long keptMillis,
+      long tableBytes) {
+    this(windowBytes, idBytes, keptBytes, latenessMillis, idMillis, keptMillis, tableBytes, false);
   }
 
+  FactsLimits withReloads(boolean room) {
+    return new FactsLimits(
+        windowBytes, idBytes, keptBytes, latenessMillis, idMillis, keptMillis, tableBytes, room);
+  }
+
+  /** Leaves out {@link #reloads}, which the formats of lower engine levels lack. */
   void write(WireWriter out) {
     LongStream.of(windowBytes, idBytes, keptBytes, latenessMillis, idMillis, keptMillis, tableBytes)
         .forEach(out::varint);

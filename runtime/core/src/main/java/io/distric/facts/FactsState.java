@@ -69,7 +69,9 @@ final class FactsState {
       case WindowCommand change -> windows.apply(change, limits, moment());
       case TableCommand change -> {
         tableCommands += EngineFeature.UNCOUNT.isIn(level) ? 1 : 0;
-        yield tables.apply(change, limits.tableBytes(), level);
+        yield change instanceof TableCommand.LoadPart part && limits.reloads()
+            ? tables.reload(part, limits.tableBytes(), level)
+            : tables.apply(change, limits.tableBytes(), level);
       }
       case FactsCommand.Keep keep -> {
         kept.apply(keep, windows.sequence(), limits);
@@ -139,6 +141,9 @@ final class FactsState {
     WireWriter settings = new WireWriter(128);
     settings.bytes(secret);
     limits.write(settings);
+    if (limits.reloads()) {
+      settings.flag(true);
+    }
     return out -> {
       new DataOutputStream(out).writeInt(settings.size());
       out.write(settings.toByteArray());
@@ -169,6 +174,6 @@ final class FactsState {
 
   private void restoreSettings(WireReader in) {
     secret = in.bytes();
-    limits = FactsLimits.read(in);
+    limits = FactsLimits.read(in).withReloads(in.remaining() > 0 && in.flag());
   }
 }

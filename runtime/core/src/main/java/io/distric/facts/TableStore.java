@@ -75,6 +75,14 @@ final class TableStore {
     return apply(command, now, bytesMax, level);
   }
 
+  /** Adds a part to a load, which does not count the rows that it will replace. */
+  FactsOutcome reload(LoadPart part, long bytesMax, int level) {
+    long replaced = tables.rows(part.table()).bytes();
+    FactsOutcome outcome = add(part, bytesMax + replaced, replaced, level);
+    count();
+    return outcome;
+  }
+
   private FactsOutcome apply(TableCommand command, long at, long bytesMax, int level) {
     SortedRows rows = tables.rows(command.table());
     FactsOutcome outcome =
@@ -86,7 +94,7 @@ final class TableStore {
                   .check(
                       Optional.ofNullable(rows.find(change.key())).filter(it -> it.isAliveAt(time)))
                   .orElseGet(() -> apply(change, time, bytesMax, level));
-          case LoadPart part -> add(part, bytesMax, level);
+          case LoadPart part -> add(part, bytesMax, 0, level);
           case FinishLoad finish -> finish(finish);
         };
     count();
@@ -126,7 +134,8 @@ final class TableStore {
     return new FactsOutcome.Rows(rows.size());
   }
 
-  private FactsOutcome add(LoadPart part, long bytesMax, int level) {
+  /** The only load of a table fits up to {@code assuredBytes}, also if the memory is full. */
+  private FactsOutcome add(LoadPart part, long bytesMax, long assuredBytes, int level) {
     String name = name(part.table(), part.load());
     Load load = loads.getOrDefault(name, new Load(SortedRows.EMPTY, now, -1));
     if (load.finished >= 0) {
@@ -139,10 +148,11 @@ final class TableStore {
         return new FactsOutcome.Overlap(row.key(), other.key());
       }
     }
+    boolean assured = next.bytes() <= assuredBytes;
     if (!fits(load.rows, next, bytesMax) && EngineFeature.LOADS_REPLACE_LOADS.isIn(level)) {
-      dropOtherLoads(part, bytes + next.bytes() - load.rows.bytes() - bytesMax);
+      dropOtherLoads(part, assured ? 0 : bytes + next.bytes() - load.rows.bytes() - bytesMax);
     }
-    if (!fits(load.rows, next, bytesMax)) {
+    if (!assured && !fits(load.rows, next, bytesMax)) {
       // Otherwise its rows would block all changes until it is dropped.
       loads.remove(name);
       return full();

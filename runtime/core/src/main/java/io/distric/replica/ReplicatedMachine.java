@@ -68,6 +68,11 @@ final class ReplicatedMachine extends BaseStateMachine {
   /** Completes when the last snapshot of the leader is loaded. */
   private volatile CompletableFuture<Void> reloaded = CompletableFuture.completedFuture(null);
 
+  /** Index of the last entry that the log had when the first one was applied; -1 before that. */
+  private long storedUntil = -1;
+
+  private long replayedEntries;
+  private long replayedBytes;
   private boolean leads;
   private volatile @Nullable Fault fault;
 
@@ -226,6 +231,7 @@ final class ReplicatedMachine extends BaseStateMachine {
   }
 
   private @Nullable Object apply(LogEntryProto entry, ByteBuffer bytes) {
+    requireHeap(entry.getIndex(), bytes.remaining());
     try {
       Object result = null;
       if (skipped.contains(entry.getIndex())) {
@@ -246,6 +252,23 @@ final class ReplicatedMachine extends BaseStateMachine {
           failed);
       fail(fault(name(entry), failed), failed);
       throw failed;
+    }
+  }
+
+  /** Stops the log if the heap cannot hold the entries that were stored before it opened. */
+  private void requireHeap(long index, int bytes) {
+    try {
+      if (storedUntil < 0 && getServer().isDone()) {
+        storedUntil = getServer().join().getDivision(getGroupId()).getRaftLog().getNextIndex() - 1;
+      }
+      if (index < storedUntil) {
+        replayedBytes += bytes;
+        long left = (storedUntil - index) * (replayedBytes / ++replayedEntries);
+        HeapRoom.OF_PROCESS.require(group, replayedBytes, left);
+      }
+    } catch (IOException failed) {
+      fail(Fault.ofEnvironment(String.valueOf(failed.getMessage())), failed);
+      throw new UncheckedIOException(failed);
     }
   }
 

@@ -55,7 +55,8 @@ final class SnapshotRecovery {
       if (SealedFile.whole(file)) {
         requireLog(candidate.getIndex() + 1, logFrom, damaged.isEmpty(), "snapshot '" + file + "'");
         try (InputStream in = SealedFile.read(file)) {
-          machine.restore(candidate.getIndex(), in);
+          machine.restore(
+              candidate.getIndex(), HeapRoom.OF_PROCESS.watch(group, in, Files.size(file)));
         }
         policy.restored(Files.size(file));
         LOG.info("The state of replicated log '{}' was restored from {}", group, file);

@@ -244,6 +244,7 @@ final class Supervisor {
     // An error in memory can disappear when the log is opened again. If the same entry fails again,
     // it is permanent.
     gaveUp = !fault.entry().isEmpty() && fault.entry().equals(badEntry);
+    gaveUp |= HeapRoom.isLack(fault.why());
     badEntry = fault.entry().isEmpty() ? badEntry : fault.entry();
     if (removed && host != null) {
       stopped = "the other coordinators of the namespace have removed this node from it";
@@ -301,6 +302,7 @@ final class Supervisor {
           failed.toString());
     }
     stopped = why;
+    gaveUp |= HeapRoom.isLack(why);
     retryAt = System.nanoTime() + wait.toNanos();
     if (host != null && host.logs() == null) {
       // The host decides how long to try. These logs follow it without a growing delay.

@@ -189,6 +189,12 @@ public final class Metrics {
   /** Gauge: memory of the remembered message ids in bytes, by tag {@link #PARTITION}. */
   public static final String DEDUP_BYTES = "distric.dedup.bytes";
 
+  /** Gauge: memory of the data in a {@link #GROUP} that counts for a {@link #LIMIT}. */
+  public static final String STORED_BYTES = "distric.stored.bytes";
+
+  /** Gauge: the same limit, by its setting and the share of the namespace on this node. */
+  public static final String STORED_BYTES_LIMIT = "distric.stored.limit.bytes";
+
   /** Gauge: open event streams. */
   public static final String STREAMS_OPEN = "distric.streams.open";
 

@@ -15,6 +15,8 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -89,7 +91,7 @@ class NamespaceBackupTest {
             Map.of("pay", alone("pay", "a"), "pay2", alone("pay2", "b")));
 
     // when
-    RestoredNamespace.create(backup, "pay2", data, "copy", false);
+    RestoredNamespace.create(backup, "pay2", data, "copy", false, OptionalInt.empty());
 
     // then
     List<RestoredNamespace> waiting = RestoredNamespace.in(data);
@@ -97,7 +99,8 @@ class NamespaceBackupTest {
     assertTrue(hasState(data, "state of b"));
     assertFalse(hasState(data, "state of a"));
     assertRefused(
-        "already waits", () -> RestoredNamespace.create(backup, "pay", data, "copy", false));
+        "already waits",
+        () -> RestoredNamespace.create(backup, "pay", data, "copy", false, OptionalInt.empty()));
   }
 
   @Test
@@ -108,13 +111,23 @@ class NamespaceBackupTest {
     Path empty = dir.resolve("empty");
 
     // when
-    assertRefused("only [pay]", () -> RestoredNamespace.create(pay, "x", data, "x", false));
-    assertRefused("the name", () -> RestoredNamespace.create(pay, "pay", data, "../x", false));
-    assertRefused("the name", () -> RestoredNamespace.create(pay, "pay", data, "default", false));
-    assertRefused("not the data", () -> RestoredNamespace.create(pay, "pay", empty, "x", false));
+    assertRefused(
+        "only [pay]",
+        () -> RestoredNamespace.create(pay, "x", data, "x", false, OptionalInt.empty()));
+    assertRefused(
+        "the name",
+        () -> RestoredNamespace.create(pay, "pay", data, "../x", false, OptionalInt.empty()));
+    assertRefused(
+        "the name",
+        () -> RestoredNamespace.create(pay, "pay", data, "default", false, OptionalInt.empty()));
+    assertRefused(
+        "not the data",
+        () -> RestoredNamespace.create(pay, "pay", empty, "x", false, OptionalInt.empty()));
     assertRefused("--namespace pay", () -> RestoredFolder.create(pay, empty, "", false, false));
     Files.writeString(data.resolve("raft/groups"), "1 tasks-0\n2 tasks-1\n");
-    assertRefused("partitions=1", () -> RestoredNamespace.create(pay, "pay", data, "x", false));
+    assertRefused(
+        "partitions=1",
+        () -> RestoredNamespace.create(pay, "pay", data, "x", false, OptionalInt.empty()));
 
     // then
     assertFalse(Files.exists(empty));
@@ -144,7 +157,7 @@ class NamespaceBackupTest {
   }
 
   private static BackupInfo info(String id, String namespace, Map<String, String> namespaces) {
-    return new BackupInfo("r", NOW, id, "n", true, LOGS, namespace, namespaces);
+    return new BackupInfo("r", NOW, id, "n", true, LOGS, namespace, namespaces, Optional.empty());
   }
 
   private static String text(BackupInfo info) throws IOException {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,11 +55,17 @@ class ReferenceFilesTest {
 
   @Test
   void shouldLoadTheReferenceAsTheDefaults() throws ConfigException {
+    // given: a limit of the memory knows whether it was set
+    Map<String, String> limits =
+        ConfigKeys.all().stream()
+            .filter(key -> key.type() == MemorySize.class)
+            .collect(Collectors.toMap(ConfigKey::dotted, ConfigKey::fallback));
+
     // when
     LoadedConfig loaded = load("config/reference.yaml");
 
     // then
-    assertEquals(NodeConfig.defaults(), loaded.config());
+    assertEquals(ConfigLoader.with(limits), loaded.config());
     assertAll(
         loaded.effective().stream()
             .map(

@@ -4,6 +4,8 @@ import io.distric.access.NamespaceInfo;
 import io.distric.api.ProblemCode;
 import io.distric.backup.BackupInfo;
 import io.distric.backup.BackupWriter;
+import io.distric.backup.NamespaceBudget;
+import io.distric.config.Scope;
 import io.distric.facts.FactsLog;
 import io.distric.facts.FactsMachine;
 import io.distric.replica.ReplicaGroup;
@@ -46,6 +48,7 @@ final class NodeBackup implements BackupRoutes.Source {
   private final Replicas replicas;
   private final Partitions partitions;
   private final FactsLog facts;
+  private final Scope scope;
   private final NamespaceBackups others;
 
   /** Empty for {@code default}. */
@@ -56,6 +59,7 @@ final class NodeBackup implements BackupRoutes.Source {
     this.replicas = running.replicas;
     this.partitions = running.partitions;
     this.facts = facts;
+    this.scope = running.config.scope();
     this.others = others;
     this.namespace = running.config.scope().isDefault() ? "" : running.config.scope().name();
   }
@@ -97,7 +101,8 @@ final class NodeBackup implements BackupRoutes.Source {
             order.history(),
             positions,
             namespace,
-            ids(contained));
+            ids(contained),
+            NamespaceBudget.of(scope));
     BackupWriter backup = new BackupWriter(out, info);
     for (Map.Entry<String, StateCopy> copy : copies.entrySet()) {
       backup.addLog(copy.getKey(), now, copy.getValue().state()::writeTo);

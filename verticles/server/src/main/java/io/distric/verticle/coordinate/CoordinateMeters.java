@@ -5,10 +5,12 @@ import io.distric.api.InstanceRecord;
 import io.distric.api.SignalStatus;
 import io.distric.api.Status;
 import io.distric.command.ViolationText;
+import io.distric.config.CoordinateConfig;
 import io.distric.partition.PartitionMachine;
 import io.distric.telemetry.InstanceSpan;
 import io.distric.telemetry.MessageLimit;
 import io.distric.telemetry.Metrics;
+import io.distric.telemetry.StoredMeters;
 import io.distric.tracing.LogIds;
 import io.distric.tracing.Tracing;
 import io.micrometer.core.instrument.Counter;
@@ -99,6 +101,18 @@ final class CoordinateMeters {
             it -> it.engine().forgottenIds().lastAge(clock.millis()).toMillis() / MILLIS_PER_SECOND)
         .tags(Metrics.LIMIT, "coordinate.dedupBytesMax", Metrics.GROUP, group)
         .register(registry);
+  }
+
+  void registerGauges(PartitionMachine machine, CoordinateConfig limits) {
+    StoredMeters stored = new StoredMeters(registry, group);
+    stored.add(
+        "coordinate.dedupBytesMax",
+        () -> machine.gauges().dedupBytes(),
+        () -> limits.dedupBytesMax().each(limits.partitions()));
+    stored.add(
+        "coordinate.deadLetterBytesMax",
+        () -> machine.gauges().deadLetterBytes(),
+        () -> limits.deadLetterBytesMax().each(limits.partitions()));
   }
 
   /** Registers a gauge for each task type that has its first task. */

@@ -187,6 +187,7 @@ public final class CoordinateVerticle extends VerticleBase {
             leaders,
             config.coordinate().proposalTimeout());
     meters.registerGauges(leader);
+    meters.registerGauges(machine, config.coordinate());
     meters.registerGauges(machine, InstantSource.system());
     listen(bus, clock);
     return Future.succeededFuture();
@@ -275,10 +276,7 @@ public final class CoordinateVerticle extends VerticleBase {
       case OperatorCommands batch -> leader.add(new Work.Operations(batch, message));
       case ReportBatch batch ->
           ScopedReports.limit(batch, machine::sessionOf, context)
-              .map(
-                  own ->
-                      new ResultMemory(StorageLimits.openBytesMax(config.coordinate()))
-                          .limit(own, leader.openBytes()))
+              .map(leader::withinMemory)
               .onSuccess(limited -> leader.add(new Work.Reports(limited, message)))
               .onFailure(failure -> message.fail(RELAY_FAILED, failure.getMessage()));
       default -> throw new IllegalArgumentException(message.body().getClass().getName());

@@ -2,18 +2,47 @@ package io.distric.verticle.coordinate;
 
 import io.distric.command.Command;
 import io.distric.command.EngineLimits;
+import io.distric.config.CoordinateConfig;
 import io.distric.config.NodeConfig;
+import io.distric.config.StoredLimit;
 import io.distric.workflow.state.EngineGauges;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Compares the settings in the replicated state with the configuration of the leader. */
+/**
+ * Compares the settings in the replicated state with the configuration of the leader. Confined to
+ * the partition's context.
+ */
 final class EngineSettings {
 
   /** How often a task can lose its worker. With one more loss, it has probably caused them. */
   private static final int REDELIVERIES_MAX = 2;
 
-  private EngineSettings() {}
+  private final NodeConfig config;
+  private final StoredLimit ids;
+  private final StoredLimit deadLetters;
+  private final StoredLimit open;
+
+  EngineSettings(NodeConfig config) {
+    CoordinateConfig limits = config.coordinate();
+    this.config = config;
+    this.ids = new StoredLimit(limits.dedupBytesMax(), limits.partitions());
+    this.deadLetters = new StoredLimit(limits.deadLetterBytesMax(), limits.partitions());
+    this.open = new StoredLimit(limits.openBytesMax(), limits.partitions());
+  }
+
+  /** Takes the data of a state as found, so that no default limit is below its size. */
+  void find(EngineGauges state, long openBytes) {
+    List.of(ids, deadLetters, open).forEach(StoredLimit::findAgain);
+    follow(state, openBytes);
+  }
+
+  /** Adapts the limits to the share of the namespace. Followers call this too. */
+  void follow(EngineGauges state, long openBytes) {
+    var _ = ids.update(state.dedupBytes());
+    var _ = deadLetterBytesMax(state);
+    var _ = open.update(openBytes);
+  }
 
   /**
    * Commands that bring the state in line with the configuration.
@@ -21,16 +50,16 @@ final class EngineSettings {
    * @param level engine level (version of the engine's rules) to which the leader has to raise the
    *     partition; 0 if it must not
    */
-  static List<Command> changes(NodeConfig config, EngineGauges state, int level) {
+  List<Command> changes(EngineGauges state, int level) {
     List<Command> changes = new ArrayList<>();
-    EngineLimits limits = limits(config);
+    EngineLimits limits = limits(state);
     if (!limits.equals(state.limits())) {
       changes.add(new Command.Configure(limits));
     }
     if (state.level() < level) {
       changes.add(new Command.RaiseLevel(level));
     }
-    long bytesMax = deadLetterBytesMax(config);
+    long bytesMax = deadLetterBytesMax(state);
     if (state.deadLetterBytes() > bytesMax) {
       changes.add(new Command.LimitDeadLetters(bytesMax));
     }
@@ -38,11 +67,16 @@ final class EngineSettings {
   }
 
   /** Returns the memory for the dead letters of one partition. */
-  static long deadLetterBytesMax(NodeConfig config) {
-    return config.coordinate().deadLetterBytesMax().each(config.coordinate().partitions());
+  long deadLetterBytesMax(EngineGauges state) {
+    return deadLetters.update(state.deadLetterBytes());
   }
 
-  private static EngineLimits limits(NodeConfig config) {
+  /** Returns the limit for the results of tasks, while open instances take some bytes. */
+  ResultMemory resultMemory(long openBytes) {
+    return new ResultMemory(open.configured(), open.update(openBytes));
+  }
+
+  private EngineLimits limits(EngineGauges state) {
     EngineLimits initial = EngineLimits.INITIAL;
     return new EngineLimits(
         config.execute().timeout().toMillis(),
@@ -50,7 +84,7 @@ final class EngineSettings {
         REDELIVERIES_MAX,
         config.execute().resultBytesMax(),
         config.coordinate().dedupWindow().toMillis(),
-        config.coordinate().dedupBytesMax().each(config.coordinate().partitions()),
+        ids.update(state.dedupBytes()),
         initial.definitionsIdleMax(),
         initial.timersPerAdvance());
   }

@@ -47,6 +47,7 @@ final class PartitionLeader {
   private final ReplicaGroup log;
   private final LogProblems problems;
   private final DeadLetterWarning deadLetterWarning;
+  private final EngineSettings settings;
   private final PartitionMachine machine;
   private final CommandQueue queue;
   private final EntryBuilder builder;
@@ -95,6 +96,7 @@ final class PartitionLeader {
     this.log = log;
     this.problems = new LogProblems(log);
     this.deadLetterWarning = new DeadLetterWarning(log.name());
+    this.settings = new EngineSettings(config);
     this.state = machine.gauges();
     this.machine = machine;
     this.queue = queue;
@@ -136,6 +138,11 @@ final class PartitionLeader {
   /** Memory of open instances, with the task results that wait for the log. */
   long openBytes() {
     return machine.engine().memory().heapBytes() + queue.resultBytes();
+  }
+
+  /** Returns the reports without the log lines and results for which the memory has no room. */
+  ReportBatch withinMemory(ReportBatch batch) {
+    return settings.resultMemory(openBytes()).limit(batch, openBytes());
   }
 
   /** Queues commands for the next log entry. */
@@ -212,6 +219,7 @@ final class PartitionLeader {
     clock.restart(state.now(), onlyMember);
     endSessions(workers.beginLeadership(state.runningSessions(), System.nanoTime()));
     var _ = ownTypes.withhold(state);
+    settings.find(state, openBytes());
     updateSettings();
     timer.schedule(state.nextTimer());
     outbox.publishReplayed(state.index());
@@ -304,6 +312,7 @@ final class PartitionLeader {
     if (leads) {
       outbox.sendDelayed(machine, term);
     }
+    settings.follow(state, openBytes());
     if (leads && now - settingsCheckedAt > SETTINGS_NANOS) {
       updateSettings();
     }
@@ -318,8 +327,8 @@ final class PartitionLeader {
     settingsCheckedAt = System.nanoTime();
     pace.setReplicated(log.status().members().size() > 1);
     deadLetterWarning.check(
-        state.deadLetterBytes(), EngineSettings.deadLetterBytesMax(config), settingsCheckedAt);
-    EngineSettings.changes(config, state, engineLevel.getAsInt()).forEach(this::addOwn);
+        state.deadLetterBytes(), settings.deadLetterBytesMax(state), settingsCheckedAt);
+    settings.changes(state, engineLevel.getAsInt()).forEach(this::addOwn);
     connectionLimits.changes(state.level()).forEach(this::addOwn);
     ownTypes.changes(state.level()).forEach(this::addOwn);
   }

@@ -22,9 +22,10 @@ final class ResultMemory {
    * Creates the limit for results.
    *
    * @param openBytesMax memory of open instances at which new messages are refused
+   * @param foundBytes the same, or the larger memory of the instances that the leader has found
    */
-  ResultMemory(long openBytesMax) {
-    this.bytesMax = openBytesMax + openBytesMax / 2;
+  ResultMemory(long openBytesMax, long foundBytes) {
+    this.bytesMax = foundBytes + openBytesMax / 2;
     this.logBytesMax = openBytesMax / 2;
   }
 

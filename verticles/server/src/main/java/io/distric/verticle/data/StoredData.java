@@ -43,6 +43,11 @@ public final class StoredData {
     }
   }
 
+  /** Returns whether the folder has data that has not run at an engine level yet. */
+  public static boolean isBelow(DataFolder folder, int level) throws IOException {
+    return folder.hasLogs() && level(folder) < level;
+  }
+
   /** Notes the engine level that the data has reached, unless the note has it already. */
   static void noteLevel(DataFolder folder, int level) throws IOException {
     if (folder.hasLogs() && level > level(folder)) {

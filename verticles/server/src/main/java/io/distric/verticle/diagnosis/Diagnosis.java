@@ -83,6 +83,7 @@ public final class Diagnosis {
     diagnosis.checkInstances(reports);
     diagnosis.checkForgottenIds(reports);
     diagnosis.findings.addAll(NamespaceFindings.of(reports));
+    diagnosis.findings.addAll(StoredExcess.findings(reports));
     reports.forEach(diagnosis::checkCertificate);
     reports.forEach(diagnosis::checkNode);
     return diagnosis.findings.stream()

@@ -6,10 +6,10 @@ import io.distric.codec.WireWriter;
 import io.distric.config.NodeConfig;
 import io.distric.facts.FactsCodec;
 import io.distric.facts.FactsCommand;
-import io.distric.facts.FactsLimits;
 import io.distric.facts.FactsLog;
 import io.distric.facts.FactsMachine;
 import io.distric.facts.FactsOutcome;
+import io.distric.facts.FactsSettings;
 import io.distric.facts.KeptMessage;
 import io.distric.facts.Uncount;
 import io.distric.facts.WindowValues;
@@ -76,7 +76,7 @@ final class FactsSender implements CountStage.Log {
     // An entry has one part that counts, a smaller one that uncounts, and up to two parts of kept
     // messages.
     this.partBytes = Math.min(PART_BYTES_MAX, config.replica().entryBytesMax() / 4);
-    this.keeps = FactsLimits.of(config).keptBytes() > 0;
+    this.keeps = FactsSettings.keepsMessages(config);
     this.kept = new KeptBuffer(partBytes, registry.counter(Metrics.KEPT_LOST));
   }
 

@@ -2,9 +2,11 @@ package io.distric.verticle.facts;
 
 import io.distric.catalog.CatalogReference;
 import io.distric.command.EngineFeature;
-import io.distric.facts.FactsLimits;
 import io.distric.facts.FactsLog;
+import io.distric.facts.FactsMachine;
+import io.distric.facts.FactsSettings;
 import io.distric.task.HideableTask;
+import io.distric.telemetry.StoredMeters;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
@@ -29,13 +31,10 @@ public final class FactsSubject implements Subject {
         new FactsCreation(namespace, () -> EngineFeature.FACTS_LOG.isIn(level.getAsInt()));
     log = creation.log();
     tables = new Tables(log, catalogs, namespace.shared.disk());
+    FactsSettings settings = new FactsSettings(namespace.config);
+    settings.measure(new StoredMeters(namespace.registry, FactsMachine.LOG), log.machine()::gauges);
     FactsUpkeep upkeep =
-        new FactsUpkeep(
-            log,
-            catalogs,
-            () -> FactsLimits.of(namespace.config),
-            level,
-            namespace.cluster::clockIsWrong);
+        new FactsUpkeep(log, catalogs, settings, level, namespace.cluster::clockIsWrong);
     new NodeFacts(log, creation, upkeep, namespace.health, namespace.registry)
         .start(namespace.jobs);
   }

@@ -9,7 +9,9 @@ import io.distric.facts.FactsGauges;
 import io.distric.facts.FactsLimits;
 import io.distric.facts.FactsLog;
 import io.distric.facts.FactsOutcome;
+import io.distric.facts.FactsSettings;
 import io.distric.facts.SteadyClock;
+import io.distric.replica.ReplicaGroup;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
@@ -17,7 +19,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +31,7 @@ final class FactsUpkeep {
 
   private static final Logger LOG = LoggerFactory.getLogger(FactsUpkeep.class);
   private static final int SECRET_BYTES = 16;
+  private static final long NO_TERM = -1;
 
   /** Time between two commands while the state changes, and while it does not. */
   private static final long BUSY_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -38,7 +40,7 @@ final class FactsUpkeep {
 
   private final FactsLog log;
   private final CatalogReference catalogs;
-  private final Supplier<FactsLimits> currentLimits;
+  private final FactsSettings settings;
   private final SteadyClock clock = new SteadyClock(InstantSource.system(), System::nanoTime);
   private final IntSupplier clusterLevel;
   private final BooleanSupplier clockIsWrong;
@@ -48,23 +50,23 @@ final class FactsUpkeep {
   private long catalogVersion;
   private long hash;
   private long sentAt;
+  private long lastTerm = NO_TERM;
 
   /**
    * Creates the work of a node.
    *
-   * @param limits returns the limits, which change with the budgets of namespaces
    * @param clusterLevel returns the engine level of the first partition
    * @param clockIsWrong whether the clock differs too much from those of other coordinators
    */
   FactsUpkeep(
       FactsLog log,
       CatalogReference catalogs,
-      Supplier<FactsLimits> limits,
+      FactsSettings settings,
       IntSupplier clusterLevel,
       BooleanSupplier clockIsWrong) {
     this.log = log;
     this.catalogs = catalogs;
-    this.currentLimits = limits;
+    this.settings = settings;
     this.clusterLevel = clusterLevel;
     this.clockIsWrong = clockIsWrong;
   }
@@ -72,18 +74,24 @@ final class FactsUpkeep {
   /** Sends a command if one is due, and waits for it. Call it several times a second. */
   void check() throws InterruptedException {
     long now = clock.now(log.machine().time());
-    boolean leads = log.group().get().filter(group -> group.status().leads()).isPresent();
+    long term = ledTerm();
+    FactsGauges state = log.machine().gauges();
+    // A partition that is still being opened has a lower level than this log.
+    int level = Math.max(clusterLevel.getAsInt(), log.machine().level());
+    if (term != lastTerm) {
+      settings.findAgain();
+    }
+    lastTerm = term;
+    FactsLimits limits = settings.limits(state, log.machine().tables(), level);
+    // If the log was opened again meanwhile, the state can be incomplete.
+    boolean leads = term != NO_TERM && term == ledTerm();
     responsible = leads && catalogs.isLoaded() && !clockIsWrong.getAsBoolean();
     if (!responsible) {
       complete = false;
       return;
     }
     ActiveCatalog catalog = catalogs.get();
-    FactsGauges state = log.machine().gauges();
     long interval = state.hash() == hash ? IDLE_NANOS : BUSY_NANOS;
-    // A partition that is still being opened has a lower level than this log.
-    int level = Math.max(clusterLevel.getAsInt(), log.machine().level());
-    FactsLimits limits = currentLimits.get();
     boolean isCurrent =
         limits.equals(sentLimits)
             && catalog.version() == catalogVersion
@@ -107,6 +115,15 @@ final class FactsUpkeep {
     } catch (ExecutionException failed) {
       LOG.debug("The regular command for the log 'facts' failed, and is repeated", failed);
     }
+  }
+
+  private long ledTerm() {
+    return log.group()
+        .get()
+        .map(ReplicaGroup::status)
+        .filter(ReplicaGroup.Status::leads)
+        .map(ReplicaGroup.Status::term)
+        .orElse(NO_TERM);
   }
 
   /** Whether the last check has left work for the next one. */

@@ -4,6 +4,7 @@ import io.distric.access.NamespaceInfo;
 import io.distric.access.NamespaceList;
 import io.distric.access.TokenChange;
 import io.distric.api.Problem;
+import io.distric.backup.NamespaceBudget;
 import io.distric.backup.RestoredNamespace;
 import io.distric.catalog.keys.AccessService;
 import io.distric.catalog.log.Author;
@@ -113,14 +114,16 @@ final class RestoredNamespaces {
   }
 
   private NamespaceInfo added(RestoredNamespace restored) {
+    NamespaceBudget budget =
+        restored.budget().orElse(new NamespaceBudget(NamespaceCommands.MEMORY_PERCENT, 0));
     return new NamespaceInfo(
         restored.name(),
         restored.id(),
         List.of(node),
         List.of(),
         NamespaceInfo.State.READY,
-        NamespaceCommands.MEMORY_PERCENT,
-        0,
+        budget.memoryPercent(),
+        budget.ratePerSecond(),
         InstantSource.system().millis());
   }
 

@@ -1,6 +1,7 @@
 package io.distric.verticle.running;
 
 import io.distric.catalog.folder.CatalogFolder;
+import io.distric.replica.HeapRoom;
 import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Health;
 import io.distric.verticle.data.DataFolder;
@@ -20,6 +21,7 @@ import java.util.function.Predicate;
 public final class Readiness {
 
   private static final long POLL_MILLIS = 20;
+  private static final long ELECTION_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
   private final Health health;
   private final DiskWatch disk;
@@ -63,6 +65,29 @@ public final class Readiness {
   public void awaitReachable(Duration faultTimeout, Future<?> folderRead)
       throws IOException, InterruptedException {
     await(faultTimeout, check -> check.equals(CatalogFolder.CHECK) && folderRead.isDone());
+  }
+
+  /**
+   * Waits until a node has applied the logs of which it is the only member. It raises its engine
+   * level after that, so the older release can still open data that does not fit into the heap.
+   *
+   * @throws IOException if the heap is too small; the message is for the operator
+   */
+  static void awaitReplay(List<? extends ReplicaGroup> logs, String node)
+      throws IOException, InterruptedException {
+    long startedAt = System.nanoTime();
+    for (ReplicaGroup log : logs) {
+      for (var status = log.status(); !status.leads(); status = log.status()) {
+        if (HeapRoom.isLack(status.detail())) {
+          throw new IOException(status.detail());
+        }
+        boolean elects = status.elected() || System.nanoTime() - startedAt < ELECTION_NANOS_MAX;
+        if (!status.running() || !elects || !status.members().equals(List.of(node))) {
+          break;
+        }
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+      }
+    }
   }
 
   /** Runs an action if the watched folder keeps the node from being ready. */

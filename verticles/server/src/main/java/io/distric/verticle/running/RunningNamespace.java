@@ -23,6 +23,7 @@ import io.distric.verticle.cluster.GroupHealth;
 import io.distric.verticle.cluster.NodeStatus;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.Partitions;
+import io.distric.verticle.data.StoredData;
 import io.distric.verticle.gateway.ClusterTable;
 import io.distric.verticle.gateway.PartitionGateway;
 import io.distric.verticle.gateway.PartitionLog;
@@ -105,6 +106,7 @@ public final class RunningNamespace {
     reads = new BlockingReads(config.http().readsInflightMax());
 
     LocalMember.Start start = cluster.decideStart();
+    boolean upgrades = StoredData.isBelow(folder, shared.engineLevelMax());
     partitions = Partitions.open(folder, config, jobs, shared.engineLevelMax(), health, registry);
     place.journals().add("journals", partitions);
     CatalogMachine machine = new CatalogMachine();
@@ -112,6 +114,9 @@ public final class RunningNamespace {
     resources.add("replicated logs", replicas);
     // The node may have joined another cluster when its logs were opened.
     identity = folder.identity();
+    if (upgrades) {
+      Readiness.awaitReplay(replicas.groups(), identity.nodeId());
+    }
     partitions.openDatabase(folder, config, health, registry);
 
     queries = partitions.queries();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 final class ResultMemoryTest {
 
-  private final ResultMemory memory = new ResultMemory(1000);
+  private final ResultMemory memory = new ResultMemory(1000, 1000);
   private final Command small = new Command.CompleteTask(new UUID(1, 1), 1, new byte[10]);
   private final Command large = new Command.CompleteTask(new UUID(1, 2), 3, new byte[5000]);
   private final ReportBatch batch = new ReportBatch(0, "w", "s", List.of(small, large), "");

@@ -1,6 +1,7 @@
 package io.distric.verticle.cli.backup;
 
 import io.distric.access.NamespaceInfo;
+import io.distric.access.NamespaceList;
 import io.distric.api.ProblemCode;
 import io.distric.backup.BackupFile;
 import io.distric.backup.BackupInfo;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -78,6 +80,13 @@ public final class BackupCommand implements CliCommand {
       description = "For restore with --namespace: another name for the namespace.")
   private @Nullable String newName;
 
+  @Option(
+      names = "--memory",
+      paramLabel = "PERCENT",
+      description =
+          "For restore with --namespace: its share of the memory; default: that in the backup.")
+  private @Nullable String memory;
+
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
@@ -87,6 +96,9 @@ public final class BackupCommand implements CliCommand {
     }
     if (newName != null && (verb != Verb.restore || restoredAlone().isEmpty())) {
       throw CliException.usage("--as is an option of 'backup restore --namespace NAME'");
+    }
+    if (memory != null && (verb != Verb.restore || restoredAlone().isEmpty())) {
+      throw CliException.usage("--memory is an option of 'backup restore --namespace NAME'");
     }
     switch (verb) {
       case create -> create(terminal, node.client());
@@ -156,17 +168,37 @@ public final class BackupCommand implements CliCommand {
               + " 'distric namespace delete'; to keep it, choose another name with --as");
     }
     String name = newName == null ? namespace : newName;
-    BackupInfo info = RestoredNamespace.create(file, namespace, node.data(), name, hold);
+    BackupInfo info =
+        RestoredNamespace.create(file, namespace, node.data(), name, hold, memoryPercent());
     print(terminal, "was restored to '" + node.data() + "'", info);
     terminal.print(
-        ("The coordinator adds the namespace '%s' as soon as it runs and the name is free; see"
+        ("The coordinator adds the namespace '%s' as soon as it runs, the name is free and the"
+                + " share of the memory fits; see"
                 + " 'distric namespace list'. Then create its keys, and add coordinators with"
                 + " 'distric namespace place'.")
             .formatted(name));
+    if (memory == null && info.budget().isEmpty()) {
+      terminal.print(
+          "The backup has no share and no rate, so the namespace gets the defaults and keeps all"
+              + " its data. Set them with 'distric namespace limit'.");
+    }
     terminal.print(
         hold
             ? "It starts nothing until 'distric cluster release --namespace %s'.".formatted(name)
             : "If the original still runs, both run the open workflows, and each task runs twice.");
+  }
+
+  private OptionalInt memoryPercent() throws CliException {
+    if (memory == null) {
+      return OptionalInt.empty();
+    }
+    int percent = memory.matches("[0-9]{1,3}%?") ? Integer.parseInt(memory.replace("%", "")) : 0;
+    if (percent < 1 || percent > NamespaceList.MEMORY_PERCENT_MAX) {
+      throw CliException.usage(
+          "--memory must be a whole percentage from 1 to %d, not '%s'"
+              .formatted(NamespaceList.MEMORY_PERCENT_MAX, memory));
+    }
+    return OptionalInt.of(percent);
   }
 
   private void restoreCluster(Terminal terminal) throws IOException {
@@ -199,6 +231,12 @@ public final class BackupCommand implements CliCommand {
                 info.node(),
                 origin(info),
                 info.history() ? "with history" : "without history"));
+    info.budget()
+        .ifPresent(
+            it ->
+                terminal.print(
+                    "limits in the backup: --memory %d --rate %d"
+                        .formatted(it.memoryPercent(), it.ratePerSecond())));
     if (!info.namespaces().isEmpty()) {
       terminal.print("namespaces: default, " + String.join(", ", info.namespaces().keySet()));
     }

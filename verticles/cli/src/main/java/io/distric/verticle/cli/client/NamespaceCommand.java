@@ -1,7 +1,11 @@
 package io.distric.verticle.cli.client;
 
+import io.distric.access.NamespaceInfo;
 import io.distric.client.Client;
+import io.distric.client.InvalidRequestException;
 import io.distric.client.Namespaces;
+import io.distric.client.ProblemException;
+import io.distric.client.UnreachableException;
 import io.distric.client.model.Namespace;
 import io.distric.config.ValueParser;
 import io.distric.verticle.cli.session.AnswerJson;
@@ -12,6 +16,8 @@ import io.distric.verticle.cli.session.ItemList;
 import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
+import io.distric.verticle.diagnosis.Metrics;
+import io.distric.verticle.diagnosis.StoredExcess;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -30,7 +36,8 @@ import picocli.CommandLine.Parameters;
           + " administrator of the namespace default.",
       "create NAME: creates a namespace. list: shows the namespaces that your key may use. place"
           + " NAME --on NODES: moves a namespace to other coordinators while it works, and waits"
-          + " for the end. limit NAME: changes its memory or rate. delete NAME --confirm NAME:"
+          + " for the end. limit NAME: changes its memory or rate, and first prints the"
+          + " data that less memory deletes. delete NAME --confirm NAME:"
           + " deletes it with all its data and keys."
     })
 public final class NamespaceCommand implements CliCommand {
@@ -97,6 +104,11 @@ public final class NamespaceCommand implements CliCommand {
       description = "delete: the name again, to accept the loss of its data and keys.")
   private @Nullable String confirm;
 
+  @Option(
+      names = "--dry-run",
+      description = "limit: only print the data that would be deleted; change nothing.")
+  private boolean dryRun;
+
   @Override
   public int run(Session session) throws Exception {
     checkOptions();
@@ -121,6 +133,7 @@ public final class NamespaceCommand implements CliCommand {
     allow("--on", on, Verb.create, Verb.place);
     allow("--memory", memory, Verb.create, Verb.limit);
     allow("--rate", rate, Verb.create, Verb.limit);
+    allow("--dry-run", dryRun ? true : null, Verb.limit);
     allow("--timeout", timeout, Verb.place);
     allow("--confirm", confirm, Verb.delete);
   }
@@ -167,7 +180,50 @@ public final class NamespaceCommand implements CliCommand {
     if (limits.equals(Namespaces.Limits.NONE)) {
       throw CliException.usage("limit needs --memory or --rate, for example --rate 1000");
     }
+    Integer percent = limits.memoryPercent();
+    List<String> losses = percent == null ? List.of() : losses(limited, percent);
+    if (dryRun) {
+      printDryRun(terminal, limited, losses);
+      return;
+    }
+    losses.forEach(loss -> terminal.printError("the lower share deletes " + loss));
     print(terminal, output, List.of(namespaces().limit(limited, limits)));
+  }
+
+  /** Describes the data that a share would delete. */
+  private List<String> losses(String limited, int percent) throws CliException {
+    Namespace current =
+        namespaces().list().stream()
+            .filter(it -> it.name().equals(limited) && !limited.equals(NamespaceInfo.DEFAULT))
+            .findFirst()
+            .orElse(null);
+    if (current == null && dryRun) {
+      throw CliException.usage(
+          "'%s' is not a namespace with a share of its own; see 'distric namespace list'"
+              .formatted(limited));
+    }
+    if (current == null || percent >= current.memoryPercent()) {
+      return List.of();
+    }
+    try {
+      Client inside = node.builder("http").namespace(limited).timeout(PROGRESS_TIMEOUT).build();
+      Metrics metrics = Metrics.parse(inside.cluster().metrics());
+      return StoredExcess.of(metrics, (double) percent / current.memoryPercent()).stream()
+          .map(StoredExcess::loss)
+          .toList();
+    } catch (ProblemException | UnreachableException | InvalidRequestException _) {
+      // The operator may need the memory of a namespace that does not work.
+      return List.of("an unknown amount of data, because the namespace does not answer");
+    }
+  }
+
+  private void printDryRun(Terminal terminal, String limited, List<String> losses) {
+    if (output.json()) {
+      terminal.print(new JsonObject().put("name", limited).put("deletes", losses).encode());
+      return;
+    }
+    losses.forEach(loss -> terminal.print("would delete " + loss));
+    terminal.print(losses.isEmpty() ? "would delete nothing" : "nothing was changed");
   }
 
   private void delete(Terminal terminal) throws CliException {

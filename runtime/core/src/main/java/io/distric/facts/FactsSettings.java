@@ -1,0 +1,83 @@
+package io.distric.facts;
+
+import io.distric.command.EngineFeature;
+import io.distric.config.FactsConfig;
+import io.distric.config.NodeConfig;
+import io.distric.config.StoredLimit;
+import io.distric.telemetry.StoredMeters;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Chooses the limits that a node sets when it leads the log {@code facts}. Confined to one thread.
+ */
+public final class FactsSettings {
+
+  /** Memory for the records of some loads, without their rows. */
+  private static final long LOADS_BYTES = 64 << 10;
+
+  private final NodeConfig config;
+  private final StoredLimit windows;
+  private final StoredLimit ids;
+  private final StoredLimit kept;
+  private final StoredLimit tables;
+
+  public FactsSettings(NodeConfig config) {
+    FactsConfig facts = config.facts();
+    this.config = config;
+    this.windows = new StoredLimit(facts.windowBytesMax(), 1);
+    this.ids = new StoredLimit(facts.idBytesMax(), 1);
+    this.kept = new StoredLimit(facts.keptBytesMax(), 1);
+    this.tables = new StoredLimit(facts.tableBytesMax(), 1);
+  }
+
+  /** Returns whether a node keeps the messages that used a window or got a reply. */
+  public static boolean keepsMessages(NodeConfig config) {
+    return config.journal().messages() && config.facts().keptBytesMax().bytes() > 0;
+  }
+
+  /** Adds the gauges of the data and its limits. */
+  public void measure(StoredMeters meters, Supplier<FactsGauges> state) {
+    meters.add("facts.windowBytesMax", () -> state.get().windowBytes(), windows::configured);
+    meters.add("facts.idBytesMax", () -> state.get().idBytes(), ids::configured);
+    meters.add("facts.keptBytesMax", () -> state.get().keptBytes(), kept::configured);
+  }
+
+  /** Takes the data of the next {@link #limits} as found, so that no default is below its size. */
+  public void findAgain() {
+    List.of(windows, ids, kept, tables).forEach(StoredLimit::findAgain);
+  }
+
+  /**
+   * Returns the limits for a state. Followers call this too.
+   *
+   * @param rows the rows of the live tables in this state
+   * @param level engine level of the cluster
+   */
+  public FactsLimits limits(FactsGauges state, LiveTables rows, int level) {
+    Duration late = config.kafka().enabled() ? config.facts().latenessMax() : Duration.ZERO;
+    boolean reloads =
+        EngineFeature.ROOM_FOR_RELOADS.isIn(level) && !config.facts().tableBytesMax().set();
+    return new FactsLimits(
+        windows.update(state.windowBytes()),
+        ids.update(state.idBytes()),
+        keepsMessages(config) ? kept.update(state.keptBytes()) : 0,
+        late.plus(FactsLimits.DELAY_MAX).toMillis(),
+        config.coordinate().dedupWindow().toMillis(),
+        config.journal().retention().toMillis(),
+        tables.update(tableBytes(state, rows, reloads)),
+        reloads);
+  }
+
+  /**
+   * Without room for reloads, the tables need twice their size to be loaded again. Loads count only
+   * up to the previous limit, because each new leader could otherwise double the limit.
+   */
+  private static long tableBytes(FactsGauges state, LiveTables rows, boolean reloads) {
+    long live = rows.byName().values().stream().mapToLong(SortedRows::bytes).sum();
+    long withLoads =
+        Math.max(state.tableBytes(), reloads || live == 0 ? 0 : 2 * live + LOADS_BYTES);
+    return Math.max(live, Math.min(withLoads, state.limits().tableBytes()));
+  }
+}

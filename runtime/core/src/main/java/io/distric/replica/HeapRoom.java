@@ -1,0 +1,95 @@
+package io.distric.replica;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.function.LongSupplier;
+
+/**
+ * Stops loading the state of a log before the process runs out of memory, which would end it
+ * without advice. It measures the heap, because the files do not say how much of it they need.
+ *
+ * @param heapBytes maximum size of the heap
+ * @param used returns the bytes in use, including garbage
+ * @param collect collects the garbage
+ */
+public record HeapRoom(long heapBytes, LongSupplier used, Runnable collect) {
+
+  static final HeapRoom OF_PROCESS =
+      new HeapRoom(
+          Runtime.getRuntime().maxMemory(),
+          () -> Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory(),
+          System::gc);
+
+  private static final String TOO_SMALL = "the heap is too small for the stored data";
+  private static final int FULL_PERCENT = 90;
+
+  /** Other threads make garbage during a collection, so that one proves nothing. */
+  private static final int COLLECTIONS = 3;
+
+  /** A stored byte takes at most about so many bytes of the heap. */
+  private static final int GROWTH_MAX = 8;
+
+  private static final int STEP_BYTES = 1 << 16;
+  private static final long ROUNDED_MIB = 64;
+
+  /** Returns whether a reason for a stopped log is a lack of heap, which only a restart can end. */
+  public static boolean isLack(String why) {
+    return why.contains(TOO_SMALL);
+  }
+
+  /**
+   * Checks the heap while a log is loaded.
+   *
+   * @param read stored bytes that are loaded
+   * @param left stored bytes that remain
+   * @throws IOException if the heap is full; the message is for the operator
+   */
+  void require(String group, long read, long left) throws IOException {
+    for (int i = 0; used.getAsLong() > heapBytes / 100 * FULL_PERCENT; i++) {
+      if (i == COLLECTIONS) {
+        throw new IOException(
+            ("%s: its %d MiB were full while replicated log '%s' was loaded. Nothing was deleted."
+                    + " Start the node with DISTRIC_JAVA_OPTS=-Xmx%dm or more")
+                .formatted(TOO_SMALL, heapBytes >> 20, group, neededMib(read, left)));
+      }
+      collect.run();
+    }
+  }
+
+  /** Estimates the heap for all data, and adds a half for the work of the node. */
+  private long neededMib(long read, long left) {
+    double growth = Math.min(GROWTH_MAX, (double) heapBytes / Math.max(1, read));
+    long mib = (long) (1.5 * (heapBytes + growth * left)) >> 20;
+    return Math.ceilDiv(mib, ROUNDED_MIB) * ROUNDED_MIB;
+  }
+
+  /** Returns a stream that checks the heap while a snapshot with some bytes is read. */
+  InputStream watch(String group, InputStream snapshot, long bytes) {
+    return new FilterInputStream(snapshot) {
+      private long read;
+      private long checkedAt;
+
+      @Override
+      public int read() throws IOException {
+        count(1);
+        return in.read();
+      }
+
+      @Override
+      public int read(byte[] to, int from, int length) throws IOException {
+        int count = in.read(to, from, length);
+        count(Math.max(0, count));
+        return count;
+      }
+
+      private void count(int more) throws IOException {
+        read += more;
+        if (read - checkedAt >= STEP_BYTES) {
+          checkedAt = read;
+          require(group, read, Math.max(0, bytes - read));
+        }
+      }
+    };
+  }
+}
