@@ -1933,6 +1933,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{id}/copies": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Describes the data that each coordinator has of a namespace
+         * @description Only for administrators of the cluster.
+         */
+        get: operations["listNamespaceCopies"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{id}/recover": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Lets a namespace without a majority continue with the copy of one coordinator
+         * @description Only for administrators of the cluster. Data that only other coordinators have is lost. A namespace that works is refused.
+         */
+        post: operations["recoverNamespace"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/namespaces/{id}/limit": {
         parameters: {
             query?: never;
@@ -3855,6 +3895,27 @@ export interface components {
              * @description null or absent for default
              */
             created_at?: string | null;
+        };
+        NamespaceCopy: {
+            coordinator: string;
+            /** @description why the namespace cannot be recovered from this copy; absent if it can */
+            unusable?: string;
+            /** @description whether all logs of the namespace have a leader at this coordinator */
+            works: boolean;
+            /**
+             * Format: date-time
+             * @description when this was last so; null or absent if not since the start of the coordinator
+             */
+            worked_at?: string | null;
+            logs: {
+                log: string;
+                /** Format: int64 */
+                last_term: number;
+                /** Format: int64 */
+                last_index: number;
+            }[];
+            /** @description signs that the copy lacks acknowledged data */
+            warnings: string[];
         };
         EngineLevel: {
             /** @description engine level of the data */
@@ -8126,6 +8187,72 @@ export interface operations {
         };
         responses: {
             /** @description The namespace at the start of the placement */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Namespace"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listNamespaceCopies: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description name of the namespace */
+                id: components["parameters"]["NamespaceName"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The copies */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        copies: components["schemas"]["NamespaceCopy"][];
+                        /** @description node ids of its coordinators that do not answer */
+                        unreachable: string[];
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    recoverNamespace: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description name of the namespace */
+                id: components["parameters"]["NamespaceName"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description node id of the coordinator with the copy */
+                    from: string;
+                    /** @description name of the namespace, as a confirmation */
+                    confirm: string;
+                    /**
+                     * @description whether a copy with warnings may be used
+                     * @default false
+                     */
+                    accept_old?: boolean;
+                };
+            };
+        };
+        responses: {
+            /** @description The namespace, with this coordinator as its only one */
             200: {
                 headers: {
                     [name: string]: unknown;

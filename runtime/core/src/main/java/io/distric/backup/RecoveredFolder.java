@@ -151,12 +151,24 @@ public final class RecoveredFolder {
               .formatted(id, aside, unusable.getMessage()));
       return;
     }
-    var _ = namespace.separate();
-    RestoredNamespace.markAsReplacing(folder, id);
-    RestoredFolder.copyOwner(data, folder);
-    DurableFile.force(folder);
-    RestoredFolder.rename(folder, RestoredNamespace.folderOf(data, id));
-    DurableFile.force(data.resolve(RestoredNamespace.NAMESPACES));
+    namespace.separateAsNamespace(data);
+  }
+
+  /**
+   * Turns this folder of a closed namespace into a {@link RestoredNamespace} that takes the place
+   * of the original. If this was interrupted, call it again.
+   *
+   * @param ofNode the data folder of its coordinator, which may run
+   * @throws IOException if the data is damaged or incomplete; the message is for the operator
+   */
+  public void separateAsNamespace(Path ofNode) throws IOException {
+    String id = String.valueOf(data.getFileName());
+    var _ = separate();
+    RestoredNamespace.markAsReplacing(data, id);
+    RestoredFolder.copyOwner(ofNode, data);
+    DurableFile.force(data);
+    RestoredFolder.rename(data, RestoredNamespace.folderOf(ofNode, id));
+    DurableFile.force(ofNode.resolve(RestoredNamespace.NAMESPACES));
   }
 
   private LocalMember member(String clusterId) {

@@ -21,6 +21,15 @@ public record Question(String topic, byte[] body) {
   /** The files and settings for the namespace whose name is the body, as lines of text. */
   public static final String NAMESPACE_REMAINS = "namespace-remains";
 
+  /** The copy of the namespace whose id is the body, as JSON; empty if there is none. */
+  public static final String NAMESPACE_COPY = "namespace-copy";
+
+  /**
+   * Lets the coordinator's copy replace the namespace whose id is the body. The answer says why
+   * this has failed; it is empty otherwise.
+   */
+  public static final String RECOVER_NAMESPACE = "recover-namespace";
+
   /** Creates a question without a body. */
   public Question(String topic) {
     this(topic, new byte[0]);

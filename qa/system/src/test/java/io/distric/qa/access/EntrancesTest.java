@@ -146,7 +146,7 @@ final class EntrancesTest {
           pauseWorkflow resumeWorkflow pauseInstance
           limitTasks removeTaskLimit finishUpgrade releaseCluster createWebhook deleteWebhook createToken
           revokeToken createTicket Subscribe openStream
-          createNamespace placeNamespace limitNamespace deleteNamespace
+          createNamespace placeNamespace limitNamespace recoverNamespace deleteNamespace
           """
               .strip()
               .split("\\s+"));

@@ -171,6 +171,8 @@ final class OpenApiAnswersTest {
       409 POST /api/v1/namespaces {"name": "team"}
       200 POST /api/v1/namespaces/team/limit {"rate_per_second": 10}
       200 POST /api/v1/namespaces/team/place {"coordinators": ["WORKER"]}
+      200 GET /api/v1/namespaces/team/copies
+      409 POST /api/v1/namespaces/team/recover {"from": "WORKER", "confirm": "team"}
       200 GET /api/v1/namespaces
       200 GET /api/v1/cluster/status
       200 GET /api/v1/audit

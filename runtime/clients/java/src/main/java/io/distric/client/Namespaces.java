@@ -2,6 +2,7 @@ package io.distric.client;
 
 import io.distric.client.json.Json;
 import io.distric.client.model.Namespace;
+import io.distric.client.model.NamespaceCopies;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +83,25 @@ public final class Namespaces {
   public Namespace limit(String name, Limits limits) {
     Request request = Request.post("/namespaces/{}/limit", name).repeatable();
     return transport.call(request.json(limits.fields()), Namespace::new);
+  }
+
+  /** Describes the data that each coordinator has of a namespace. */
+  public NamespaceCopies copies(String name) {
+    return transport.call(Request.get("/namespaces/{}/copies", name), NamespaceCopies::new);
+  }
+
+  /**
+   * Lets a namespace that has lost its majority continue with the copy of one coordinator. Data
+   * that only the others have is lost.
+   *
+   * @param from node id of this coordinator
+   * @param confirmation the name again; the node refuses any other text
+   * @param acceptOld whether a copy with warnings may be used
+   */
+  public Namespace recover(String name, String from, String confirmation, boolean acceptOld) {
+    Map<String, Object> body =
+        Map.of("from", from, "confirm", confirmation, "accept_old", acceptOld);
+    return transport.call(Request.post("/namespaces/{}/recover", name).json(body), Namespace::new);
   }
 
   /**

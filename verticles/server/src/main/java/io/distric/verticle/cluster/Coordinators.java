@@ -1,6 +1,7 @@
 package io.distric.verticle.cluster;
 
 import io.distric.protocol.Question;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ import java.util.function.Supplier;
 public record Coordinators(
     Supplier<List<String>> members, BiFunction<String, Question, CompletableFuture<byte[]>> send) {
 
-  private static final long WAIT_SECONDS = 3;
+  private static final Duration WAIT = Duration.ofSeconds(3);
 
   /**
    * The answers to a question.
@@ -31,9 +32,14 @@ public record Coordinators(
   public record Answers(SortedMap<String, byte[]> byNode, List<String> missing) {}
 
   public Answers ask(Question question) throws InterruptedException {
+    return ask(question, WAIT);
+  }
+
+  /** Asks a question whose answer can take longer than usual. */
+  public Answers ask(Question question, Duration wait) throws InterruptedException {
     Map<String, CompletableFuture<byte[]>> asked = new TreeMap<>();
     for (String node : members.get()) {
-      asked.put(node, send.apply(node, question).orTimeout(WAIT_SECONDS, TimeUnit.SECONDS));
+      asked.put(node, send.apply(node, question).orTimeout(wait.toMillis(), TimeUnit.MILLISECONDS));
     }
     SortedMap<String, byte[]> answers = new TreeMap<>();
     List<String> missing = new ArrayList<>();

@@ -337,7 +337,7 @@ public final class NamespaceCommands {
    *
    * @param ifDefault why {@code default} cannot
    */
-  private NamespaceInfo find(String name, String ifDefault) {
+  public NamespaceInfo find(String name, String ifDefault) {
     if (name.equals(NamespaceInfo.DEFAULT)) {
       throw refused(name, ifDefault);
     }

@@ -133,7 +133,11 @@ public final class Diagnosis {
           "replicated logs without a leader: " + String.join(", ", leaderless),
           "a majority of the coordinators %s must run and reach each other; start the missing"
                   .formatted(members)
-              + " ones");
+              + " ones"
+              + (report.isOfDefault()
+                  ? ""
+                  : ". If they have lost their data, an admin of the cluster runs 'distric"
+                      + " namespace recover %s'".formatted(report.namespace())));
     }
     if (members.size() > 1 && members.size() % 2 == 0) {
       addHint(

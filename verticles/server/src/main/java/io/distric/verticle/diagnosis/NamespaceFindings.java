@@ -74,8 +74,9 @@ final class NamespaceFindings {
               true,
               "namespace '%s' has no majority: of its coordinators %s, %s do not answer"
                   .formatted(name, wanted, missing),
-              "start them again. If their data is lost, delete the namespace, and restore it; see"
-                  + " 'Backup and restore' in docs/namespaces.md"));
+              ("start them again. If their data is lost, see 'distric namespace recover %s', or"
+                      + " delete the namespace and restore it from a backup")
+                  .formatted(name)));
     } else if (!state.equals("ready") && !missing.isEmpty()) {
       findings.add(
           new Finding(

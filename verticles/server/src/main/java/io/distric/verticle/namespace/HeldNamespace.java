@@ -160,6 +160,15 @@ final class HeldNamespace {
     return open != null && !closing;
   }
 
+  /** Whether the namespace is open, and each of its logs has a leader. */
+  boolean hasLeaders() {
+    Namespace running = open;
+    return running != null
+        && !closing
+        && running.parts().replicas.groups().stream()
+            .noneMatch(log -> log.status().leader().isEmpty());
+  }
+
   /** Whether the namespace has run for so long that earlier faults do not matter. */
   boolean isStable() {
     return isOpen() && System.nanoTime() - startedAt > STABLE_NANOS;

@@ -1,5 +1,6 @@
 package io.distric.verticle.namespace;
 
+import io.distric.backup.RecoveredFolder;
 import io.distric.backup.RestoredNamespace;
 import io.distric.replica.Replicas;
 import io.distric.verticle.data.Partitions;
@@ -55,6 +56,11 @@ public final class NamespaceFolders {
   /** Gives a namespace without a folder its restored data, if there is any. */
   public void takeRestored(String id) throws IOException {
     RestoredNamespace.moveIntoPlace(data, id);
+  }
+
+  /** Lets the copy of a closed namespace wait as restored data that replaces the namespace. */
+  void recover(String id) throws IOException {
+    RecoveredFolder.of(of(id)).separateAsNamespace(data);
   }
 
   /** Returns the ids of the namespaces that have a folder. */

@@ -32,14 +32,20 @@ final class NamespaceRoutes implements Routes {
   private static final String COORDINATORS = "coordinators";
   private static final String MEMORY = "memory_percent";
   private static final String RATE = "rate_per_second";
+  private static final String FROM = "from";
+  private static final String CONFIRM = "confirm";
+  private static final String ACCEPT_OLD = "accept_old";
 
   private final NamespaceCommands commands;
   private final NamespaceRemains remains;
+  private final NamespaceRecovery recovery;
   private final BlockingReads threads = new BlockingReads(INFLIGHT_MAX);
 
-  NamespaceRoutes(NamespaceCommands commands, NamespaceRemains remains) {
+  NamespaceRoutes(
+      NamespaceCommands commands, NamespaceRemains remains, NamespaceRecovery recovery) {
     this.commands = commands;
     this.remains = remains;
+    this.recovery = recovery;
   }
 
   @Override
@@ -48,6 +54,8 @@ final class NamespaceRoutes implements Routes {
     handlers.on("createNamespace", this::create);
     handlers.on("placeNamespace", this::place);
     handlers.on("limitNamespace", this::limit);
+    handlers.on("listNamespaceCopies", this::copies);
+    handlers.on("recoverNamespace", this::recover);
     handlers.on("deleteNamespace", this::delete);
   }
 
@@ -101,6 +109,32 @@ final class NamespaceRoutes implements Routes {
         Set.of(MEMORY, RATE),
         threads,
         body -> json(commands.limit(author, name, limits(body))));
+  }
+
+  private void copies(Call call) {
+    String name = call.pathParam("id");
+    threads.json(call, () -> recovery.survey(name).json());
+  }
+
+  private void recover(Call call) {
+    String name = call.pathParam("id");
+    Set<String> keys = Set.of(FROM, CONFIRM, ACCEPT_OLD);
+    JsonBody.read(call, BODY_BYTES_MAX, keys, threads, body -> json(recover(name, body)));
+  }
+
+  private ClusterStatus.Namespace recover(String name, JsonBody body) throws InterruptedException {
+    if (!new Value.Text(name).equals(body.fields().fields().get(CONFIRM))) {
+      throw RefusedException.badParameter(
+          ("a recovery loses the data that only other coordinators of the namespace have; to"
+                  + " confirm, add \"confirm\": \"%s\"")
+              .formatted(name),
+          CONFIRM);
+    }
+    boolean acceptsOld =
+        body.fields().fields().containsKey(ACCEPT_OLD)
+            && Parameters.flag(
+                ACCEPT_OLD, new String(body.json(ACCEPT_OLD), StandardCharsets.UTF_8));
+    return recovery.recover(name, body.text(FROM), acceptsOld);
   }
 
   private void delete(Call call) {

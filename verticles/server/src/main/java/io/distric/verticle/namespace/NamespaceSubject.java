@@ -35,7 +35,9 @@ public record NamespaceSubject(RunningNamespace home, Budgets budgets, Namespace
 
   @Override
   public List<Routes> routes() {
-    return List.of(new NamespaceRoutes(home.cluster.namespaces(), new NamespaceRemains(home)));
+    return List.of(
+        new NamespaceRoutes(
+            home.cluster.namespaces(), new NamespaceRemains(home), new NamespaceRecovery(home)));
   }
 
   /** Begins to open the namespaces in the background. They close before all other parts. */
@@ -47,6 +49,7 @@ public record NamespaceSubject(RunningNamespace home, Budgets budgets, Namespace
     home.resources.add("namespaces", namespaces);
     namespaces.start(home.jobs);
     new NamespaceRemains(home).listen();
+    new OwnCopies(host, namespaces).listen();
     new RestoredNamespaces(data, host).start(home.jobs);
   }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,13 @@ final class Namespaces implements AutoCloseable {
   private final Map<String, HeldNamespace> held = new ConcurrentHashMap<>();
 
   private final Map<String, Pause> pauses = new ConcurrentHashMap<>();
+
+  /** When each namespace last had all its leaders here, in milliseconds since the epoch. */
+  private final Map<String, Long> workedAt = new ConcurrentHashMap<>();
+
+  /** The namespaces that must stay closed. The job completes each value when this is so. */
+  private final Map<String, CompletableFuture<Void>> suspended = new ConcurrentHashMap<>();
+
   private final Set<String> reportedAsUnknown = new HashSet<>();
   private final Set<String> reportedAsKept = new HashSet<>();
 
@@ -99,6 +107,8 @@ final class Namespaces implements AutoCloseable {
     NamespaceList list = host.list();
     Map.copyOf(held).forEach((id, namespace) -> follow(id, namespace, list));
     pauses.keySet().removeIf(id -> heldHere(list, id).isEmpty());
+    workedAt.keySet().removeIf(id -> list.withId(id).isEmpty());
+    suspended.forEach(this::closeSuspended);
     list.byName().values().forEach(info -> openIfDue(info, current));
     hosting = report(list);
     host.metrics().watch();
@@ -122,9 +132,46 @@ final class Namespaces implements AutoCloseable {
       namespace.stop(false);
     } else {
       namespace.check();
+      if (namespace.hasLeaders()) {
+        workedAt.put(id, System.currentTimeMillis());
+      }
       if (pauses.containsKey(id) && namespace.isStable()) {
         pauses.remove(id);
       }
+    }
+  }
+
+  /** Whether a namespace is open here, and has all its leaders. */
+  boolean works(String id) {
+    HeldNamespace namespace = held.get(id);
+    return namespace != null && namespace.hasLeaders();
+  }
+
+  /** Returns when a namespace last {@link #works worked}; 0: not since the start of this node. */
+  long workedAt(String id) {
+    return workedAt.getOrDefault(id, 0L);
+  }
+
+  /**
+   * Closes a namespace, and leaves its folder alone until {@link #resume}.
+   *
+   * @return completes when it is closed; empty if it is suspended already
+   */
+  Optional<CompletableFuture<Void>> suspend(String id) {
+    CompletableFuture<Void> closed = new CompletableFuture<>();
+    return suspended.putIfAbsent(id, closed) == null ? Optional.of(closed) : Optional.empty();
+  }
+
+  void resume(String id) {
+    suspended.remove(id);
+  }
+
+  private void closeSuspended(String id, CompletableFuture<Void> closed) {
+    HeldNamespace namespace = held.get(id);
+    if (namespace == null) {
+      closed.complete(null);
+    } else {
+      namespace.stop(false);
     }
   }
 
@@ -147,7 +194,9 @@ final class Namespaces implements AutoCloseable {
   }
 
   private void openIfDue(NamespaceInfo info, boolean current) {
-    if (held.containsKey(info.id()) || !info.holders().contains(host.node())) {
+    if (held.containsKey(info.id())
+        || suspended.containsKey(info.id())
+        || !info.holders().contains(host.node())) {
       return;
     }
     Pause pause = pauses.get(info.id());
@@ -187,6 +236,10 @@ final class Namespaces implements AutoCloseable {
     boolean waits = false;
     for (String id : host.folders().ids()) {
       if (held.containsKey(id) || heldHere(list, id).isPresent()) {
+        continue;
+      }
+      if (suspended.containsKey(id)) {
+        waits = true;
         continue;
       }
       Optional<NamespaceInfo> moved = list.withId(id);
@@ -263,7 +316,8 @@ final class Namespaces implements AutoCloseable {
         ? new Finding(
             true,
             what,
-            "see 'distric doctor --namespace %s', and the log of this coordinator"
+            ("see 'distric doctor --namespace %1$s', and the log of this coordinator. If most of"
+                 + " its coordinators have lost their data, see 'distric namespace recover %1$s'")
                 .formatted(info.name()))
         : new Finding(
             true,

@@ -7,6 +7,7 @@ import io.distric.client.Namespaces;
 import io.distric.client.ProblemException;
 import io.distric.client.UnreachableException;
 import io.distric.client.model.Namespace;
+import io.distric.client.model.NamespaceCopies;
 import io.distric.config.ValueParser;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code distric namespace create|list|place|limit|delete}. */
+/** {@code distric namespace create|list|place|limit|recover|delete}. */
 @Command(
     description = {
       "Manages namespaces. Each has its own rules, instances, workers and keys. Changes need an"
@@ -37,7 +38,9 @@ import picocli.CommandLine.Parameters;
       "create NAME: creates a namespace. list: shows the namespaces that your key may use. place"
           + " NAME --on NODES: moves a namespace to other coordinators while it works, and waits"
           + " for the end. limit NAME: changes its memory or rate, and first prints the"
-          + " data that less memory deletes. delete NAME --confirm NAME:"
+          + " data that less memory deletes. recover NAME: shows the"
+          + " copies of a namespace that has lost its majority; with --from NODE --confirm NAME, it"
+          + " continues with one of them. delete NAME --confirm NAME:"
           + " deletes it with all its data and keys."
     })
 public final class NamespaceCommand implements CliCommand {
@@ -50,6 +53,7 @@ public final class NamespaceCommand implements CliCommand {
     list,
     place,
     limit,
+    recover,
     delete
   }
 
@@ -101,13 +105,22 @@ public final class NamespaceCommand implements CliCommand {
   @Option(
       names = "--confirm",
       paramLabel = "NAME",
-      description = "delete: the name again, to accept the loss of its data and keys.")
+      description = "recover, delete: the name again, to accept the loss of data.")
   private @Nullable String confirm;
 
   @Option(
       names = "--dry-run",
       description = "limit: only print the data that would be deleted; change nothing.")
   private boolean dryRun;
+
+  @Option(
+      names = "--from",
+      paramLabel = "NODE",
+      description = "recover: node id of the coordinator whose copy is used.")
+  private @Nullable String from;
+
+  @Option(names = "--accept-old", description = "recover: use a copy although it may be old.")
+  private @Nullable Boolean acceptOld;
 
   @Override
   public int run(Session session) throws Exception {
@@ -118,6 +131,7 @@ public final class NamespaceCommand implements CliCommand {
       case create -> create(terminal);
       case place -> place(terminal);
       case limit -> limit(terminal);
+      case recover -> recover(terminal);
       case delete -> delete(terminal);
     }
     return ExitCode.OK;
@@ -129,13 +143,15 @@ public final class NamespaceCommand implements CliCommand {
           "this command takes no --namespace; write the name after the verb: distric namespace"
               + " create fraud");
     }
-    allow("a name", name, Verb.create, Verb.place, Verb.limit, Verb.delete);
+    allow("a name", name, Verb.create, Verb.place, Verb.limit, Verb.recover, Verb.delete);
+    allow("--from", from, Verb.recover);
+    allow("--accept-old", acceptOld, Verb.recover);
     allow("--on", on, Verb.create, Verb.place);
     allow("--memory", memory, Verb.create, Verb.limit);
     allow("--rate", rate, Verb.create, Verb.limit);
     allow("--dry-run", dryRun ? true : null, Verb.limit);
     allow("--timeout", timeout, Verb.place);
-    allow("--confirm", confirm, Verb.delete);
+    allow("--confirm", confirm, Verb.recover, Verb.delete);
   }
 
   private void allow(String option, @Nullable Object value, Verb... verbs) throws CliException {
@@ -224,6 +240,32 @@ public final class NamespaceCommand implements CliCommand {
     }
     losses.forEach(loss -> terminal.print("would delete " + loss));
     terminal.print(losses.isEmpty() ? "would delete nothing" : "nothing was changed");
+  }
+
+  private void recover(Terminal terminal) throws CliException {
+    String recovered = name();
+    NamespaceCopies found = namespaces().copies(recovered);
+    CopyReport report = new CopyReport(terminal, found);
+    report.printWarnings();
+    if (from == null || confirm == null || !confirm.equals(recovered)) {
+      report.printEntries(output);
+      throw CliException.usage(
+          found.copies().stream().anyMatch(NamespaceCopies.Copy::works)
+              ? ("nothing was changed. The namespace '%s' works, and needs no recovery; to replace"
+                      + " lost coordinators, use 'distric namespace place'")
+                  .formatted(recovered)
+              : ("nothing was changed. This command lets the namespace '%1$s' continue with the"
+                      + " copy of one coordinator. Messages, results and rules that only the others"
+                      + " have are lost for good. Use it only if a majority cannot come back."
+                      + " Choose a copy without warnings, and add --from NODE --confirm %1$s")
+                  .formatted(recovered));
+    }
+    Namespace state =
+        namespaces().recover(recovered, from, confirm, acceptOld != null && acceptOld);
+    print(terminal, output, List.of(state));
+    terminal.printError(
+        "'%s' has one coordinator, and survives no failure; add others with 'distric namespace place'"
+            .formatted(recovered));
   }
 
   private void delete(Terminal terminal) throws CliException {
