@@ -43,24 +43,25 @@ public record HeapRoom(long heapBytes, LongSupplier used, Runnable collect) {
    *
    * @param read stored bytes that are loaded
    * @param left stored bytes that remain
+   * @param room bytes of the heap that the next step needs at once
    * @throws IOException if the heap is full; the message is for the operator
    */
-  void require(String group, long read, long left) throws IOException {
-    for (int i = 0; used.getAsLong() > heapBytes / 100 * FULL_PERCENT; i++) {
+  void require(String group, long read, long left, long room) throws IOException {
+    for (int i = 0; used.getAsLong() + room > heapBytes / 100 * FULL_PERCENT; i++) {
       if (i == COLLECTIONS) {
         throw new IOException(
             ("%s: its %d MiB were full while replicated log '%s' was loaded. Nothing was deleted."
                     + " Start the node with DISTRIC_JAVA_OPTS=-Xmx%dm or more")
-                .formatted(TOO_SMALL, heapBytes >> 20, group, neededMib(read, left)));
+                .formatted(TOO_SMALL, heapBytes >> 20, group, neededMib(read, left, room)));
       }
       collect.run();
     }
   }
 
   /** Estimates the heap for all data, and adds a half for the work of the node. */
-  private long neededMib(long read, long left) {
+  private long neededMib(long read, long left, long room) {
     double growth = Math.min(GROWTH_MAX, (double) heapBytes / Math.max(1, read));
-    long mib = (long) (1.5 * (heapBytes + growth * left)) >> 20;
+    long mib = (long) (1.5 * (heapBytes + room + growth * left)) >> 20;
     return Math.ceilDiv(mib, ROUNDED_MIB) * ROUNDED_MIB;
   }
 
@@ -87,7 +88,7 @@ public record HeapRoom(long heapBytes, LongSupplier used, Runnable collect) {
         read += more;
         if (read - checkedAt >= STEP_BYTES) {
           checkedAt = read;
-          require(group, read, Math.max(0, bytes - read));
+          require(group, read, Math.max(0, bytes - read), 0);
         }
       }
     };

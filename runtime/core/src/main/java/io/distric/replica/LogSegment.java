@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -66,6 +67,15 @@ final class LogSegment {
         .mapToLong(LogSegment::firstIndex)
         .min()
         .orElse(-1);
+  }
+
+  /** The sizes of the segments of a group in bytes. */
+  static LongSummaryStatistics sizes(Path current) throws IOException {
+    LongSummaryStatistics sizes = new LongSummaryStatistics();
+    for (Path file : GroupFolders.find(current, NAME).keySet()) {
+      sizes.accept(Files.size(file));
+    }
+    return sizes;
   }
 
   private static long firstIndex(Matcher name) {

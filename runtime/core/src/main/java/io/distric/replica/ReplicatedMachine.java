@@ -68,11 +68,9 @@ final class ReplicatedMachine extends BaseStateMachine {
   /** Completes when the last snapshot of the leader is loaded. */
   private volatile CompletableFuture<Void> reloaded = CompletableFuture.completedFuture(null);
 
-  /** Index of the last entry that the log had when the first one was applied; -1 before that. */
-  private long storedUntil = -1;
+  /** Null until the log is opened. */
+  private volatile @Nullable ReplayWatch replay;
 
-  private long replayedEntries;
-  private long replayedBytes;
   private boolean leads;
   private volatile @Nullable Fault fault;
 
@@ -119,6 +117,11 @@ final class ReplicatedMachine extends BaseStateMachine {
     files.init(raftStorage);
     machine.reset();
     recover(raftStorage);
+    replay =
+        new ReplayWatch(
+            group,
+            raftStorage.getStorageDir().getCurrentDir().toPath(),
+            () -> server.getDivision(groupId).getRaftLog().getNextIndex() - 1);
     getLifeCycle().transition(LifeCycle.State.RUNNING);
   }
 
@@ -257,14 +260,10 @@ final class ReplicatedMachine extends BaseStateMachine {
 
   /** Stops the log if the heap cannot hold the entries that were stored before it opened. */
   private void requireHeap(long index, int bytes) {
+    ReplayWatch watch = replay;
     try {
-      if (storedUntil < 0 && getServer().isDone()) {
-        storedUntil = getServer().join().getDivision(getGroupId()).getRaftLog().getNextIndex() - 1;
-      }
-      if (index < storedUntil) {
-        replayedBytes += bytes;
-        long left = (storedUntil - index) * (replayedBytes / ++replayedEntries);
-        HeapRoom.OF_PROCESS.require(group, replayedBytes, left);
+      if (watch != null) {
+        watch.beforeEntry(index, bytes);
       }
     } catch (IOException failed) {
       fail(Fault.ofEnvironment(String.valueOf(failed.getMessage())), failed);

@@ -39,7 +39,7 @@ final class HeapRoomTest {
     live = 120 * MIB;
 
     IOException lack =
-        assertThrows(IOException.class, () -> room.require("facts", 32 * MIB, 64 * MIB));
+        assertThrows(IOException.class, () -> room.require("facts", 32 * MIB, 64 * MIB, 0));
 
     assertEquals(
         "the heap is too small for the stored data: its 128 MiB were full while replicated log"
