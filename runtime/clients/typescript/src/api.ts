@@ -7965,6 +7965,8 @@ export interface operations {
             query?: {
                 /** @description whether the backup has events and finished instances */
                 history?: boolean;
+                /** @description whether a backup of the cluster leaves out namespaces that cannot be saved. For each, it has a file namespaces/NAME.skipped with the reason */
+                skip_broken?: boolean;
             };
             header?: never;
             path?: never;

@@ -15,6 +15,7 @@ import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads backups, and checks that they are complete. The backup of a cluster contains a backup of
- * each of its namespaces as one file.
+ * each of its namespaces as one file. If the writer has given one up, a file with the reason
+ * follows it.
  */
 public final class BackupFile {
 
@@ -31,6 +33,7 @@ public final class BackupFile {
   static final String JOURNALS = "journal/tasks-";
   static final String NAMESPACES = "namespaces/";
   static final String NESTED = ".zip";
+  static final String SKIPPED = ".skipped";
 
   private BackupFile() {}
 
@@ -57,7 +60,7 @@ public final class BackupFile {
 
   /**
    * Does the same as {@link #verify}, and passes all files on. They are only valid if this method
-   * returns.
+   * returns, and if the result does not name their namespace as skipped.
    */
   static BackupInfo read(Path file, Reader reader) throws IOException {
     return read(Files.newInputStream(file), file, reader);
@@ -65,7 +68,7 @@ public final class BackupFile {
 
   private static BackupInfo read(InputStream in, Path file, Reader reader) throws IOException {
     StringBuilder found = new StringBuilder();
-    Map<String, String> namespaces = new TreeMap<>();
+    Parts parts = new Parts(file, reader);
     BackupInfo info = null;
     try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(in, 1 << 18))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
@@ -74,22 +77,14 @@ public final class BackupFile {
           if (info == null || !expected.contentEquals(found)) {
             throw damaged(file, "the checksums differ", null);
           }
-          if (!namespaces.equals(info.namespaces())) {
-            throw damaged(
-                file,
-                "it should have the namespaces %s, but has %s"
-                    .formatted(info.namespaces(), namespaces),
-                null);
-          }
-          return info;
+          return parts.complete(info);
         }
         MessageDigest digest = Sha256.digest();
         DigestInputStream content = new DigestInputStream(zip, digest);
         if (info == null) {
           info = first(entry, content, file);
         } else if (entry.getName().startsWith(NAMESPACES) && !info.namespaces().isEmpty()) {
-          BackupInfo nested = read(leftOpen(content), file, ofNamespace(info, file, reader));
-          namespaces.put(nested.namespace(), nested.cluster());
+          parts.read(info, entry.getName().substring(NAMESPACES.length()), content);
         } else {
           reader.file(info, entry.getName(), entry.getLastModifiedTime().toInstant(), content);
         }
@@ -102,6 +97,56 @@ public final class BackupFile {
       throw damaged(file, String.valueOf(broken.getMessage()), broken);
     }
     throw damaged(file, info == null ? "the file has another format" : "its end is missing", null);
+  }
+
+  /** Reads the namespaces in the backup of a cluster. */
+  private static final class Parts {
+
+    private static final int REASON_BYTES_MAX = 8 << 10;
+
+    private final Path file;
+    private final Reader reader;
+    private final Map<String, String> ids = new TreeMap<>();
+    private final Map<String, String> skipped = new TreeMap<>();
+
+    /** By the names of the namespaces. The next file can say that the writer has skipped one. */
+    private final SortedMap<String, IOException> failures = new TreeMap<>();
+
+    Parts(Path file, Reader reader) {
+      this.file = file;
+      this.reader = reader;
+    }
+
+    void read(BackupInfo outer, String entry, InputStream content) throws IOException {
+      String name = entry.replaceFirst("\\.\\w+$", "");
+      if (entry.endsWith(SKIPPED) && outer.namespaces().containsKey(name)) {
+        skipped.put(name, new String(content.readNBytes(REASON_BYTES_MAX), StandardCharsets.UTF_8));
+        ids.remove(name);
+        failures.remove(name);
+        return;
+      }
+      try {
+        BackupInfo nested =
+            BackupFile.read(leftOpen(content), file, ofNamespace(outer, file, reader));
+        ids.put(nested.namespace(), nested.cluster());
+      } catch (IOException failed) {
+        failures.put(name, failed);
+      }
+    }
+
+    BackupInfo complete(BackupInfo announced) throws IOException {
+      if (!failures.isEmpty()) {
+        throw failures.firstEntry().getValue();
+      }
+      BackupInfo info = announced.without(skipped);
+      if (!ids.equals(info.namespaces())) {
+        throw damaged(
+            file,
+            "it should have the namespaces %s, but has %s".formatted(info.namespaces(), ids),
+            null);
+      }
+      return info;
+    }
   }
 
   private static InputStream leftOpen(InputStream in) {

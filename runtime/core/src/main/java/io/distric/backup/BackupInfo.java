@@ -24,6 +24,8 @@ import java.util.TreeMap;
  * @param namespaces ids of the namespaces that the backup of a cluster has besides {@code default},
  *     by their names
  * @param budget the limits of the only namespace; empty for a cluster, and for older releases
+ * @param skipped why each namespace is missing that could not be saved, by its name. Only a backup
+ *     that was read to its end has this.
  */
 public record BackupInfo(
     String release,
@@ -34,7 +36,8 @@ public record BackupInfo(
     Map<String, Position> logs,
     String namespace,
     Map<String, String> namespaces,
-    Optional<NamespaceBudget> budget) {
+    Optional<NamespaceBudget> budget,
+    Map<String, String> skipped) {
 
   static final String FILE = "backup.properties";
   private static final String FORMAT = "1";
@@ -49,6 +52,29 @@ public record BackupInfo(
   public BackupInfo {
     logs = Collections.unmodifiableMap(new TreeMap<>(logs));
     namespaces = Collections.unmodifiableMap(new TreeMap<>(namespaces));
+    skipped = Collections.unmodifiableMap(new TreeMap<>(skipped));
+  }
+
+  /** Describes a backup at its beginning. */
+  public BackupInfo(
+      String release,
+      Instant created,
+      String cluster,
+      String node,
+      boolean history,
+      Map<String, Position> logs,
+      String namespace,
+      Map<String, String> namespaces,
+      Optional<NamespaceBudget> budget) {
+    this(release, created, cluster, node, history, logs, namespace, namespaces, budget, Map.of());
+  }
+
+  /** Returns the description without the namespaces that could not be saved. */
+  BackupInfo without(Map<String, String> reasons) {
+    Map<String, String> saved = new TreeMap<>(namespaces);
+    saved.keySet().removeAll(reasons.keySet());
+    return new BackupInfo(
+        release, created, cluster, node, history, logs, namespace, saved, budget, reasons);
   }
 
   /**

@@ -56,6 +56,16 @@ public final class BackupWriter {
     zip.setLevel(Deflater.BEST_SPEED);
   }
 
+  /**
+   * Marks the namespace that was added last as unusable. Its content may have ended anywhere.
+   *
+   * @param reason for the operator
+   */
+  public void skipNamespace(String name, Instant now, String reason) throws IOException {
+    byte[] text = reason.getBytes(StandardCharsets.UTF_8);
+    add(BackupFile.NAMESPACES + name + BackupFile.SKIPPED, now, out -> out.write(text));
+  }
+
   private void add(String name, Instant changed, Content content) throws IOException {
     MessageDigest digest = Sha256.digest();
     ZipEntry entry = new ZipEntry(name);

@@ -108,6 +108,11 @@ public final class RestoredFolder {
                   + " add --namespace %2$s, and name the data folder of a coordinator with --data")
               .formatted(backup, info.namespace()));
     }
+    for (String skipped : info.skipped().keySet()) {
+      if (parts.remove(skipped) != null) {
+        DurableFile.deleteAll(folderOf(skipped, folder));
+      }
+    }
     for (Map.Entry<String, String> namespace : info.namespaces().entrySet()) {
       RestoredNamespace.markAsReplacing(folderOf(namespace.getKey(), folder), namespace.getValue());
     }

@@ -112,6 +112,11 @@ public record RestoredNamespace(
                 target.restore(of, file, changed, content);
               }
             });
+    if (whole.skipped().containsKey(namespace)) {
+      throw new IOException(
+          "'%s' lacks the namespace '%s', which could not be saved: %s. Use another backup"
+              .formatted(backup, namespace, whole.skipped().get(namespace)));
+    }
     List<String> found =
         whole.namespace().isEmpty()
             ? List.copyOf(whole.namespaces().keySet())

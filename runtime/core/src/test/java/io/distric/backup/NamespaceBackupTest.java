@@ -82,6 +82,40 @@ class NamespaceBackupTest {
   }
 
   @Test
+  void shouldRestoreTheOthersWhereverASkippedNamespaceEnds() throws IOException {
+    byte[] broken = alone("pay", "a");
+    for (int steps = 0; steps <= 8; steps++) {
+      int length = broken.length * steps / 8;
+      // given
+      Path backup = withSkipped(Arrays.copyOf(broken, length));
+      Path data = dir.resolve("data" + length);
+
+      // when
+      BackupInfo info = RestoredFolder.create(backup, data, "n1", false, false).info();
+
+      // then
+      assertEquals(Map.of("pay", "no leader"), info.skipped());
+      assertEquals(Map.of("pay2", "b"), info.namespaces());
+      assertEquals(List.of("restored-pay2"), List.of(data.resolve("namespaces").toFile().list()));
+      assertTrue(hasState(data, "state of b"));
+      assertRefused(
+          "could not be saved: no leader",
+          () -> RestoredNamespace.create(backup, "pay", data, "pay", false, OptionalInt.empty()));
+    }
+  }
+
+  private Path withSkipped(byte[] part) throws IOException {
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    BackupWriter writer = new BackupWriter(file, info("c", "", Map.of("pay", "a", "pay2", "b")));
+    writer.addLog("tasks-0", NOW, out -> out.write(1));
+    writer.addNamespace("pay", NOW, out -> out.write(part));
+    writer.skipNamespace("pay", NOW, "no leader");
+    writer.addNamespace("pay2", NOW, out -> out.write(alone("pay2", "b")));
+    writer.finish();
+    return Files.write(Files.createTempFile(dir, "", ""), file.toByteArray());
+  }
+
+  @Test
   void shouldRestoreOneNamespaceOfAClusterUnderAnotherName() throws IOException {
     // given
     Path data = coordinator();

@@ -5,16 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.qa.fixtures.LocalCluster;
+import io.distric.qa.fixtures.LocalNode;
 import io.distric.verticle.cli.Console;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Recovers one namespace from a surviving copy while the others run. */
+/** Recovers a broken namespace while the others run, and saves the others without it. */
 @Tag("all")
 final class NamespaceRecoveryTest {
 
@@ -116,6 +118,38 @@ final class NamespaceRecoveryTest {
     // then
     pay.awaitInstances(1, 1);
     pay.run(0, "m2");
+  }
+
+  @Test
+  void shouldSaveTheOtherNamespacesIfTheOperatorSkipsBrokenOnes() throws Exception {
+    // given: one namespace has no leader here, one has none elsewhere, and one runs nowhere
+    new PlacedNamespace(cluster, "near").create(0, "n0", "n2");
+    new PlacedNamespace(cluster, "far").create(0, "n1", "n2");
+    new PlacedNamespace(cluster, "gone").create(0, "n2");
+    new PlacedNamespace(cluster, "whole").create(0, "n1").run(1, "m1");
+    cluster.stop(2);
+    Path backup = dir.resolve("partial.backup");
+    awaitOutput("add --skip-broken", "backup create " + backup);
+    assertEquals(503, cluster.node(0).get("/api/v1/backup").statusCode());
+
+    // when
+    String written = succeed("backup create --skip-broken " + backup);
+
+    // then
+    assertSays("namespaces: default, whole\n", written);
+    for (String name : List.of("near", "far", "gone")) {
+      assertSays("lacks the namespace '" + name + "'", written);
+    }
+    assertSays("partial", succeed("backup verify " + backup));
+    cluster.close();
+    Path data = dir.resolve("new/data");
+    assertEquals(0, new Console().run("backup restore " + backup + " --node-id n2 --data " + data));
+    try (LocalNode node = LocalNode.start(data.getParent(), PlacedNamespace.CATALOG)) {
+      LocalCluster.await(
+          "the instance of the saved namespace",
+          () -> node.get("/api/v1/instances", "Namespace", "whole").body().contains("completed"));
+      assertEquals(503, node.get("/api/v1/instances", "Namespace", "gone").statusCode());
+    }
   }
 
   private static void assertSays(String text, String output) {

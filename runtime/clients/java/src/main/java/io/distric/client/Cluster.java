@@ -96,6 +96,15 @@ public final class Cluster {
     return transport.download(Request.get("/backup").query("history", withHistory));
   }
 
+  /**
+   * Does the same as {@link #backup}, but leaves out the namespaces that cannot be saved. {@code
+   * distric backup verify} names them.
+   */
+  public InputStream backupSkippingBroken(boolean withHistory) {
+    return transport.download(
+        Request.get("/backup").query("history", withHistory).query("skip_broken", true));
+  }
+
   /** Asks once whether the coordinator takes messages. */
   public Health readiness() {
     return transport.probe(new Request("GET", "/health/ready"), Cluster::health);

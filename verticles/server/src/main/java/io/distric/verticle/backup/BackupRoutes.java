@@ -36,9 +36,10 @@ final class BackupRoutes implements Routes {
    * A request for a backup.
    *
    * @param history whether the backup has events and finished instances
+   * @param skipsBroken whether a namespace that cannot be saved is left out
    * @param key of the client, for the coordinators of other namespaces; empty if it has none
    */
-  record Order(boolean history, String key) {
+  record Order(boolean history, boolean skipsBroken, String key) {
     @Override
     public String toString() {
       return history ? "backup with history" : "backup without history";
@@ -73,11 +74,12 @@ final class BackupRoutes implements Routes {
   private void backup(Call call) {
     boolean history =
         call.request().getParam("history") == null || Parameters.flag(call.request(), "history");
+    boolean skipsBroken = Parameters.flag(call.request(), "skip_broken");
     if (call.request().method().equals(HttpMethod.HEAD)) {
       call.response().end();
       return;
     }
-    Order order = new Order(history, keys.apply(call.request()).orElse(""));
+    Order order = new Order(history, skipsBroken, keys.apply(call.request()).orElse(""));
     Semaphore permit = permitOf(call.client());
     if (!permit.tryAcquire()) {
       HttpResponses.problem(

@@ -27,6 +27,8 @@ import javax.net.ssl.TrustManager;
  */
 public final class NamespaceBackups {
 
+  static final String SKIP_ADVICE = "To save the others, add --skip-broken (skip_broken=true)";
+
   private static final int RETRY_SECONDS = 10;
   private static final int CONNECT_MILLIS_MAX = 5_000;
 
@@ -59,20 +61,22 @@ public final class NamespaceBackups {
    * Returns the namespaces that a backup must have. One that is being created and runs nowhere has
    * no data yet.
    *
-   * @throws RefusedException if another one runs on no coordinator that answers
+   * @throws RefusedException if another one runs on no coordinator that answers, and may not be
+   *     skipped
    */
-  List<NamespaceInfo> required(Map<String, NamespaceInfo> listed) {
+  List<NamespaceInfo> required(Map<String, NamespaceInfo> listed, BackupRoutes.Order order) {
     List<NamespaceInfo> required = new ArrayList<>();
     for (NamespaceInfo namespace : listed.values()) {
-      if (local.containsKey(namespace.id()) || !holders(namespace).isEmpty()) {
+      boolean hasData = namespace.state() != NamespaceInfo.State.CREATING;
+      boolean runs = local.containsKey(namespace.id()) || !holders(namespace).isEmpty();
+      if (runs || (hasData && order.skipsBroken())) {
         required.add(namespace);
-      } else if (namespace.state() != NamespaceInfo.State.CREATING) {
+      } else if (hasData) {
         throw new RefusedException(
             ProblemCode.NOT_READY.retry(
                 ("the backup failed: namespace '%s' runs on none of its coordinators %s. See"
-                     + " 'distric doctor' for the reason. Delete the namespace only if its data is"
-                     + " lost")
-                    .formatted(namespace.name(), namespace.holders()),
+                        + " 'distric doctor' for the reason. %s")
+                    .formatted(namespace.name(), namespace.holders(), SKIP_ADVICE),
                 RETRY_SECONDS));
       }
     }

@@ -15,6 +15,7 @@ import io.distric.replica.SupervisedGroup;
 import io.distric.storage.JournalCopy;
 import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.Partitions;
+import io.distric.verticle.node.FailureText;
 import io.distric.verticle.node.ProductVersion;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.running.RunningNamespace;
@@ -33,13 +34,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Writes backups of a namespace. That of {@code default} contains all others. Thread-safe. */
 final class NodeBackup implements BackupRoutes.Source {
 
+  private static final Logger LOG = LoggerFactory.getLogger(NodeBackup.class);
   private static final int RETRY_SECONDS = 10;
   private static final long RETRY_MILLIS = 50;
   private static final long CONFIRMATION_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
@@ -90,7 +96,7 @@ final class NodeBackup implements BackupRoutes.Source {
     if (!ids(listed.values()).equals(ids(listed().values()))) {
       throw new IOException("a namespace was created or deleted meanwhile; repeat it");
     }
-    List<NamespaceInfo> contained = others.required(listed);
+    List<NamespaceInfo> contained = others.required(listed, order);
     Instant now = Instant.now();
     BackupInfo info =
         new BackupInfo(
@@ -116,7 +122,7 @@ final class NodeBackup implements BackupRoutes.Source {
           (name, changed, content) -> backup.addJournal(partition, name, changed, content));
     }
     for (NamespaceInfo other : contained) {
-      backup.addNamespace(other.name(), now, part -> writePart(other, part, order));
+      add(backup, other, now, order);
     }
     backup.finish();
   }
@@ -129,16 +135,63 @@ final class NodeBackup implements BackupRoutes.Source {
     return namespaces.stream().collect(Collectors.toMap(NamespaceInfo::name, NamespaceInfo::id));
   }
 
-  private void writePart(NamespaceInfo other, OutputStream out, BackupRoutes.Order order)
+  private void add(BackupWriter backup, NamespaceInfo other, Instant now, BackupRoutes.Order order)
       throws IOException {
-    try {
-      others.write(other, out, order);
-    } catch (IOException | RefusedException failed) {
+    AtomicReference<@Nullable String> failure = new AtomicReference<>();
+    backup.addNamespace(other.name(), now, part -> failure.set(writePart(other, part, order)));
+    String why = failure.get();
+    if (why == null) {
+      return;
+    }
+    if (!order.skipsBroken()) {
       throw new IOException(
-          "namespace '%s': %s".formatted(other.name(), failed.getMessage()), failed);
+          "namespace '%s': %s. %s".formatted(other.name(), why, NamespaceBackups.SKIP_ADVICE));
+    }
+    LOG.warn("A backup lacks the namespace '{}': {}", other.name(), why);
+    backup.skipNamespace(other.name(), now, why);
+  }
+
+  /** Returns why the namespace could not be saved, or null. Throws if the whole backup must end. */
+  private @Nullable String writePart(
+      NamespaceInfo other, OutputStream out, BackupRoutes.Order order) throws IOException {
+    WatchedOutput watched = new WatchedOutput(out);
+    try {
+      others.write(other, watched, order);
+      return null;
+    } catch (IOException | RuntimeException failed) {
+      if (watched.hasFailed || Thread.currentThread().isInterrupted()) {
+        throw failed;
+      }
+      return FailureText.of(failed);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("the node stops");
+    }
+  }
+
+  /** Tells a failure of the client from one of the namespace. */
+  private static final class WatchedOutput extends OutputStream {
+
+    private final OutputStream out;
+    boolean hasFailed;
+
+    WatchedOutput(OutputStream out) {
+      this.out = out;
+    }
+
+    @Override
+    public void write(int b) throws IOException {
+      write(new byte[] {(byte) b}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int from, int count) throws IOException {
+      try {
+        out.write(bytes, from, count);
+      } catch (IOException | RuntimeException failed) {
+        hasFailed = true;
+        throw failed;
+      }
     }
   }
 

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,6 +58,11 @@ public final class BackupCommand implements CliCommand {
       names = "--without-history",
       description = "For create: leave out events and finished instances.")
   private boolean withoutHistory;
+
+  @Option(
+      names = "--skip-broken",
+      description = "For create: leave out namespaces that cannot be saved, instead of failing.")
+  private boolean skipBroken;
 
   @Option(
       names = "--node-id",
@@ -100,9 +106,13 @@ public final class BackupCommand implements CliCommand {
     if (memory != null && (verb != Verb.restore || restoredAlone().isEmpty())) {
       throw CliException.usage("--memory is an option of 'backup restore --namespace NAME'");
     }
+    if (skipBroken
+        && (verb != Verb.create || !Set.of("", NamespaceInfo.DEFAULT).contains(restoredAlone()))) {
+      throw CliException.usage("--skip-broken is an option of 'backup create' for a whole cluster");
+    }
     switch (verb) {
       case create -> create(terminal, node.client());
-      case verify -> print(terminal, "is complete", BackupFile.verify(file));
+      case verify -> verify(terminal);
       case restore -> restore(terminal);
     }
     return ExitCode.OK;
@@ -123,14 +133,17 @@ public final class BackupCommand implements CliCommand {
     // Only the owner can read files of createTempFile. This protects the messages in the backup.
     Path part = Files.createTempFile(target.getParent(), target.getFileName().toString(), ".part");
     try {
-      try (InputStream backup = client.cluster().backup(!withoutHistory);
+      try (InputStream backup =
+              skipBroken
+                  ? client.cluster().backupSkippingBroken(!withoutHistory)
+                  : client.cluster().backup(!withoutHistory);
           FileChannel out = FileChannel.open(part, StandardOpenOption.WRITE)) {
         backup.transferTo(Channels.newOutputStream(out));
         out.force(true);
       } catch (IOException e) {
         throw CliException.of(
             ProblemCode.UNREACHABLE,
-            "the backup failed: %s. Check the node and the disk, then repeat it"
+            "the backup failed: %s. Check the log of the node and the disk, then repeat it. If a namespace is broken, --skip-broken saves the others"
                 .formatted(e.getMessage()),
             ExitCode.FAILED);
       }
@@ -140,6 +153,11 @@ public final class BackupCommand implements CliCommand {
     } finally {
       Files.deleteIfExists(part);
     }
+  }
+
+  private void verify(Terminal terminal) throws IOException {
+    BackupInfo info = BackupFile.verify(file);
+    print(terminal, info.skipped().isEmpty() ? "is complete" : "is intact, but partial", info);
   }
 
   /** The variable DISTRIC_NAMESPACE does not count, because it is meant for requests. */
@@ -212,6 +230,11 @@ public final class BackupCommand implements CliCommand {
                 hold
                     ? "run 'distric cluster release' for the new one"
                     : "start a node with this folder"));
+    if (!restored.info().skipped().isEmpty()) {
+      terminal.print(
+          "The namespaces that it lacks are listed, but do not start. Delete each of them, and"
+              + " restore it from another backup with --namespace.");
+    }
     if (!restored.info().namespaces().isEmpty()) {
       terminal.print(
           "All namespaces start on this node alone; add coordinators with 'distric namespace"
@@ -240,6 +263,11 @@ public final class BackupCommand implements CliCommand {
     if (!info.namespaces().isEmpty()) {
       terminal.print("namespaces: default, " + String.join(", ", info.namespaces().keySet()));
     }
+    info.skipped()
+        .forEach(
+            (name, why) ->
+                terminal.printError(
+                    "warning: the backup lacks the namespace '%s': %s".formatted(name, why)));
   }
 
   private static String origin(BackupInfo info) {
