@@ -174,9 +174,13 @@ coordinate:
   # first. An id needs about 120 bytes: with 1000 messages per second, 64Mi are enough for 9
   # minutes. Partitions share a percentage.
   dedupBytesMax: 8%
-  # Maximum memory for the failed instances of a partition that can be retried; the oldest ones are
-  # removed first. Partitions share a percentage.
+  # Limit for the failed instances of a partition that can be retried. They are on disk, and each
+  # counts 256 bytes and 1/32 of its size. Above the limit some are removed, first those that a
+  # step `fail` has ended. Partitions share a percentage.
   deadLetterBytesMax: 5%
+  # Whether a partition keeps all failed instances when they reach `deadLetterBytesMax`. Messages
+  # that start workflows then get status 429.
+  keepDeadLetters: false
   # Maximum memory for the signals of a partition that wait for their workflow instance. One client
   # can use half of it; further messages get status 429. Partitions share a percentage.
   keptSignalBytesMax: 2%

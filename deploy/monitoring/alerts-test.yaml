@@ -131,6 +131,27 @@ tests:
             exp_annotations: {summary: "messages from mqtt with QoS 0 were dropped"}
   - interval: 1m
     input_series:
+      - {series: 'distric_stored_bytes{limit="coordinate.deadLetterBytesMax",group="tasks-0"}', values: '500 800 1000x4'}
+      - {series: 'distric_stored_limit_bytes{limit="coordinate.deadLetterBytesMax",group="tasks-0"}', values: '1000x6'}
+      - {series: 'distric_dead_letters_removed_total{kind="fail_step"}', values: '0 0 5 9 9 9 9'}
+      - {series: 'distric_dead_letters_removed_total{kind="error"}', values: '0 0 0 0 0 2 2'}
+    alert_rule_test:
+      - eval_time: 0m
+        alertname: DistricDeadLettersNearLimit
+      - eval_time: 1m
+        alertname: DistricDeadLettersNearLimit
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "failed workflow instances take at least 80 % of coordinate.deadLetterBytesMax"}
+      - eval_time: 4m
+        alertname: DistricDeadLettersRemoved
+      - eval_time: 6m
+        alertname: DistricDeadLettersRemoved
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: "workflow instances that failed with an error were removed, and cannot be retried"}
+  - interval: 1m
+    input_series:
       - {series: 'distric_window_bytes{instance="a"}', values: '500 950x10'}
       - {series: 'distric_window_limit_bytes{instance="a"}', values: '1000x11'}
       - {series: 'distric_window_evicted_total{instance="a"}', values: '0x8 7 7 7'}

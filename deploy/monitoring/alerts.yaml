@@ -63,6 +63,18 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} workflow instances failed within 15 minutes"
+      - alert: DistricDeadLettersNearLimit
+        expr: max by (namespace) (distric_stored_bytes{limit="coordinate.deadLetterBytesMax"} / distric_stored_limit_bytes) >= 0.8
+        for: 0m
+        labels: {severity: warning}
+        annotations:
+          summary: "failed workflow instances take at least 80 % of coordinate.deadLetterBytesMax"
+      - alert: DistricDeadLettersRemoved
+        expr: sum by (namespace) (increase(distric_dead_letters_removed_total{kind!="fail_step"}[10m])) > 0
+        for: 0m
+        labels: {severity: critical}
+        annotations:
+          summary: "workflow instances that failed with an error were removed, and cannot be retried"
       - alert: DistricCertificateExpires
         expr: distric_certificate_expires < 14 * 86400
         for: 1h

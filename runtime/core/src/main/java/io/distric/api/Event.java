@@ -54,7 +54,7 @@ public sealed interface Event {
    * The events {@code signal.STATUS} and {@code cancel.STATUS} about an action of a rule.
    *
    * @param time engine time
-   * @param messageId id of the message that the rule matched
+   * @param messageId id of the message that the rule matched; empty for an unused signal
    * @param client client that sent the message
    * @param key business key of the receiver; null if the message has no value for it
    * @param instance the instance that has got or refused the signal, or null
@@ -103,6 +103,31 @@ public sealed interface Event {
       @Nullable Failure error,
       TaggedFields fields)
       implements Event {}
+
+  /**
+   * The event {@code dead_letter.removed}: the limit of dead letters has removed one.
+   *
+   * @param failed the instance as in {@code instance.failed}, with the time of the removal
+   * @param key its business key, or null
+   * @param kind {@code fail_step}, {@code error} or {@code unfinished_compensation}
+   */
+  record DeadLetterRemoved(InstanceChanged failed, @Nullable String key, String kind)
+      implements Event {
+    @Override
+    public long time() {
+      return failed.time();
+    }
+
+    @Override
+    public UUID instance() {
+      return failed.instance();
+    }
+
+    @Override
+    public String messageId() {
+      return failed.messageId();
+    }
+  }
 
   /**
    * The event {@code wait.timed_out}: the signal of an optional wait has not arrived in time.

@@ -24,6 +24,7 @@ public final class EventJson {
           (signal.cancels() ? "cancel." : "signal.") + signal.status().word();
       case InstanceChanged changed -> instanceType(changed.status());
       case TaskChanged changed -> taskType(changed.status());
+      case Event.DeadLetterRemoved _ -> "dead_letter.removed";
       case Event.WaitTimedOut _ -> "wait.timed_out";
       case ClusterChanged changed -> changed.type();
     };
@@ -38,6 +39,7 @@ public final class EventJson {
           signal.workflow() + (signal.cancels() ? "" : "." + signal.name());
       case InstanceChanged changed -> changed.instance().toString();
       case TaskChanged changed -> changed.task().toString();
+      case Event.DeadLetterRemoved removed -> subject(removed.failed());
       case Event.WaitTimedOut wait -> subject(wait.step());
       case ClusterChanged changed -> changed.subject();
     };
@@ -51,6 +53,7 @@ public final class EventJson {
       case SignalChanged signal -> fields(out.object(), signal);
       case InstanceChanged changed -> fields(out.object(), changed);
       case TaskChanged changed -> fields(out.object(), changed);
+      case Event.DeadLetterRemoved removed -> fields(out.object(), removed);
       case Event.WaitTimedOut wait -> fields(out.object(), wait.step());
       case ClusterChanged changed -> out.raw(changed.data());
     }
@@ -112,6 +115,12 @@ public final class EventJson {
       out.name("payload").raw(event.payload());
     }
     out.name("reason").text(event.reason()).endObject();
+  }
+
+  private static void fields(JsonText out, Event.DeadLetterRemoved event) {
+    out.name("kind").text(event.kind());
+    out.name("business_key").text(event.key());
+    fields(out, event.failed());
   }
 
   private static void fields(JsonText out, InstanceChanged event) {

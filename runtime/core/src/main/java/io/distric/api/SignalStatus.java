@@ -17,7 +17,9 @@ public enum SignalStatus {
   /** The instance does not accept the signal. */
   REFUSED,
   /** The action selects too many instances for one log entry, or follows another such action. */
-  DELIVERING;
+  DELIVERING,
+  /** An instance has held the signal, and will never use it. Only events have this status. */
+  UNUSED;
 
   /** Returns the lower-case name, which the API uses. */
   public String word() {

@@ -339,8 +339,8 @@ public sealed interface Command {
   record DiscardDeadLetter(UUID instance) implements Command {}
 
   /**
-   * Removes the oldest dead letters until the others need at most this much memory. Needs engine
-   * level 5.
+   * Removes dead letters until the others count at most this many bytes. From engine level 8 on,
+   * one command removes a limited number. Needs engine level 5.
    */
   record LimitDeadLetters(long bytesMax) implements Command {}
 

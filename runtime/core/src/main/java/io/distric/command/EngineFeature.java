@@ -97,6 +97,15 @@ public enum EngineFeature {
   /** Failed instances are kept as dead letters, so that an operator can retry them. */
   DEAD_LETTERS(5),
 
+  /**
+   * A dead letter counts for its limit as one on disk. At the limit, those that a step {@code fail}
+   * has ended are removed first, and each removal is an event.
+   */
+  DEAD_LETTERS_ON_DISK(8),
+
+  /** A signal that an instance holds and never uses becomes an event. */
+  UNUSED_SIGNALS(8),
+
   /** Instances keep the earlier attempts of their tasks. */
   PAST_ATTEMPTS(5),
 

@@ -27,8 +27,11 @@ import java.util.List;
  * @param dedupBytesMax maximum memory for the ids of accepted messages in a partition; the oldest
  *     ids are removed first. An id needs about 120 bytes: with 1000 messages per second, 64Mi are
  *     enough for 9 minutes. Partitions share a percentage
- * @param deadLetterBytesMax maximum memory for the failed instances of a partition that can be
- *     retried; the oldest ones are removed first. Partitions share a percentage
+ * @param deadLetterBytesMax limit for the failed instances of a partition that can be retried. They
+ *     are on disk, and each counts 256 bytes and 1/32 of its size. Above the limit some are
+ *     removed, first those that a step {@code fail} has ended. Partitions share a percentage
+ * @param keepDeadLetters whether a partition keeps all failed instances when they reach {@code
+ *     deadLetterBytesMax}. Messages that start workflows then get status 429
  * @param keptSignalBytesMax maximum memory for the signals of a partition that wait for their
  *     workflow instance. One client can use half of it; further messages get status 429. Partitions
  *     share a percentage
@@ -52,6 +55,7 @@ public record CoordinateConfig(
     @Default("24h") Duration dedupWindow,
     @Default(HeapBudget.ACCEPTED_IDS) MemorySize dedupBytesMax,
     @Default(HeapBudget.DEAD_LETTERS) MemorySize deadLetterBytesMax,
+    @Default("false") boolean keepDeadLetters,
     @Default(HeapBudget.KEPT_SIGNALS) MemorySize keptSignalBytesMax,
     @Default("10s") Duration leaseDuration,
     @Default("least-loaded") String placement,

@@ -56,7 +56,7 @@ enum Inheritance {
       ingest: validation queueAgeMax endpointRoles
       evaluate: stalenessMax
       facts: latenessMax
-      coordinate: queueMax openInstancesMax dedupWindow
+      coordinate: queueMax openInstancesMax dedupWindow keepDeadLetters
       execute: capacity instances isolatedJars isolatedTasks isolatedBytesMax isolationRequired
       execute: timeout resultBytesMax httpPrivateAllowed labels
       secrets: hosts

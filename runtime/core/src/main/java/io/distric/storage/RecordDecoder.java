@@ -96,6 +96,9 @@ final class RecordDecoder {
       case RecordEncoder.SIGNAL_CHANGED -> signalChanged(in, time, false);
       case RecordEncoder.BROADCAST_CHANGED -> signalChanged(in, time, true);
       case RecordEncoder.INSTANCE_CHANGED -> instanceChanged(in, time);
+      case RecordEncoder.DEAD_LETTER_REMOVED ->
+          new Event.DeadLetterRemoved(
+              instanceChanged(in, time), in.readTextOrNull(), in.readText());
       case RecordEncoder.TASK_CHANGED -> taskChanged(in, time);
       case RecordEncoder.WAIT_TIMED_OUT -> new Event.WaitTimedOut(taskChanged(in, time));
       case RecordEncoder.CLUSTER_CHANGED ->
@@ -134,7 +137,7 @@ final class RecordDecoder {
         broadcast ? Labels.of(TaggedFields.of(present(in.readBytes()))) : Labels.NONE);
   }
 
-  private static Event instanceChanged(RecordReader in, long time) {
+  private static Event.InstanceChanged instanceChanged(RecordReader in, long time) {
     return new Event.InstanceChanged(
         time,
         in.readUuid(),

@@ -37,6 +37,7 @@ final class RecordEncoder {
   static final int INSTANCE_CHANGED = 3;
   static final int TASK_CHANGED = 4;
   static final int WAIT_TIMED_OUT = 30;
+  static final int DEAD_LETTER_REMOVED = 31;
   static final int MESSAGE_KEPT = 5;
 
   /** Like {@link #MESSAGE_KEPT}, followed by the roles of the sender. */
@@ -146,16 +147,11 @@ final class RecordEncoder {
         out.bytesOrNull(emitted.data());
       }
       case Event.SignalChanged signal -> signal(signal);
-      case Event.InstanceChanged changed -> {
-        begin(INSTANCE_CHANGED, changed.time());
-        out.uuid(changed.instance());
-        text(changed.workflow());
-        out.varint(changed.version());
-        text(changed.messageId());
-        text(changed.ruleId());
-        status(changed.status());
-        out.bytesOrNull(changed.output());
-        failure(changed.error());
+      case Event.InstanceChanged changed -> instanceChanged(INSTANCE_CHANGED, changed);
+      case Event.DeadLetterRemoved removed -> {
+        instanceChanged(DEAD_LETTER_REMOVED, removed.failed());
+        text(removed.key());
+        text(removed.kind());
       }
       case Event.TaskChanged changed -> task(TASK_CHANGED, changed);
       case Event.WaitTimedOut wait -> task(WAIT_TIMED_OUT, wait.step());
@@ -166,6 +162,18 @@ final class RecordEncoder {
         out.bytesOrNull(changed.data());
       }
     }
+  }
+
+  private void instanceChanged(int kind, Event.InstanceChanged changed) {
+    begin(kind, changed.time());
+    out.uuid(changed.instance());
+    text(changed.workflow());
+    out.varint(changed.version());
+    text(changed.messageId());
+    text(changed.ruleId());
+    status(changed.status());
+    out.bytesOrNull(changed.output());
+    failure(changed.error());
   }
 
   private void task(int kind, Event.TaskChanged changed) {

@@ -25,6 +25,8 @@ public enum MessageLimit {
   OPEN_INSTANCES("coordinate.openInstancesMax"),
   /** Memory of the open workflow instances. */
   OPEN_BYTES("coordinate.openBytesMax"),
+  /** Dead letters, with {@code coordinate.keepDeadLetters}. */
+  DEAD_LETTERS("coordinate.deadLetterBytesMax"),
   /** Free space on the disk. */
   FREE_SPACE("replica.freeSpaceMin");
 

@@ -114,8 +114,11 @@ public final class Metrics {
   /** Gauge: failed instances that can be retried, by tag {@link #PARTITION}. */
   public static final String DEAD_LETTERS = "distric.dead.letters";
 
-  /** Gauge: memory of the failed instances that can be retried, in bytes. */
+  /** Gauge: bytes with which the dead letters count for their limit. */
   public static final String DEAD_LETTER_BYTES = "distric.dead.letters.bytes";
+
+  /** Counter: dead letters that their limit has removed, by tag {@code kind}. */
+  public static final String DEAD_LETTERS_REMOVED = "distric.dead.letters.removed";
 
   /** Gauge: paused task types, connections, schedules and workflows. Each partition has all. */
   public static final String PAUSES = "distric.pauses";

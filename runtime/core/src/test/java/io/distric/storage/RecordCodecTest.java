@@ -99,20 +99,26 @@ class RecordCodecTest {
               time(), word(), word(), number(), list(this::word), ids(), maybe(this::kept));
       case 1 -> new Event.RuleEmitted(time(), word(), word(), word(), bytes());
       case 2 ->
-          new Event.InstanceChanged(
-              time(),
-              id(),
-              word(),
-              number(),
-              word(),
-              word(),
-              status(),
-              maybe(this::bytes),
-              maybe(this::failure),
-              TaggedFields.NONE);
+          random.nextInt(4) == 0
+              ? new Event.DeadLetterRemoved(instanceChanged(), maybe(this::word), word())
+              : instanceChanged();
       case 3 -> new Event.ClusterChanged(time(), word(), word(), bytes());
       default -> random.nextInt(4) == 0 ? new Event.WaitTimedOut(taskChanged()) : taskChanged();
     };
+  }
+
+  private Event.InstanceChanged instanceChanged() {
+    return new Event.InstanceChanged(
+        time(),
+        id(),
+        word(),
+        number(),
+        word(),
+        word(),
+        status(),
+        maybe(this::bytes),
+        maybe(this::failure),
+        TaggedFields.NONE);
   }
 
   private Event.KeptMessage kept() {

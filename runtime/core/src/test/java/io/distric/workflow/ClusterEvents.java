@@ -54,6 +54,7 @@ final class ClusterEvents {
       case Event.TaskChanged changed -> read(changed);
       case Event.RuleEmitted _,
           Event.WaitTimedOut _,
+          Event.DeadLetterRemoved _,
           Event.SignalChanged _,
           Event.ClusterChanged _ -> {}
     }

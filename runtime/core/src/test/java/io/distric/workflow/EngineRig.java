@@ -259,6 +259,7 @@ public final class EngineRig {
       case Event.MessageAccepted _ -> "accepted";
       case Event.RuleEmitted emitted -> "emitted " + emitted.topic();
       case Event.SignalChanged signal -> signal.name() + " " + signal.status().word();
+      case Event.DeadLetterRemoved removed -> "removed " + removed.kind();
       case Event.WaitTimedOut wait -> wait.step().step() + " timed out";
       case Event.ClusterChanged changed -> changed.type() + " " + changed.subject();
       case Event.InstanceChanged changed ->

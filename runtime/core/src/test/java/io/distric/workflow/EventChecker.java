@@ -65,6 +65,7 @@ final class EventChecker {
       case Event.MessageAccepted _,
           Event.RuleEmitted _,
           Event.WaitTimedOut _,
+          Event.DeadLetterRemoved _,
           Event.SignalChanged _,
           Event.ClusterChanged _ -> {}
     }

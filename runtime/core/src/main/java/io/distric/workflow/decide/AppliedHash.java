@@ -45,6 +45,7 @@ final class AppliedHash {
           bits(changed.instance()) * 31 + changed.status().ordinal();
       case Event.TaskChanged changed ->
           (bits(changed.task()) * 31 + changed.status().ordinal()) * 31 + changed.attempt();
+      case Event.DeadLetterRemoved removed -> bits(removed.instance());
       case Event.WaitTimedOut wait -> bits(wait.step().task());
       case Event.ClusterChanged changed -> changed.time() * 31 + changed.data().length;
     };

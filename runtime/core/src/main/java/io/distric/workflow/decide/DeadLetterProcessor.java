@@ -1,13 +1,23 @@
 package io.distric.workflow.decide;
 
+import io.distric.api.Event;
+import io.distric.api.Status;
+import io.distric.command.EngineFeature;
 import io.distric.workflow.state.DeadLetters;
 import io.distric.workflow.state.EngineState;
+import io.distric.workflow.state.FailureKind;
+import io.distric.workflow.state.InstanceHeader;
+import io.distric.workflow.state.InstanceState;
 import io.distric.workflow.state.Outcome;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 
-/** Removes dead letters on request, or because they need too much memory. */
+/** Removes dead letters on request, or because they exceed their limit. */
 final class DeadLetterProcessor {
+
+  /** Maximum number of dead letters that one command removes for the limit. */
+  static final int REMOVALS_MAX = 1000;
 
   private DeadLetterProcessor() {}
 
@@ -21,9 +31,41 @@ final class DeadLetterProcessor {
     decision.change(state.deadLetters, new DeadLetters.Discarded(List.of(instance)));
   }
 
-  /** Decides to remove the oldest dead letters until the others need at most this much memory. */
+  /** Decides to remove dead letters that exceed a limit. The leader repeats this if more remain. */
   static void limit(Decision decision, EngineState state, long bytesMax) {
-    decision.change(
-        state.deadLetters, new DeadLetters.Discarded(state.deadLetters.excess(bytesMax)));
+    List<UUID> removed =
+        state.has(EngineFeature.DEAD_LETTERS_ON_DISK)
+            ? report(decision, state, state.deadLetters.excess(bytesMax, REMOVALS_MAX))
+            : state.deadLetters.excess(bytesMax, Integer.MAX_VALUE);
+    decision.change(state.deadLetters, new DeadLetters.Discarded(removed));
+  }
+
+  /** Adds the events of as many dead letters as one entry may read, and returns these. */
+  private static List<UUID> report(Decision decision, EngineState state, List<UUID> excess) {
+    int count = 0;
+    for (long bytes = 0; count < excess.size() && bytes < EntryBudget.BYTES_MAX; count++) {
+      InstanceState failed = Objects.requireNonNull(state.deadLetters.get(excess.get(count)));
+      decision.events.add(removal(failed, state.now));
+      bytes += failed.bytes;
+    }
+    return excess.subList(0, count);
+  }
+
+  private static Event removal(InstanceState failed, long now) {
+    InstanceHeader header = failed.header;
+    return new Event.DeadLetterRemoved(
+        new Event.InstanceChanged(
+            now,
+            header.id(),
+            header.plan.workflow,
+            header.plan.version,
+            header.messageId,
+            header.ruleId,
+            Status.FAILED,
+            null,
+            failed.error,
+            header.fields),
+        header.start.key(),
+        FailureKind.of(failed).word());
   }
 }

@@ -51,6 +51,7 @@ final class DecisionApplier {
   }
 
   Applied result(long index, int[] slotsUsed) {
+    events.addAll(state.unusedSignals.takeEvents());
     return new Applied(index, outcomes, events, assignments, cancellations, finished, slotsUsed);
   }
 

@@ -1,8 +1,10 @@
 package io.distric.workflow.decide;
 
+import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceState;
+import io.distric.workflow.state.Outcome;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
@@ -22,10 +24,17 @@ final class EntryBudget {
   /** A larger instance counts once, although the end of each of its nested ones changes it. */
   private static final long SMALL_BYTES_MAX = 4 << 10;
 
+  /** The result of a command that {@link #admits} refuses. */
+  static final Outcome TOO_MANY_DEAD_LETTERS =
+      new Outcome.Rejection(
+          Outcome.Reason.OVERLOADED,
+          "too many large dead letters are retried or moved at once; repeat this request");
+
   private final EngineState state;
   private final Set<UUID> large = new TreeSet<>();
   private final Map<Work, Long> ends = new EnumMap<>(Work.class);
   private long bytes;
+  private long deadLetterBytes;
 
   /** Each kind of work has its own limit, so that none keeps another from continuing. */
   enum Work {
@@ -45,6 +54,20 @@ final class EntryBudget {
     if (instance.bytes <= SMALL_BYTES_MAX || large.add(instance.header.id())) {
       bytes += instance.bytes;
     }
+  }
+
+  /** Returns false for a command that would bring too many dead letters into the heap at once. */
+  boolean admits(Command command) {
+    UUID id =
+        switch (command) {
+          case Command.RetryInstance retry -> retry.instance();
+          case Command.MoveInstance move -> move.instance();
+          case Command _ -> null;
+        };
+    long size = id == null ? 0 : state.deadLetters.bytesOf(id);
+    boolean fits = size == 0 || deadLetterBytes < BYTES_MAX;
+    deadLetterBytes += size;
+    return fits || !state.has(EngineFeature.DEAD_LETTERS_ON_DISK);
   }
 
   /** Returns whether some work can continue. Its limit begins with the first call. */

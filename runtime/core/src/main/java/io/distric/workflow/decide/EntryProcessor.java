@@ -84,7 +84,8 @@ public final class EntryProcessor {
     entry.definitions().forEach(definition -> state.definitions.add(definition, state.index));
     List<Command> commands = entry.commands();
     for (int i = 0; i < commands.size(); i++) {
-      applier.outcome(process(commands.get(i), i));
+      Command next = commands.get(i);
+      applier.outcome(budget.admits(next) ? process(next, i) : EntryBudget.TOO_MANY_DEAD_LETTERS);
     }
     pauses.spread(() -> followed);
     int[] slotsUsed = assignReadyTasks();

@@ -10,6 +10,7 @@ import io.distric.workflow.state.Protection;
 import io.distric.workflow.state.Signal;
 import io.distric.workflow.state.StoppedRun;
 import io.distric.workflow.state.TaskState;
+import io.distric.workflow.state.UnusedSignals;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -49,6 +50,20 @@ final class HeldAnswers {
         failed.signals.stream()
             .filter(signal -> repeated.values().stream().noneMatch(it -> answers(signal, it)))
             .toList());
+  }
+
+  /** Adds an event for each answer that a retry has dropped. */
+  static void report(Decision decision, InstanceState failed, InstanceState retried) {
+    if (!decision.context.has(EngineFeature.UNUSED_SIGNALS)) {
+      return;
+    }
+    String reason = "a retry repeats the approval that it answers";
+    for (Signal signal : failed.signals) {
+      if (!retried.signals.contains(signal)) {
+        decision.events.add(
+            UnusedSignals.event(failed.header, signal, decision.context.now(), reason));
+      }
+    }
   }
 
   /** Adds the approvals in a step that have begun, and that each retry begins again. */

@@ -81,6 +81,7 @@ final class Retries {
       next = new Repairs(decision, repair, retry.requester()).apply(next, guards, state.values);
     }
     if (next != null) {
+      HeldAnswers.report(decision, failed, next);
       UnrecordedAnswer.add(state.values, decision, failed.header, verdict);
       Starts.retry(decision.draft(rules.retried(decision.context, next, undoes, anew)), state.keys);
     }

@@ -1,52 +1,54 @@
 package io.distric.workflow.state;
 
-import io.distric.api.Status;
+import io.distric.command.EngineFeature;
+import io.distric.workflow.state.DeadLetterIndex.Entry;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The dead letters: instances that ended as {@code failed}, and were neither retried nor discarded.
- * Confined to the apply thread.
+ * {@link WaitingInstances} moves them to disk after the entry that adds them. Confined to the apply
+ * thread.
  */
 public final class DeadLetters implements StatePart<DeadLetters.Change> {
 
-  private final DefinitionTable definitions;
-  private final InstanceTable instances = new InstanceTable();
-  private final TreeMap<Age, UUID> byAge =
-      new TreeMap<>(Comparator.comparingLong(Age::endedAt).thenComparingLong(Age::sequence));
+  /** Memory of a dead letter on disk: its {@link StoredInstance}, and its entry in the index. */
+  private static final long STORED_BYTES = 256;
 
-  private final SortedIds ids = new SortedIds();
-  private final NavigableSet<DeadLetter.Creation> byCreation = new TreeSet<>();
+  /** A dead letter also counts with this part of its size, so that the limit bounds the disk. */
+  private static final int DISK_FACTOR = 32;
 
-  /** The index for lists and counts. No set is empty. */
-  private final SortedMap<DeadLetter.Cause, NavigableSet<DeadLetter.Position>> byCause =
-      new TreeMap<>(DeadLetter.Cause.ORDER);
+  /** No dead letter counts more, so that a huge one cannot displace all others. */
+  private static final long COUNTED_BYTES_MAX = 16 << 10;
 
-  /**
-   * The order in which dead letters are removed.
-   *
-   * @param endedAt when the instance failed
-   * @param sequence position of the instance in the order of creation
-   */
-  private record Age(long endedAt, long sequence) {
-    static Age of(InstanceState failed) {
-      return new Age(DeadLetter.endedAt(failed), failed.header.sequence);
-    }
-  }
+  /** Lists do not read larger dead letters from the disk. */
+  private static final long LISTED_BYTES_MAX = 32 << 10;
+
+  private final EngineState state;
+  private final @Nullable InstanceStore store;
+  private final InstanceTable instances;
+  private final DeadLetterIndex index = new DeadLetterIndex();
+
+  /** The list items of the dead letters above {@link #LISTED_BYTES_MAX}. */
+  private final Map<UUID, DeadLetter> large = new TreeMap<>();
+
+  /** The dead letters that have to move to disk, oldest first. */
+  private final Set<InstanceState> unwritten = new LinkedHashSet<>();
+
+  private long unwrittenBytes;
+  private long countedBytes;
 
   /** A change of dead letters that a command asks for. */
   sealed interface Change {}
@@ -57,20 +59,41 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
   /** Dead letters are removed without a retry. */
   public record Discarded(List<UUID> instances) implements Change {}
 
-  DeadLetters(DefinitionTable definitions) {
-    this.definitions = definitions;
+  DeadLetters(EngineState state, @Nullable InstanceStore store) {
+    this.state = state;
+    this.store = store;
+    this.instances = new InstanceTable(store);
   }
 
-  /** Returns the oldest dead letters without which the others need at most this much memory. */
-  public List<UUID> excess(long bytesMax) {
-    List<UUID> oldest = new ArrayList<>();
-    Iterator<UUID> all = byAge.values().iterator();
+  /**
+   * Returns the dead letters without which the others are within a limit, in the order of removal.
+   */
+  public List<UUID> excess(long bytesMax, int countMax) {
+    List<UUID> excess = new ArrayList<>();
+    Iterator<Entry> all = candidates(bytesMax).iterator();
     long left = bytes();
-    while (left > bytesMax) {
-      oldest.add(all.next());
-      left -= Objects.requireNonNull(instances.get(oldest.getLast())).bytes;
+    while (left > bytesMax && excess.size() < countMax) {
+      Entry next = all.next();
+      excess.add(next.id());
+      left -= state.has(EngineFeature.DEAD_LETTERS_ON_DISK) ? counted(next) : next.bytes();
     }
-    return oldest;
+    return excess;
+  }
+
+  private Stream<Entry> candidates(long bytesMax) {
+    if (!state.has(EngineFeature.DEAD_LETTERS_ON_DISK)) {
+      return index.byAge();
+    }
+    // No other dead letter has to go for one that does not fit even alone.
+    return bytesMax >= COUNTED_BYTES_MAX
+        ? index.inOrderOfRemoval()
+        : Stream.concat(
+            index.inOrderOfRemoval().filter(entry -> counted(entry) > bytesMax),
+            index.inOrderOfRemoval().filter(entry -> counted(entry) <= bytesMax));
+  }
+
+  private static long counted(Entry entry) {
+    return Math.min(STORED_BYTES + entry.bytes() / DISK_FACTOR, COUNTED_BYTES_MAX);
   }
 
   @Override
@@ -93,7 +116,7 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
   private void release(UUID instance) {
     InstanceState removed = remove(instance);
     if (removed != null) {
-      definitions.closed(removed.header);
+      state.definitions.closed(removed.header);
     }
   }
 
@@ -105,104 +128,121 @@ public final class DeadLetters implements StatePart<DeadLetters.Change> {
   @Override
   public void restore(SnapshotReader snapshot) throws IOException {
     add(snapshot.instance());
+    state.waiting.makeRoom();
   }
 
   /** Keeps a failed instance and its definitions, so that an operator can retry it. */
   void add(InstanceState failed) {
-    definitions.opened(failed.header, 0);
+    state.definitions.opened(failed.header, 0);
     DeadLetter letter = DeadLetter.of(failed);
     instances.put(failed);
-    ids.add(failed.high, failed.low);
-    byCreation.add(letter.creation());
-    byAge.put(Age.of(failed), letter.instance());
-    byCause.computeIfAbsent(letter.cause(), _ -> new TreeSet<>()).add(letter.position());
+    countedBytes += counted(index.add(failed, letter));
+    state.unusedSignals.stay(failed);
+    if (failed.bytes > LISTED_BYTES_MAX) {
+      large.put(letter.instance(), letter);
+    }
+    if (store != null && failed.bytes <= InstanceStore.INSTANCE_BYTES_MAX) {
+      unwritten.add(failed);
+      unwrittenBytes += failed.bytes;
+    }
   }
 
+  /** Returns a dead letter, or null. It stays on disk. */
   public @Nullable InstanceState get(UUID instance) {
     return instances.get(instance);
+  }
+
+  /** Returns the estimated memory that a dead letter takes in the heap; 0 if there is none. */
+  public long bytesOf(UUID instance) {
+    Entry entry = index.find(instance);
+    return entry == null ? 0 : entry.bytes();
   }
 
   /** Removes and returns an instance, or returns null. */
   @Nullable InstanceState remove(UUID instance) {
     InstanceState failed = instances.size() == 0 ? null : instances.get(instance);
-    if (failed != null) {
-      instances.remove(failed.high, failed.low);
-      ids.remove(failed.high, failed.low);
-      byAge.remove(Age.of(failed));
-      DeadLetter letter = DeadLetter.of(failed);
-      byCreation.remove(letter.creation());
-      Set<DeadLetter.Position> others = Objects.requireNonNull(byCause.get(letter.cause()));
-      others.remove(letter.position());
-      if (others.isEmpty()) {
-        byCause.remove(letter.cause());
-      }
+    if (failed == null) {
+      return null;
     }
+    if (instances.slot(instance) instanceof StoredInstance stored) {
+      Objects.requireNonNull(store).release(stored);
+      instances.exchange(failed);
+    } else if (unwritten.remove(failed)) {
+      unwrittenBytes -= failed.bytes;
+    }
+    instances.remove(failed.high, failed.low);
+    countedBytes -= counted(index.remove(DeadLetter.of(failed)));
+    large.remove(instance);
+    state.unusedSignals.leave(failed);
     return failed;
+  }
+
+  /** Returns the dead letters that have to move to disk, oldest first. */
+  Iterable<InstanceState> unwritten() {
+    return unwritten;
+  }
+
+  /** Returns the estimated memory of these dead letters in bytes. */
+  long unwrittenBytes() {
+    return unwrittenBytes;
+  }
+
+  /** Notes that a dead letter is on disk. */
+  void leaveHeap(InstanceState failed, StoredInstance stored) {
+    unwritten.remove(failed);
+    unwrittenBytes -= failed.bytes;
+    instances.exchange(stored);
+  }
+
+  @Nullable InstanceSlot slot(UUID instance) {
+    return instances.slot(instance);
   }
 
   /** Returns the dead letters that follow a position in a list, the last failure first. */
   public List<DeadLetter> newest(DeadLetterFilter filter, DeadLetter.Position after, int limit) {
-    List<Iterator<DeadLetter.Position>> sequences =
-        matching(filter).map(all -> all.headSet(after, false).descendingIterator()).toList();
-    return SortedMerge.highest(sequences, limit).stream().map(this::at).toList();
+    return index.newest(filter, after, limit).stream().map(this::letter).toList();
   }
 
   /** Returns the dead letters with the highest ids below one, the highest first. */
   public List<DeadLetter> before(UUID id, int limit) {
-    return SortedMerge.highest(List.of(ids.before(id)), limit).stream()
-        .map(found -> DeadLetter.of(Objects.requireNonNull(instances.get(found))))
-        .toList();
+    return index.before(id, limit).stream().map(this::letter).toList();
   }
 
   /** Returns the dead letters that were created next after one, the oldest first. */
   public List<DeadLetter> oldest(DeadLetter.Creation after, int limit) {
-    List<DeadLetter> found = new ArrayList<>();
-    Iterator<DeadLetter.Creation> all = byCreation.tailSet(after, false).iterator();
-    while (found.size() < limit && all.hasNext()) {
-      found.add(DeadLetter.of(Objects.requireNonNull(instances.get(all.next().instance()))));
-    }
-    return found;
+    return index.oldest(after, limit).stream().map(this::letter).toList();
   }
 
   /** Returns the dead letter with an id, if there is one. */
   public Optional<DeadLetter> find(UUID instance) {
-    return Optional.ofNullable(instances.get(instance)).map(DeadLetter::of);
+    return Optional.ofNullable(large.get(instance))
+        .or(() -> Optional.ofNullable(instances.get(instance)).map(DeadLetter::of));
   }
 
   /** Returns one group for each cause that matches. */
   public List<DeadLetterGroup> groups(DeadLetterFilter filter) {
-    return matching(filter)
-        .map(all -> new DeadLetterGroup(at(all.last()), all.size(), all.first().failedAt()))
+    return index
+        .groups(filter)
+        .map(it -> new DeadLetterGroup(letter(it.last()), it.size(), it.first().failedAt()))
         .toList();
   }
 
   /** Adds the dead letters to the counts of their workflows. */
   public void count(SortedMap<String, InstanceCounts> counts) {
-    byCause.forEach(
-        (cause, all) ->
-            counts.merge(
-                cause.workflow(),
-                InstanceCounts.of(Status.FAILED, all.size()),
-                InstanceCounts::plus));
+    index.count(counts);
   }
 
-  private Stream<NavigableSet<DeadLetter.Position>> matching(DeadLetterFilter filter) {
-    return byCause.entrySet().stream()
-        .filter(entry -> filter.matches(entry.getKey()))
-        .map(Map.Entry::getValue);
-  }
-
-  private DeadLetter at(DeadLetter.Position position) {
-    return DeadLetter.of(Objects.requireNonNull(instances.get(position.instance())));
+  private DeadLetter letter(Entry entry) {
+    return find(entry.id()).orElseThrow();
   }
 
   int size() {
     return instances.size();
   }
 
-  /** Returns the estimated memory in bytes. */
+  /** Returns the bytes that count for the limit. Equal on all replicas. */
   long bytes() {
-    return instances.bytes();
+    return state.has(EngineFeature.DEAD_LETTERS_ON_DISK) ? countedBytes : instances.bytes();
   }
 
   /** Returns a copy of the table, see {@link InstanceTable#copy}. */

@@ -35,7 +35,7 @@ import java.util.SortedSet;
  * @param dedupOldest engine time of the oldest message id in the dedup window; {@link
  *     Long#MAX_VALUE}: none
  * @param deadLetters number of failed instances that can be retried
- * @param deadLetterBytes estimated memory of these instances
+ * @param deadLetterBytes the bytes with which these instances count for their limit
  * @param keptSignals number of signals that wait for their instances
  * @param keptSignalBytes estimated memory of these signals
  * @param level engine level, see {@code PartitionEngine.LEVEL_MAX}

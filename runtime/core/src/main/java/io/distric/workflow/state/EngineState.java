@@ -52,6 +52,8 @@ public final class EngineState {
   /** Signals of rules that wait for their instances. */
   public final KeptSignals keptSignals = new KeptSignals();
 
+  public final UnusedSignals unusedSignals = new UnusedSignals(this);
+
   public final Broadcasts broadcasts = new Broadcasts();
 
   public final LateLogs lateLogs = new LateLogs();
@@ -96,7 +98,7 @@ public final class EngineState {
     this.keys = new BusinessKeys(instances);
     this.ready = new ReadyQueue(instances, taskLimits, connectionLimits);
     this.definitions = new DefinitionTable(language);
-    this.deadLetters = new DeadLetters(definitions);
+    this.deadLetters = new DeadLetters(this, store);
   }
 
   /** Returns the part that a section of a snapshot contains. */
@@ -163,6 +165,10 @@ public final class EngineState {
       keys.put(instances.get(state.high, state.low), state);
     }
     InstanceState old = instances.put(state);
+    if (old != null) {
+      unusedSignals.leave(old);
+    }
+    unusedSignals.stay(state);
     openIndex.put(old, state);
     labels.replace(old, state);
     pauses.replace(old, state);
@@ -182,6 +188,7 @@ public final class EngineState {
     }
     InstanceState removed = instances.remove(instance.high, instance.low);
     if (removed != null) {
+      unusedSignals.leave(removed);
       openIndex.remove(removed);
       labels.replace(removed, null);
       pauses.replace(removed, null);

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,9 @@ final class InstanceStore {
 
   /** Number of bytes that are read at once for a snapshot or a step of the compaction. */
   static final int CHUNK_BYTES = 64 << 10;
+
+  /** A record and the rest of its segment must fit into an {@code int}. */
+  static final long INSTANCE_BYTES_MAX = 512 << 20;
 
   private static final long CACHE_BYTES_MAX = 8 << 20;
   private static final int CACHE_PARTS = 64;
@@ -174,7 +178,7 @@ final class InstanceStore {
    *
    * @throws IOException if the copy cannot be written; nothing has changed
    */
-  int compact(InstanceTable table) throws IOException {
+  int compact(Function<UUID, @Nullable InstanceSlot> slots) throws IOException {
     Segment from = compacted == null ? sparsest() : compacted;
     if (from == null) {
       return 0;
@@ -184,7 +188,7 @@ final class InstanceStore {
     List<StoredInstance> needed = new ArrayList<>();
     int end;
     try {
-      end = collect(from, start, table, out, needed);
+      end = collect(from, start, slots, out, needed);
     } catch (IOException unreadable) {
       throw fail("reading the file " + from.path.getFileName(), unreadable);
     }
@@ -215,7 +219,11 @@ final class InstanceStore {
 
   /** Collects the needed records of one chunk, and returns the offset after the chunk. */
   private int collect(
-      Segment from, int start, InstanceTable table, WireWriter out, List<StoredInstance> needed)
+      Segment from,
+      int start,
+      Function<UUID, @Nullable InstanceSlot> slots,
+      WireWriter out,
+      List<StoredInstance> needed)
       throws IOException {
     int left = from.size - start;
     int first = ByteBuffer.wrap(from.read(start, Integer.BYTES)).getInt();
@@ -226,7 +234,7 @@ final class InstanceStore {
       if (at > 0 && length > chunk.length - at) {
         break;
       }
-      if (table.slot(verified(chunk, at, length).uuid()) instanceof StoredInstance stored
+      if (slots.apply(verified(chunk, at, length).uuid()) instanceof StoredInstance stored
           && stored.location == from.location(start + at)) {
         out.raw(chunk, at, length);
         needed.add(stored);

@@ -75,6 +75,8 @@ public final class OpenInstances implements StatePart<OpenInstances.Change> {
     }
     if (update.isGone) {
       state.remove(header);
+      // Its last decision can have used a signal, or have added a stopped run.
+      state.unusedSignals.leave(update.after);
       if (record != null && isDeadLetter(record, header)) {
         state.deadLetters.add(update.after);
       }

@@ -59,7 +59,7 @@ public final class StateView {
   }
 
   /** Returns the dead letters in the order of their creation. */
-  List<InstanceState> deadLetters() {
+  public List<InstanceState> deadLetters() {
     return failed.inOrder().toList();
   }
 

@@ -4,6 +4,7 @@ import io.distric.api.Event;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowPlan;
 import io.distric.workflow.state.InstanceState.Phase;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -57,6 +58,11 @@ public record StoppedRun(
       return name.substring(name.lastIndexOf("' ") + 2);
     }
 
+    /** Returns whether it is a step {@code fail}. A task of that type has a worker. */
+    boolean isFail() {
+      return name.endsWith(" 'fail' " + id()) && task != null && task.worker() == null;
+    }
+
     public boolean isIn(PlanNode.Part part) {
       return name.contains(" " + part + " '");
     }
@@ -64,6 +70,21 @@ public record StoppedRun(
 
   public static String name(WorkflowPlan plan, PlanNode node) {
     return plan.workflow + " " + node.part() + " " + node.kind() + " " + node.id();
+  }
+
+  /** Returns the id of its workflow, with which the name of each step begins. */
+  String workflow() {
+    return steps.isEmpty() ? "" : steps.getFirst().name().split(" [A-Z_]+ '", 2)[0];
+  }
+
+  /** Returns those that hold signals, of this run and the runs inside it. */
+  List<StoppedRun> holders() {
+    List<StoppedRun> holders = new ArrayList<>(0);
+    if (!signals.isEmpty()) {
+      holders.add(this);
+    }
+    steps.forEach(step -> holders.addAll(StoppedRuns.holdersIn(step.task())));
+    return holders;
   }
 
   /** Returns a copy with another {@link #undoFailure}. */

@@ -1,6 +1,7 @@
 package io.distric.workflow.state;
 
 import io.distric.api.Event;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,11 +14,17 @@ import org.jspecify.annotations.Nullable;
  *     follow
  * @param lastAwaiting highest number of an instance that {@link StoppedRun#awaitsUndo}, or -1
  * @param bytes estimated memory
+ * @param holders the instances that hold signals, at any depth, in the order of their numbers
  */
 public record StoppedRuns(
-    ChunkedList<StoppedRun> byNumber, int failedUndos, int nextUndo, int lastAwaiting, long bytes) {
+    ChunkedList<StoppedRun> byNumber,
+    int failedUndos,
+    int nextUndo,
+    int lastAwaiting,
+    long bytes,
+    List<StoppedRun> holders) {
 
-  static final StoppedRuns NONE = new StoppedRuns(ChunkedList.empty(), 0, -1, -1, 0);
+  static final StoppedRuns NONE = new StoppedRuns(ChunkedList.empty(), 0, -1, -1, 0, List.of());
 
   /** Creates the instances from a list by number, with null for numbers without one. */
   static StoppedRuns of(List<@Nullable StoppedRun> runs) {
@@ -28,7 +35,20 @@ public record StoppedRuns(
       bytes += run == null ? 0 : run.bytes();
     }
     ChunkedList<StoppedRun> all = ChunkedList.of(runs);
-    return new StoppedRuns(all, failedUndos, -1, lastAwaiting(all, all.size() - 1), bytes);
+    return new StoppedRuns(
+        all, failedUndos, -1, lastAwaiting(all, all.size() - 1), bytes, holders(all));
+  }
+
+  private static List<StoppedRun> holders(ChunkedList<StoppedRun> all) {
+    List<StoppedRun> holders = new ArrayList<>(0);
+    all.forEach(run -> holders.addAll(run.holders()));
+    return List.copyOf(holders);
+  }
+
+  /** Returns the stopped instances in a step that hold signals. */
+  static List<StoppedRun> holdersIn(@Nullable TaskState task) {
+    NestedRuns runs = task == null ? null : task.runs();
+    return runs == null ? List.of() : runs.stopped().holders;
   }
 
   public @Nullable StoppedRun get(int number) {
@@ -48,7 +68,8 @@ public record StoppedRuns(
         failedUndos + (hasFailedUndo(run) ? 1 : 0) - (hasFailedUndo(old) ? 1 : 0),
         nextUndo,
         lastAwaiting(all, awaits ? Math.max(number, lastAwaiting) : lastAwaiting),
-        bytes + (run == null ? 0 : run.bytes()) - (old == null ? 0 : old.bytes()));
+        bytes + (run == null ? 0 : run.bytes()) - (old == null ? 0 : old.bytes()),
+        holdsSignals(old) || holdsSignals(run) ? holders(all) : holders);
   }
 
   /** Returns a copy in which the failed undos below a number are still to be repeated. */
@@ -57,7 +78,7 @@ public record StoppedRuns(
     while (next >= 0 && !hasFailedUndo(get(next))) {
       next--;
     }
-    return new StoppedRuns(byNumber, failedUndos, next, lastAwaiting, bytes);
+    return new StoppedRuns(byNumber, failedUndos, next, lastAwaiting, bytes, holders);
   }
 
   /** Returns the failed undo with the lowest number, or null. */
@@ -90,6 +111,10 @@ public record StoppedRuns(
       }
     }
     return -1;
+  }
+
+  private static boolean holdsSignals(@Nullable StoppedRun run) {
+    return run != null && !run.holders().isEmpty();
   }
 
   private static boolean hasFailedUndo(@Nullable StoppedRun run) {

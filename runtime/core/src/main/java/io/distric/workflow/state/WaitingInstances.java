@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +23,8 @@ import org.slf4j.LoggerFactory;
  * <p>Instances that wait for a worker normally stay, so that a backlog makes the leader refuse
  * messages. But nobody can refuse timers, the end of a pause or a snapshot. So these instances move
  * too when the heap has a quarter more than its limit. The same holds for those with long loops.
+ *
+ * <p>Dead letters move at once. As long as the disk fails, they count as open instances.
  */
 public final class WaitingInstances {
 
@@ -39,9 +42,6 @@ public final class WaitingInstances {
   // The size of one write. It takes about a millisecond.
   private static final int BATCH_MAX = 128;
   private static final long BATCH_BYTES_MAX = 1 << 20;
-
-  /** A record and the rest of its segment must fit into an {@code int}. */
-  private static final long INSTANCE_BYTES_MAX = 512 << 20;
 
   /**
    * Memory of a {@link StoredInstance}, with its slots in the table, timers and keys, under ZGC.
@@ -90,7 +90,7 @@ public final class WaitingInstances {
 
     static Activity of(InstanceState instance) {
       Activity activity = hasManyEnded(instance) ? CHANGES_SOON : WAITS;
-      activity = instance.bytes > INSTANCE_BYTES_MAX ? BUSY : activity;
+      activity = instance.bytes > InstanceStore.INSTANCE_BYTES_MAX ? BUSY : activity;
       for (TaskState task : instance.tasks) {
         if (task == null) {
           continue;
@@ -129,7 +129,12 @@ public final class WaitingInstances {
 
   private long heapBytes() {
     long index = INDEX_BYTES * state.instances.size();
-    return state.instances.bytes() + state.cooldowns.bytes() + index - savedBytes;
+    return state.instances.bytes() + state.cooldowns.bytes() + index - savedBytes + letterBytes();
+  }
+
+  /** Returns the memory of the dead letters that have to move. */
+  private long letterBytes() {
+    return state.has(EngineFeature.INSTANCES_ON_DISK) ? state.deadLetters.unwrittenBytes() : 0;
   }
 
   /** Returns why the files have made this state unusable, or null. Any thread. */
@@ -178,7 +183,7 @@ public final class WaitingInstances {
    * long. Call it after each log entry.
    */
   public void move() {
-    if (!waiting.isEmpty() || !backlog.isEmpty()) {
+    if (!waiting.isEmpty() || !backlog.isEmpty() || letterBytes() > 0) {
       var _ = move(state.now);
     }
   }
@@ -199,7 +204,7 @@ public final class WaitingInstances {
 
   /** Moves instances only if the heap has no room for them, as while a snapshot is read. */
   void makeRoom() {
-    if (disk != null && needsRoom(disk)) {
+    if (disk != null && (needsRoom(disk) || letterBytes() >= BATCH_BYTES_MAX)) {
       move();
     }
   }
@@ -212,6 +217,9 @@ public final class WaitingInstances {
       return false;
     }
     try {
+      while (letterBytes() > 0) {
+        moveLetters(store);
+      }
       boolean moved;
       do {
         moved = moveBatch(disk, store, now);
@@ -252,6 +260,23 @@ public final class WaitingInstances {
 
   private boolean isOverfull(InstanceDisk to) {
     return heapBytes() / 2 > to.heapBytesMax();
+  }
+
+  private void moveLetters(InstanceStore records) throws IOException {
+    List<InstanceState> batch = new ArrayList<>();
+    long bytes = 0;
+    for (InstanceState next : state.deadLetters.unwritten()) {
+      if (isFull(batch, bytes)) {
+        break;
+      }
+      batch.add(next);
+      bytes += next.bytes;
+    }
+    List<StoredInstance> written = records.write(batch);
+    for (int i = 0; i < batch.size(); i++) {
+      state.deadLetters.leaveHeap(batch.get(i), written.get(i));
+      noteWritten(written.get(i));
+    }
   }
 
   private boolean moveBatch(InstanceDisk to, InstanceStore records, long now) throws IOException {
@@ -306,6 +331,10 @@ public final class WaitingInstances {
     state.keys.leaveHeap(instance, stored);
     savedBytes += instance.bytes - remainingBytes(instance, stored);
     onDisk++;
+    noteWritten(stored);
+  }
+
+  private void noteWritten(StoredInstance stored) {
     // At least half of a compacted segment is freed, so this rate outruns the writes.
     compactionDue += 3L * stored.length;
   }
@@ -313,11 +342,16 @@ public final class WaitingInstances {
   private boolean compact(InstanceStore records) throws IOException {
     boolean compacted = false;
     while (compactionDue >= InstanceStore.CHUNK_BYTES) {
-      int read = records.compact(state.instances);
+      int read = records.compact(this::slot);
       compacted = read > 0;
       compactionDue = compacted ? compactionDue - read : 0;
     }
     return compacted;
+  }
+
+  private @Nullable InstanceSlot slot(UUID id) {
+    InstanceSlot open = state.instances.slot(id);
+    return open == null ? state.deadLetters.slot(id) : open;
   }
 
   /** Brings an instance back into the heap if it is on disk. */

@@ -343,7 +343,7 @@ final class EffectRecordTest {
     runAll(rig, started, IntStream.range(0, 5000).boxed().toList().toString());
 
     // then
-    assertTrue(rig.engine.gauges().deadLetterBytes() < 2 << 20, rig.engine.gauges()::toString);
+    assertTrue(rig.engine.view().deadLetters().stream().allMatch(it -> it.bytes < 2 << 20));
     assertEquals(
         standing,
         rig.engine

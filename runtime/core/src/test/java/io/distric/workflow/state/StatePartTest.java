@@ -56,6 +56,7 @@ final class StatePartTest {
     // then
     others.removeAll(IN_HEADER);
     others.removeAll(FROM_INSTANCES);
+    others.remove("unusedSignals"); // empty between log entries
     assertEquals(Set.of("unknownSections"), others, "a new field must be a StatePart");
   }
 

@@ -372,6 +372,7 @@ final class EngineTrial {
                   ? what + "found no open instance"
                   : action + "' found no instance, because " + signal.reason());
       case EXPIRED -> notes.add(what + "was kept, but no instance started in time");
+      case UNUSED -> notes.add(action + "' was delivered, but " + signal.reason());
       case REFUSED -> {
         notes.add(what + "was refused: " + signal.reason());
         int message = Objects.requireNonNull(positions.get(signal.messageId()));

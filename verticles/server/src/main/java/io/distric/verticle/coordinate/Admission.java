@@ -3,6 +3,7 @@ package io.distric.verticle.coordinate;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.command.Command;
+import io.distric.command.TaggedFields.Field;
 import io.distric.config.ClientPriorities;
 import io.distric.config.CoordinateConfig;
 import io.distric.config.NodeConfig;
@@ -87,6 +88,28 @@ final class Admission {
       }
     }
     return low;
+  }
+
+  /** Selects the messages that start workflows while dead letters fill their limit, by position. */
+  SortedMap<Integer, Command.AcceptMessage> newWork(EvaluatedBatch batch, PartitionLeader leader) {
+    SortedMap<Integer, Command.AcceptMessage> starts = new TreeMap<>();
+    if (StorageLimits.refusesStarts(config, leader.state().deadLetterBytes())) {
+      for (int i = 0; i < batch.messages().size(); i++) {
+        Command.AcceptMessage message = batch.messages().get(i);
+        // An operator's restart takes the place of an ended instance, such as a dead letter.
+        if (message.runs().stream()
+            .anyMatch(it -> it.fields().bytes(Field.EARLIER_INPUT) == null)) {
+          starts.put(i, message);
+        }
+      }
+    }
+    return starts;
+  }
+
+  /** Returns the reply to the messages that {@link #newWork} has selected. */
+  Problem refuseNewWork(int messages) {
+    meters.refused(MessageLimit.DEAD_LETTERS, messages);
+    return StorageLimits.DEAD_LETTERS_FULL;
   }
 
   /** Returns the reply to messages of low priority. */

@@ -13,6 +13,7 @@ import io.distric.telemetry.Metrics;
 import io.distric.telemetry.StoredMeters;
 import io.distric.tracing.LogIds;
 import io.distric.tracing.Tracing;
+import io.distric.workflow.state.FailureKind;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -68,6 +69,7 @@ final class CoordinateMeters {
     // Prometheus sees the first failure as an increase only if the counter already exists.
     ENDS.forEach(this::ended);
     Arrays.stream(SignalStatus.values()).forEach(this::signals);
+    Arrays.stream(FailureKind.values()).forEach(kind -> removed(kind.word()));
   }
 
   void registerGauges(PartitionLeader leader) {
@@ -174,11 +176,13 @@ final class CoordinateMeters {
     }
   }
 
-  /** Counts the results of signals, and the starts with invalid inputs. */
+  /** Counts the results of signals, removed dead letters, and the starts with invalid inputs. */
   void published(List<Event> events) {
     for (Event event : events) {
       if (event instanceof Event.SignalChanged signal) {
         signals(signal.status()).increment();
+      } else if (event instanceof Event.DeadLetterRemoved letter) {
+        removed(letter.kind()).increment();
       } else if (event instanceof Event.InstanceChanged changed
           && changed.status() == Status.RUNNING
           && ViolationText.isIn(changed.fields())) {
@@ -189,6 +193,10 @@ final class CoordinateMeters {
 
   private Counter signals(SignalStatus status) {
     return registry.counter(Metrics.SIGNALS, Metrics.STATUS, status.word());
+  }
+
+  private Counter removed(String kind) {
+    return registry.counter(Metrics.DEAD_LETTERS_REMOVED, "kind", kind);
   }
 
   private Counter ended(Status status) {

@@ -43,6 +43,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 
 /** Runs the leader of a partition on an event loop, and receives its messages and task results. */
@@ -312,7 +313,13 @@ public final class CoordinateVerticle extends VerticleBase {
       refusal = admission.check(work.size(), leader);
     }
     if (refusal == null) {
-      Work.Messages accepted = withoutLowPriority(work);
+      Work.Messages accepted =
+          without(work, admission.newWork(work.batch(), leader), admission::refuseNewWork);
+      accepted =
+          without(
+              accepted,
+              admission.lowPriority(accepted.batch(), leader),
+              count -> admission.refuseLowPriority(count, leader));
       if (accepted.size() > 0) {
         leader.add(accepted);
       }
@@ -321,17 +328,23 @@ public final class CoordinateVerticle extends VerticleBase {
     }
   }
 
-  /** Refuses the messages whose priority is too low, and returns the others. */
-  private Work.Messages withoutLowPriority(Work.Messages work) {
+  /**
+   * Refuses some messages, and returns the others.
+   *
+   * @param reply returns the reply for a number of refused messages
+   */
+  private Work.Messages without(
+      Work.Messages work,
+      SortedMap<Integer, Command.AcceptMessage> refused,
+      IntFunction<Problem> reply) {
     EvaluatedBatch batch = work.batch();
-    SortedMap<Integer, Command.AcceptMessage> low = admission.lowPriority(batch, leader);
-    if (low.isEmpty()) {
+    if (refused.isEmpty()) {
       return work;
     }
-    leader.refuse(work.part(low), admission.refuseLowPriority(low.size(), leader));
+    leader.refuse(work.part(refused), reply.apply(refused.size()));
     SortedMap<Integer, Command.AcceptMessage> others = new TreeMap<>();
     for (int i = 0; i < batch.messages().size(); i++) {
-      if (!low.containsKey(i)) {
+      if (!refused.containsKey(i)) {
         others.put(i, batch.messages().get(i));
       }
     }

@@ -4,18 +4,20 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Warns once an hour that a full memory removes dead letters. Confined to the leader's context. */
+/** Warns once an hour that dead letters exceed their limit. Confined to the leader's context. */
 final class DeadLetterWarning {
 
   private static final Logger LOG = LoggerFactory.getLogger(DeadLetterWarning.class);
   private static final long INTERVAL_NANOS = TimeUnit.HOURS.toNanos(1);
 
   private final String partition;
+  private final boolean keepsAll;
   private boolean warned;
   private long warnedAt;
 
-  DeadLetterWarning(String partition) {
+  DeadLetterWarning(String partition, boolean keepsAll) {
     this.partition = partition;
+    this.keepsAll = keepsAll;
   }
 
   /** Compares the memory of the dead letters with its limit, at a {@link System#nanoTime}. */
@@ -26,11 +28,11 @@ final class DeadLetterWarning {
     warned = true;
     warnedAt = now;
     LOG.warn(
-        "The dead letters of '{}' need {} bytes, but coordinate.deadLetterBytesMax allows {}. The"
-            + " oldest ones are removed and cannot be retried; raise the limit, or retry or discard"
-            + " dead letters earlier",
+        "The dead letters of '{}' need {} bytes, but coordinate.deadLetterBytesMax allows {}. {};"
+            + " raise the limit, or retry or discard dead letters",
         partition,
         bytes,
-        bytesMax);
+        bytesMax,
+        keepsAll ? "No workflow starts" : "Some are removed and cannot be retried");
   }
 }

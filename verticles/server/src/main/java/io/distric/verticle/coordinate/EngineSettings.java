@@ -8,6 +8,7 @@ import io.distric.config.StoredLimit;
 import io.distric.workflow.state.EngineGauges;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Compares the settings in the replicated state with the configuration of the leader. Confined to
@@ -59,11 +60,16 @@ final class EngineSettings {
     if (state.level() < level) {
       changes.add(new Command.RaiseLevel(level));
     }
-    long bytesMax = deadLetterBytesMax(state);
-    if (state.deadLetterBytes() > bytesMax) {
-      changes.add(new Command.LimitDeadLetters(bytesMax));
-    }
+    deadLetterLimit(state).ifPresent(changes::add);
     return changes;
+  }
+
+  /** Returns the command that removes dead letters, if some have to go. */
+  Optional<Command> deadLetterLimit(EngineGauges state) {
+    long bytesMax = deadLetterBytesMax(state);
+    return state.deadLetterBytes() > bytesMax && !config.coordinate().keepDeadLetters()
+        ? Optional.of(new Command.LimitDeadLetters(bytesMax))
+        : Optional.empty();
   }
 
   /** Returns the memory for the dead letters of one partition. */

@@ -1,5 +1,6 @@
 package io.distric.verticle.coordinate;
 
+import io.distric.api.Event;
 import io.distric.api.Problem;
 import io.distric.command.Command;
 import io.distric.command.TaskOwners;
@@ -95,7 +96,8 @@ final class PartitionLeader {
     this.config = config;
     this.log = log;
     this.problems = new LogProblems(log);
-    this.deadLetterWarning = new DeadLetterWarning(log.name());
+    this.deadLetterWarning =
+        new DeadLetterWarning(log.name(), config.coordinate().keepDeadLetters());
     this.settings = new EngineSettings(config);
     this.state = machine.gauges();
     this.machine = machine;
@@ -239,6 +241,10 @@ final class PartitionLeader {
     boolean gainedSlots = leads && ownTypes.withhold(state);
     if (leads && queue.isEmpty() && TaskOwners.isUndecided(machine.engine().values())) {
       ownTypes.changes(state.level()).forEach(this::addOwn);
+    }
+    if (leads && applied.events().stream().anyMatch(Event.DeadLetterRemoved.class::isInstance)) {
+      // One command removes a limited number, and more instances than that can fail each second.
+      settings.deadLetterLimit(state).ifPresent(this::addOwn);
     }
     ProposedEntry entry = inflight.removeApplied(seed);
     if (entry != null) {

@@ -250,15 +250,7 @@ public final class Diagnosis {
   }
 
   private void checkInstances(List<Report> reports) {
-    long dead =
-        partitionFigures(reports, "distric_dead_letters").values().stream()
-            .mapToLong(Long::longValue)
-            .sum();
-    if (dead > 0) {
-      addHint(
-          dead + " failed workflow instances can be retried",
-          "see 'distric dead-letter list', then redrive or discard them");
-    }
+    findings.addAll(DeadLetterFindings.of(reports));
     long webhooks =
         reports.stream()
             .mapToLong(report -> report.metrics().sum("distric_webhooks_failing"))
@@ -305,8 +297,7 @@ public final class Diagnosis {
    * Returns a metric that each partition has, by its labels. All coordinators report the same
    * figures, so each partition counts once.
    */
-  private static Map<Map<String, String>, Long> partitionFigures(
-      List<Report> reports, String metric) {
+  static Map<Map<String, String>, Long> partitionFigures(List<Report> reports, String metric) {
     Map<Map<String, String>, Long> figures = new HashMap<>();
     reports.stream()
         .flatMap(report -> report.metrics().positive(metric))
@@ -346,6 +337,8 @@ public final class Diagnosis {
               + " coordinators";
       case "ingest.queueAgeMax" ->
           "the node gets more messages than it can process; send fewer, or add coordinators";
+      case "coordinate.deadLetterBytesMax" ->
+          "retry or discard failed instances, see 'distric dead-letter list', or raise the limit";
       case "replica.freeSpaceMin" -> "free space on the disk of the node, or use a larger disk";
       default -> "increase the limit if the node has memory left, or add coordinators";
     };

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param clockIsWrong whether the clock differs too much from those of other coordinators
  * @param isHeld whether the cluster was restored, and is not released yet
  * @param partitionIsFull whether a partition refuses messages because of its open instances
+ * @param refusesStarts whether a partition refuses messages that start workflows
  */
 public record FactsAccess(
     FactsLog log,
@@ -22,6 +23,7 @@ public record FactsAccess(
     BooleanSupplier clockIsWrong,
     BooleanSupplier isHeld,
     IntPredicate partitionIsFull,
+    IntPredicate refusesStarts,
     String namespace) {
 
   /** Returns why this node must not count any message at the moment, or null. */

@@ -25,6 +25,7 @@ import io.distric.verticle.refusal.StorageLimits;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -215,13 +216,17 @@ final class WindowInputs {
               0,
               message.accesses().stream().map(it -> empty.apply(it, message.time())).toList(),
               false));
-    } else if (parts.access().partitionIsFull().test(partition) && wouldHaveEffect(facts)) {
+    } else if (parts.access().partitionIsFull().test(partition)
+        && wouldMatch(facts, it -> settings.keepAll() || Evaluation.hasEffect(it))) {
       facts.refuse(StorageLimits.PARTITION_FULL);
+    } else if (parts.access().refusesStarts().test(partition)
+        && wouldMatch(facts, it -> it.runs() > 0)) {
+      facts.refuse(StorageLimits.DEAD_LETTERS_FULL);
     }
   }
 
   /** Tries the rules with the values of this replica. Decisions alone need no partition. */
-  private boolean wouldHaveEffect(MessageFacts facts) {
+  private boolean wouldMatch(MessageFacts facts, Predicate<Matches> refused) {
     WindowValues values = parts.access().log().machine().preview(facts.windowed);
     if (values.conflict()) {
       return false;
@@ -232,6 +237,6 @@ final class WindowInputs {
             facts.request.values(values.results()),
             parts.access().log().machine().tables().at(facts.windowed.receivedAt())));
     catalog.matcher().match(view, matches);
-    return settings.keepAll() || Evaluation.hasEffect(matches);
+    return refused.test(matches);
   }
 }

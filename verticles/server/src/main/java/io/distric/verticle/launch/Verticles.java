@@ -20,6 +20,7 @@ import io.distric.verticle.execute.ExecuteVerticle;
 import io.distric.verticle.facts.FactsSubject;
 import io.distric.verticle.ingest.source.MessageSendTask;
 import io.distric.verticle.ingest.source.SourceIngest;
+import io.distric.verticle.refusal.StorageLimits;
 import io.distric.verticle.running.RunningNamespace;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.VerticleBase;
@@ -54,6 +55,9 @@ final class Verticles {
             namespace.cluster::clockIsWrong,
             partitions::isHeld,
             p -> partitions.isFull(p, config.coordinate()),
+            p ->
+                StorageLimits.refusesStarts(
+                    config.coordinate(), partitions.machine(p).gauges().deadLetterBytes()),
             config.scope().name());
     RuleCounts ruleCounts = new RuleCounts(registry, config.journal().messages());
     List<Evaluator> evaluators = new ArrayList<>();

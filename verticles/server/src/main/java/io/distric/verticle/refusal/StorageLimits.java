@@ -25,6 +25,14 @@ public final class StorageLimits {
               + " the message was not counted or accepted; try again",
           1);
 
+  /** The reply to a message that would start a workflow, see {@link #refusesStarts}. */
+  public static final Problem DEAD_LETTERS_FULL =
+      ProblemCode.OVERLOADED.retry(
+          "failed workflow instances fill coordinate.deadLetterBytesMax, and"
+              + " coordinate.keepDeadLetters is set, so no workflow starts; an operator has to"
+              + " retry or discard some ('distric dead-letter list'), or raise the limit",
+          10);
+
   private static final Problem WRONG_CLOCK =
       ProblemCode.FACTS_UNAVAILABLE.retry(
           "the clock of this coordinator differs by more than a minute from those of the others, so"
@@ -57,6 +65,12 @@ public final class StorageLimits {
       return MessageLimit.OPEN_INSTANCES;
     }
     return openBytes >= openBytesMax(config) ? MessageLimit.OPEN_BYTES : null;
+  }
+
+  /** Returns whether a partition starts no workflows, because it has to keep its dead letters. */
+  public static boolean refusesStarts(CoordinateConfig config, long deadLetterBytes) {
+    return config.keepDeadLetters()
+        && deadLetterBytes >= config.deadLetterBytesMax().each(config.partitions());
   }
 
   /** Returns the memory that the open instances of one partition may take. */

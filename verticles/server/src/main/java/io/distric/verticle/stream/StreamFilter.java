@@ -102,6 +102,7 @@ record StreamFilter(
     return switch (event) {
       case InstanceChanged changed -> changed.workflow();
       case TaskChanged changed -> changed.workflow();
+      case Event.DeadLetterRemoved removed -> removed.failed().workflow();
       case Event.WaitTimedOut wait -> wait.step().workflow();
       case Event.SignalChanged signal -> signal.workflow();
       case MessageAccepted accepted -> null;

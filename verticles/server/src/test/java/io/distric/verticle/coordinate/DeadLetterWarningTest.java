@@ -19,7 +19,7 @@ final class DeadLetterWarningTest {
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
     logger.addAppender(lines);
-    DeadLetterWarning warning = new DeadLetterWarning("tasks-7");
+    DeadLetterWarning warning = new DeadLetterWarning("tasks-7", false);
 
     // when
     try {

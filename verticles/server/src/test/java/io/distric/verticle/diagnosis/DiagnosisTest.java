@@ -22,6 +22,35 @@ final class DiagnosisTest {
   }
 
   @Test
+  void shouldWarnBeforeAndAfterDeadLettersAreRemoved() {
+    // given
+    String metrics =
+        """
+        distric_stored_bytes{limit="coordinate.deadLetterBytesMax",group="tasks-0"} 100.0
+        distric_stored_bytes{limit="coordinate.deadLetterBytesMax",group="tasks-1"} %d.0
+        distric_stored_limit_bytes{limit="coordinate.deadLetterBytesMax",group="tasks-0"} 1000.0
+        distric_stored_limit_bytes{limit="coordinate.deadLetterBytesMax",group="tasks-1"} 1000.0
+        distric_dead_letters_removed_total{kind="fail_step"} 9.0
+        distric_dead_letters_removed_total{kind="error"} %d.0
+        """;
+    JsonObject cluster = cluster("n1", "n1", "n2", "n3");
+
+    // when
+    List<String> early = findings(cluster, nodes("active"), metrics.formatted(799, 0));
+    List<String> late = findings(cluster, nodes("active"), metrics.formatted(800, 2));
+
+    // then: each of the two reports has removed 2 as a leader
+    assertEquals(List.of(), early);
+    assertEquals(
+        List.of(
+            "problem: coordinate.deadLetterBytesMax has removed 4 instances that had failed with an"
+                + " error",
+            "hint: failed workflow instances take 80 % of coordinate.deadLetterBytesMax; at 100 %"
+                + " some are removed, or with coordinate.keepDeadLetters no workflow starts"),
+        late);
+  }
+
+  @Test
   void shouldNameProblemsBeforeHints() {
     // given
     String metrics =

@@ -123,6 +123,26 @@ final class CountStageTest {
   }
 
   @Test
+  void shouldNotCountAMessageWhoseStartDeadLettersPrevent() {
+    // given
+    String start = "rule huge { on Pay  when amount > 5000  run w }  workflow w { wait z: 1s }";
+    stages.refusesStarts = true;
+    stage.add(
+        stages.batch(
+            Stages.catalog(1, Stages.WINDOW + start),
+            "{'t':'pay','card':'a','amount':2000}",
+            "{'t':'pay','card':'a','amount':6000}"));
+
+    // when
+    stage.prepare(Stages.noDeadline());
+
+    // then
+    assertEquals(1, stages.counting.size());
+    stages.commit();
+    assertEquals(List.of("ok", "429"), outcomes(stage));
+  }
+
+  @Test
   void shouldWaitUntilTheLogIsCreated() {
     // given
     stages.secret = new byte[0];

@@ -77,6 +77,7 @@ final class Stages implements AfterEachCallback, CountStage.Log {
   boolean held;
   boolean clockIsWrong;
   boolean partitionIsFull;
+  boolean refusesStarts;
   final FactsAccess access =
       new FactsAccess(
           FactsLog.absent(),
@@ -84,6 +85,7 @@ final class Stages implements AfterEachCallback, CountStage.Log {
           () -> clockIsWrong,
           () -> held,
           _ -> partitionIsFull,
+          _ -> refusesStarts,
           "default");
 
   private final WindowState windows = new WindowState();

@@ -1,0 +1,106 @@
+package io.distric.workflow.state;
+
+import io.distric.api.Event;
+import io.distric.api.SignalStatus;
+import io.distric.command.EngineFeature;
+import io.distric.command.Labels;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the held signals that leave the state during a log entry. An instance holds its signals
+ * while it is open, a dead letter, or a {@link StoppedRun} inside one of these. Each change of such
+ * an instance passes this class, so no end, retry or move drops a holder unnoticed. Empty between
+ * entries. Confined to the apply thread.
+ */
+public final class UnusedSignals {
+
+  private final EngineState state;
+
+  /** The holders that have left the state and have not returned, by their ids. */
+  private final Map<UUID, Holder> gone = new LinkedHashMap<>();
+
+  private record Holder(UUID id, String workflow, @Nullable String key, List<Signal> signals) {
+
+    static Holder of(InstanceHeader header, List<Signal> signals) {
+      return new Holder(header.id(), header.plan.workflow, header.start.key(), signals);
+    }
+
+    Event event(Signal signal, long now, String reason) {
+      return new Event.SignalChanged(
+          now,
+          "",
+          signal.sender(),
+          "",
+          workflow,
+          signal.name(),
+          key,
+          SignalStatus.UNUSED,
+          id,
+          signal.payload(),
+          reason,
+          false,
+          Labels.NONE);
+    }
+  }
+
+  UnusedSignals(EngineState state) {
+    this.state = state;
+  }
+
+  /** Returns the event of a signal that an instance drops although it goes on. */
+  public static Event event(InstanceHeader holder, Signal signal, long now, String reason) {
+    return Holder.of(holder, List.of()).event(signal, now, reason);
+  }
+
+  /** Notes that this state of an instance is removed or replaced. */
+  void leave(InstanceState instance) {
+    if (!state.has(EngineFeature.UNUSED_SIGNALS)) {
+      return;
+    }
+    if (!instance.signals.isEmpty()) {
+      gone.put(instance.header.id(), Holder.of(instance.header, instance.signals));
+    } else if (!gone.isEmpty()) {
+      gone.remove(instance.header.id());
+    }
+    forStopped(
+        instance,
+        run -> gone.put(run.id(), new Holder(run.id(), run.workflow(), null, run.signals())));
+  }
+
+  /** Notes that an instance is stored with this state. */
+  void stay(InstanceState instance) {
+    if (!gone.isEmpty()) {
+      gone.remove(instance.header.id());
+      forStopped(instance, run -> gone.remove(run.id()));
+    }
+  }
+
+  private static void forStopped(InstanceState instance, Consumer<StoppedRun> action) {
+    for (TaskState task : instance.tasks) {
+      StoppedRuns.holdersIn(task).forEach(action);
+    }
+  }
+
+  /** Returns the events of the signals that have left the state. Call it at the end of an entry. */
+  public List<Event> takeEvents() {
+    if (gone.isEmpty()) {
+      return List.of();
+    }
+    List<Event> events = new ArrayList<>();
+    for (Holder holder : gone.values()) {
+      // A stopped run can be open again before its outer instance gives it up.
+      if (state.instances.slot(holder.id) == null) {
+        String reason = "the instance has ended without using it";
+        holder.signals.forEach(signal -> events.add(holder.event(signal, state.now, reason)));
+      }
+    }
+    gone.clear();
+    return events;
+  }
+}
