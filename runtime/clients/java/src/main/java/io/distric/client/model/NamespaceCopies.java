@@ -48,6 +48,7 @@ public record NamespaceCopies(JsonMap json) implements View {
     }
 
     /** The signs that the copy lacks acknowledged data. */
+    @Override
     public List<String> warnings() {
       return json.texts("warnings");
     }
