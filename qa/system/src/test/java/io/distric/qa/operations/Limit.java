@@ -10,7 +10,7 @@ enum Limit {
   ACCEPTED_IDS("coordinate.dedupBytesMax", "distric_dedup_bytes"),
   TABLES("facts.tableBytesMax", "distric_table_bytes"),
   COUNTED_IDS("facts.idBytesMax", "distric_window_ids_bytes"),
-  DEAD_LETTERS("coordinate.deadLetterBytesMax", "distric_dead_letters_bytes"),
+  DEAD_LETTERS("coordinate.deadLetterBytesMax", "distric_dead_letters"),
   KEPT_SIGNALS("coordinate.keptSignalBytesMax", "distric_signals_kept_bytes"),
   KEPT_MESSAGES("facts.keptBytesMax", "distric_kept_bytes"),
 

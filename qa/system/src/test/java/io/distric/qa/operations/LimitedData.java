@@ -40,11 +40,12 @@ final class LimitedData {
       }
       """;
   private static final int OPEN = 500;
-  private static final int BYTES_ON_DISK = 180;
+  private static final long BYTES_ON_DISK = 180;
 
   private final String namespace;
   private final Map<Limit, Long> stored = new EnumMap<>(Limit.class);
   private final String openInstance;
+  private final long deadLetterBytes;
 
   /** Stores the data. */
   LimitedData(LocalNode node, String namespace) throws Exception {
@@ -58,6 +59,7 @@ final class LimitedData {
     loadTable(node, "first");
     await("all are dead letters", () -> gauge(node, "distric_dead_letters") == COUNT);
     await("messages are kept", () -> gauge(node, "distric_kept_bytes") > COUNT * 20);
+    deadLetterBytes = gauge(node, "distric_dead_letters_bytes");
     for (Limit limit : Limit.of(Limit.Kind.SHARE_OF_HEAP)) {
       stored.put(limit, gauge(node, limit.detail));
       assertTrue(stored(limit) > 0, limit.setting);
@@ -71,12 +73,16 @@ final class LimitedData {
   /** Returns the keys of a node whose defaults are a multiple of the sizes of the data. */
   String[] defaults(double factor) {
     Map<String, Long> bytes = new HashMap<>();
-    stored.forEach(
-        (limit, size) -> {
-          long each = limit == Limit.OPEN_INSTANCES ? BYTES_ON_DISK : 1;
-          bytes.put(limit.setting, (long) (factor * size * each));
-        });
+    stored.keySet().forEach(limit -> bytes.put(limit.setting, (long) (factor * bytes(limit))));
     return OtherDefaults.keys(bytes);
+  }
+
+  /** Instances are counted, because their bytes depend on whether they are on disk. */
+  private long bytes(Limit limit) {
+    if (limit == Limit.DEAD_LETTERS) {
+      return deadLetterBytes;
+    }
+    return limit == Limit.OPEN_INSTANCES ? OPEN * BYTES_ON_DISK : stored(limit);
   }
 
   /** Checks all data at a leader whose limits are lower, and that it can be used. */

@@ -1,0 +1,109 @@
+package io.distric.qa.operations;
+
+import static io.distric.qa.fixtures.LocalCluster.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.qa.fixtures.NodeProcess;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Starts a node with a heap that cannot hold its data. */
+@Tag("all")
+final class SmallHeapIT {
+
+  /** Each key takes 16 KB. */
+  private static final String RULES =
+      "window w { key card  over 30d  %s }\nrule r { reply { n: w.count } }"
+          .formatted(
+              IntStream.range(0, 32)
+                  .mapToObj(i -> "previous p%d: \"%d${note}\"".formatted(i, i))
+                  .collect(Collectors.joining("  ")));
+
+  private static final int KEYS = 6000;
+  private static final int BATCH = 40;
+
+  private final HttpClient http = HttpClient.newHttpClient();
+
+  @TempDir private Path dir;
+
+  @Test
+  void shouldNameAHeapWithWhichAllDataOpens() throws Exception {
+    // given
+    Path data = dir.resolve("data");
+    Path rules = Files.createDirectory(dir.resolve("rules"));
+    Files.writeString(rules.resolve("w.distric"), RULES);
+    Path config = Files.writeString(dir.resolve("node.yaml"), "facts: {windowBytesMax: 50%}");
+    try (NodeProcess node = NodeProcess.start(data, rules, "--config", config.toString())) {
+      for (int from = 0; from < KEYS; from += BATCH) {
+        String batch = batch(from);
+        await("the keys are counted", () -> isReplied(node, batch));
+      }
+    }
+
+    // Only the log has all data after a kill, and a snapshot has it after a stop.
+    for (int start = 0; start < 2; start++) {
+      // when
+      Files.delete(dir.resolve("data.log"));
+      String log =
+          assertThrows(
+                  AssertionError.class, () -> NodeProcess.startWithHeap("96m", data, rules).close())
+              .getMessage();
+
+      // then
+      Matcher needed = Pattern.compile("DISTRIC_JAVA_OPTS=-Xmx(\\d+m)").matcher(log);
+      assertTrue(needed.find(), log);
+      assertFalse(log.contains("OutOfMemoryError"), log);
+      try (NodeProcess node = NodeProcess.startWithHeap(needed.group(1), data, rules)) {
+        await("a repeated message is answered", () -> isReplied(node, batch(KEYS - BATCH)));
+        await("the lower limit applies", () -> gauge(node, "limit_bytes") == gauge(node, "bytes"));
+        assertEquals(KEYS, gauge(node, "keys"));
+        assertEquals(0, node.terminate());
+      }
+    }
+  }
+
+  private static String batch(int from) {
+    return new JsonArray(
+            IntStream.range(from, from + BATCH)
+                .mapToObj(
+                    i -> JsonObject.of("message_id", "m" + i, "card", i, "note", "x".repeat(480)))
+                .toList())
+        .encode();
+  }
+
+  private boolean isReplied(NodeProcess node, String batch) throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(node.url() + "/api/v1/messages"))
+            .header("Content-Type", "application/json")
+            .POST(BodyPublishers.ofString(batch))
+            .build();
+    String receipts = http.send(request, BodyHandlers.ofString()).body();
+    return Pattern.compile("\"replied\"").matcher(receipts).results().count() == BATCH;
+  }
+
+  private double gauge(NodeProcess node, String ofWindows) throws Exception {
+    HttpRequest request = HttpRequest.newBuilder(URI.create(node.url() + "/metrics")).build();
+    return http.send(request, BodyHandlers.ofLines())
+        .body()
+        .filter(line -> line.startsWith("distric_window_" + ofWindows + " "))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.indexOf(' ') + 1)))
+        .sum();
+  }
+}

@@ -1,0 +1,111 @@
+package io.distric.qa.released;
+
+import static io.distric.qa.fixtures.LocalCluster.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.distric.qa.fixtures.LocalNode;
+import io.distric.qa.fixtures.OtherDefaults;
+import io.distric.workflow.PartitionEngine;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Opens the data of each release with defaults of one byte, as if it had filled the higher limits
+ * of its release. A node with large limits shows how much of it has not expired.
+ */
+@Tag("all")
+final class ReleasedLimitsTest {
+
+  private static final String[] LIMITS = {
+    "coordinate.dedupBytesMax",
+    "coordinate.deadLetterBytesMax",
+    "coordinate.keptSignalBytesMax",
+    "facts.windowBytesMax",
+    "facts.idBytesMax",
+    "facts.keptBytesMax",
+    "facts.tableBytesMax"
+  };
+  private static final String[] KEEP_ALL = {
+    "journal.retention", "36500d", "coordinate.dedupWindow", "36500d"
+  };
+  private static final String DATA =
+      "distric_(dedup_bytes|signals_kept|window_keys|window_ids_bytes|kept_bytes" + "|table_bytes)";
+
+  /** Less than the limits in the samples, and more than their data. */
+  private static final long SMALL = 2_000_000;
+
+  /** More than the limits in the samples, also with the share of a namespace. */
+  private static final long LARGE = 1L << 40;
+
+  /** Open workflows continue, and their new data displaces some old data. */
+  private static final double KEPT_MIN = 0.9;
+
+  @TempDir private Path dir;
+
+  @ParameterizedTest
+  @CsvSource({"'', 0", "f94d094a/, 0", "d3f4183e/, 0", "a4f23fec/, 2"})
+  void shouldOpenAllData(String release, int namespaces) throws Exception {
+    // given
+    Map<String, Double> whole = open(release, namespaces, LARGE);
+
+    // when
+    Map<String, Double> kept = open(release, namespaces, 1);
+
+    // then
+    assertTrue(whole.values().stream().anyMatch(value -> value > 0));
+    assertEquals(whole.keySet(), kept.keySet());
+    whole.forEach(
+        (series, value) ->
+            assertTrue(kept.get(series) >= KEPT_MIN * value, () -> whole + "\n" + kept));
+  }
+
+  /** Returns the gauges of the data, when all leaders have set their limits. */
+  private Map<String, Double> open(String release, int namespaces, long bytes) throws Exception {
+    Path folder = dir.resolve("limit-" + bytes);
+    ReleasedDataIT.unpack(release + "data.zip", folder);
+    String[] defaults =
+        OtherDefaults.keys(Stream.of(LIMITS).collect(Collectors.toMap(key -> key, _ -> bytes)));
+    String[] keys = Stream.of(defaults, KEEP_ALL).flatMap(Stream::of).toArray(String[]::new);
+    try (LocalNode node = LocalNode.start(folder, "rules: []", keys)) {
+      await(
+          "the limits are set",
+          () ->
+              gauges(node, "distric_dedup_bytes").size() == 1 + namespaces
+                  && !gauges(node, "distric_namespace_ready").containsValue(0.0)
+                  && level(node) == PartitionEngine.LEVEL_MAX
+                  && gauges(node, "distric_window_limit_bytes").values().stream()
+                      .allMatch(limit -> limit < SMALL || limit > LARGE / 100.0));
+      // The first release has no dead letters, and its instances that fail after the start find no
+      // room.
+      Map<String, Double> removed = gauges(node, "distric_dead_letters_removed_total");
+      assertTrue(
+          release.isEmpty() || Set.copyOf(removed.values()).equals(Set.of(0.0)), removed::toString);
+      return gauges(node, DATA);
+    }
+  }
+
+  /** A leader raises the level together with its first limits. */
+  private static int level(LocalNode node) {
+    return node.json("/api/v1/cluster/status").getJsonObject("engine_level").getInteger("used");
+  }
+
+  private static Map<String, Double> gauges(LocalNode node, String names) throws Exception {
+    Map<String, Double> values = new TreeMap<>();
+    for (String line : node.get("/metrics").body().lines().toList()) {
+      int end = line.lastIndexOf(' ');
+      if (line.matches(names + "[{ ].*")) {
+        values.put(line.substring(0, end), Double.parseDouble(line.substring(end + 1)));
+      }
+    }
+    return values;
+  }
+}
