@@ -61,6 +61,7 @@ final class RatisGroup {
   private final LeaderTransfer transfer;
   private final LaggingMembers lagging;
   private final CommitNotice notice;
+  private final OwnVote vote;
   private final boolean followersWait;
   private volatile boolean purgeWanted;
   private volatile CompletableFuture<Long> lastSnapshot = CompletableFuture.completedFuture(-1L);
@@ -103,6 +104,7 @@ final class RatisGroup {
         new LaggingMembers(
             name, this::division, () -> !membersChange.isDone(), 2 * config.freeSpaceMin());
     machine.delayDeletion(lagging::deletable);
+    this.vote = new OwnVote(name);
     this.followersWait = spec.machine().followersWait();
     this.notice = new CommitNotice(this::division, machine, this::writeEmpty);
     policy.onDue(
@@ -310,6 +312,12 @@ final class RatisGroup {
         .reduce(commit, Math::max);
   }
 
+  /** See {@link ReplicaGroup#votes}. */
+  boolean votes() {
+    RaftServer.Division division = division();
+    return division != null && fault(division) == null && OwnVote.counts(division);
+  }
+
   /** Whether this node was elected to lead, and the log has other members. */
   boolean leadsOthers() {
     Status status = status();
@@ -428,6 +436,10 @@ final class RatisGroup {
   /** Does regular work. Call it twice a second. */
   void tick() {
     proposals.expire(proposalTimeout, name);
+    RaftServer.Division division = division();
+    if (division != null) {
+      vote.check(division);
+    }
     if (!membersChange.isDone()) {
       // If a new member already has all entries, for example from an earlier attempt to add it,
       // Ratis notices this only when it receives another one.

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
@@ -182,6 +183,7 @@ final class RatisSettings {
   }
 
   private static void grpc(RaftProperties properties, ReplicaConfig config, int port) {
+    RaftConfigKeys.Rpc.setType(properties, new LastingSenders());
     GrpcConfigKeys.Server.setHost(properties, config.host());
     GrpcConfigKeys.Server.setPort(properties, port);
     GrpcConfigKeys.Server.setHeartbeatChannel(properties, true);

@@ -32,6 +32,11 @@ public interface ReplicaGroup {
   /** The status of the log on this node. */
   Status status();
 
+  /** Whether the log runs, and this node is a member that takes part in its elections. */
+  default boolean votes() {
+    return status().running();
+  }
+
   /**
    * Whether a refused entry is likely to find a leader soon: the log runs, and this node is
    * connected to other members, with which it forms a majority.

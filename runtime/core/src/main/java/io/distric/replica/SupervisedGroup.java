@@ -177,6 +177,12 @@ public final class SupervisedGroup implements ReplicaGroup {
   }
 
   @Override
+  public boolean votes() {
+    RatisGroup group = group();
+    return group != null && group.votes();
+  }
+
+  @Override
   public void expectEntry(long nanos) {
     RatisGroup group = group();
     if (group != null) {

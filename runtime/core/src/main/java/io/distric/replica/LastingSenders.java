@@ -1,0 +1,117 @@
+package io.distric.replica;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.rpc.RpcFactory;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The gRPC transport of Ratis, with senders that continue after an exception. A leader has a sender
+ * for each other member. Ratis would replace a failed one by a sender that never lets a new member
+ * vote, or, while the member is being added, by none. Ratis creates this class by its name.
+ */
+final class LastingSenders implements RpcType {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(LastingSenders.class);
+  private static final long PAUSE_MILLIS = 100;
+
+  /** After this number of failures without progress, the leader steps down. */
+  private static final int FAILURES_MAX = 20;
+
+  private static final long STEP_DOWN_MILLIS = 5000;
+
+  @Override
+  public String name() {
+    return LastingSenders.class.getName();
+  }
+
+  @Override
+  public RpcFactory newFactory(Parameters parameters) {
+    return new GrpcFactory(parameters) {
+      @Override
+      public LogAppender newLogAppender(
+          RaftServer.Division log, LeaderState leader, FollowerInfo member) {
+        return new Sender(log, leader, member);
+      }
+    };
+  }
+
+  /** Sends entries and snapshots to one member, on a thread of its own. */
+  private static final class Sender extends GrpcLogAppender {
+
+    private long stored;
+    private int failures;
+
+    Sender(RaftServer.Division log, LeaderState leader, FollowerInfo member) {
+      super(log, leader, member);
+    }
+
+    @Override
+    public void run() throws IOException {
+      while (true) {
+        try {
+          super.run();
+          return;
+        } catch (InterruptedIOException stopped) {
+          throw stopped;
+        } catch (IOException | RuntimeException failed) {
+          if (isRunning()) {
+            recover(failed);
+          }
+        }
+      }
+    }
+
+    private void recover(Exception failed) throws IOException {
+      long storedNow = getFollower().getMatchIndex();
+      failures = storedNow == stored ? failures + 1 : 1;
+      stored = storedNow;
+      if (failures == 1) {
+        LOGGER.info(
+            "Sending entries to {} failed, and is tried again: {}",
+            getFollower().getName(),
+            failed.toString());
+      }
+      if (failures % FAILURES_MAX == 0) {
+        LOGGER.warn(
+            "Sending entries to {} has failed {} times. This node gives up the leadership of the"
+                + " log, so that the next leader starts anew",
+            getFollower().getName(),
+            failures,
+            failed);
+        stepDown();
+      }
+      try {
+        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+      } catch (InterruptedException stopped) {
+        Thread.currentThread().interrupt();
+        throw new InterruptedIOException("the sender was stopped");
+      }
+    }
+
+    private void stepDown() throws IOException {
+      RaftServer.Division log = getServer();
+      var request =
+          new TransferLeadershipRequest(
+              ClientId.randomId(),
+              log.getId(),
+              log.getMemberId().getGroupId(),
+              0,
+              null,
+              STEP_DOWN_MILLIS);
+      var _ = log.getRaftServer().transferLeadershipAsync(request);
+    }
+  }
+}
