@@ -70,8 +70,9 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+          # A rolling update stops the next coordinator when this one has caught up with all its namespaces.
           readinessProbe:
-            httpGet: {path: /health/ready, port: admin{{ if $https }}, scheme: HTTPS{{ end }}}
+            httpGet: {path: "/health/ready?namespaces=true", port: admin{{ if $https }}, scheme: HTTPS{{ end }}}
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 2

@@ -3861,6 +3861,13 @@ export interface components {
             groups: components["schemas"]["Group"][];
             nodes: components["schemas"]["NodeCounts"];
             engine_level: components["schemas"]["EngineLevel"];
+            /**
+             * Format: int32
+             * @description number of further coordinators that can fail; -1: a log has no majority
+             */
+            survives_failures?: number;
+            /** @description node ids of the members that do not answer, or cannot vote */
+            not_voting?: string[];
             /** @description whether the cluster was restored from a backup, and starts nothing until it is released */
             held?: boolean;
             /** @description the placement of all namespaces; only for administrators of the cluster, in the namespace default */
@@ -3890,6 +3897,13 @@ export interface components {
             rate_per_second: number;
             /** @description only in the answer to a creation: secrets, settings and folders that apply to it because of its name */
             inherits?: string[];
+            /**
+             * Format: int32
+             * @description number of further coordinators that can fail; -1: a log has no majority
+             */
+            survives_failures?: number;
+            /** @description node ids of the members that do not answer, or cannot vote */
+            not_voting?: string[];
             /**
              * Format: date-time
              * @description null or absent for default
@@ -7133,7 +7147,10 @@ export interface operations {
     };
     removeCoordinator: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description names of the namespaces whose last copy the coordinator may have, separated by commas */
+                confirm?: string;
+            };
             header?: never;
             path: {
                 /** @description node id */
@@ -7181,7 +7198,10 @@ export interface operations {
     };
     drainCoordinator: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description names of the namespaces that may lose their majority, separated by commas */
+                confirm?: string;
+            };
             header?: never;
             path: {
                 /** @description node id */
@@ -7911,7 +7931,10 @@ export interface operations {
     };
     getReadiness: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description whether the node must also have caught up with its namespaces since its start */
+                namespaces?: boolean;
+            };
             header?: never;
             path?: never;
             cookie?: never;

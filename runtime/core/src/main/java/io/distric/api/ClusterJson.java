@@ -3,6 +3,8 @@ package io.distric.api;
 import io.distric.api.ClusterStatus.Group;
 import io.distric.api.ClusterStatus.Node;
 import io.distric.codec.JsonText;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +33,8 @@ public final class ClusterJson {
       out.endObject();
     }
     out.endList();
-    out.name("nodes").object();
-    for (String word : new String[] {"active", "suspected", "failed"}) {
-      out.name(word).number(status.nodes().stream().filter(n -> n.status().equals(word)).count());
-    }
-    out.endObject();
+    counts(out, status);
+    margin(out, status.margin());
     ClusterStatus.EngineLevel level = status.engineLevel();
     out.name("engine_level").object();
     out.name("used").number(level.used());
@@ -55,6 +54,24 @@ public final class ClusterJson {
       namespaces(out, status.namespaces());
     }
     out.endObject();
+  }
+
+  private static void counts(JsonText out, ClusterStatus status) {
+    Map<String, String> words = new HashMap<>();
+    // A member that has stopped in order, or has no gossip, is not in the list of nodes.
+    status.margin().notVoting().forEach(member -> words.put(member, "failed"));
+    status.coordinators().forEach(coordinator -> words.put(coordinator.id(), "active"));
+    status.nodes().forEach(node -> words.put(node.id(), node.status()));
+    out.name("nodes").object();
+    for (String word : new String[] {"active", "suspected", "failed"}) {
+      out.name(word).number(Collections.frequency(words.values(), word));
+    }
+    out.endObject();
+  }
+
+  private static void margin(JsonText out, ClusterStatus.Margin margin) {
+    out.name("survives_failures").number(margin.failures());
+    out.name("not_voting").texts(margin.notVoting());
   }
 
   /** Writes the field {@code namespaces}. */
@@ -79,6 +96,7 @@ public final class ClusterJson {
     out.name("memory_percent").number(namespace.memoryPercent());
     out.name("rate_per_second").number(namespace.ratePerSecond());
     out.name("created_at").timeOrNothing(namespace.createdAt());
+    margin(out, namespace.margin());
   }
 
   /**

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param coordinators this coordinator and those that are connected to it, by their own reports
  * @param held whether a partition has a {@link Hold}
  * @param namespaces all namespaces of the cluster; empty in another namespace than {@code default}
+ * @param margin the failures that the logs survive
  */
 public record ClusterStatus(
     String clusterId,
@@ -31,12 +32,38 @@ public record ClusterStatus(
     Map<String, String> pausedWorkers,
     List<Coordinator> coordinators,
     boolean held,
-    List<Namespace> namespaces) {
+    List<Namespace> namespaces,
+    Margin margin) {
 
   /** Returns the same state with the data that the coordinators report to each other. */
-  public ClusterStatus withReports(Map<String, String> paused, List<Coordinator> connected) {
+  public ClusterStatus withReports(
+      Map<String, String> paused, List<Coordinator> connected, Margin reported) {
     return new ClusterStatus(
-        clusterId, catalogVersion, groups, nodes, engineLevel, paused, connected, held, namespaces);
+        clusterId,
+        catalogVersion,
+        groups,
+        nodes,
+        engineLevel,
+        paused,
+        connected,
+        held,
+        namespaces,
+        reported);
+  }
+
+  /** Returns the same state with other nodes. */
+  public ClusterStatus withNodes(List<Node> all) {
+    return new ClusterStatus(
+        clusterId,
+        catalogVersion,
+        groups,
+        all,
+        engineLevel,
+        pausedWorkers,
+        coordinators,
+        held,
+        namespaces,
+        margin);
   }
 
   /** Returns the same state with or without a hold. */
@@ -50,7 +77,8 @@ public record ClusterStatus(
         pausedWorkers,
         coordinators,
         hold,
-        namespaces);
+        namespaces,
+        margin);
   }
 
   /** Returns the same state with the placement of the namespaces. */
@@ -64,7 +92,24 @@ public record ClusterStatus(
         pausedWorkers,
         coordinators,
         held,
-        all);
+        all,
+        margin);
+  }
+
+  /**
+   * How far the logs of a namespace are from losing their majority.
+   *
+   * @param failures number of further coordinators that can fail; -1: a log has no majority
+   * @param notVoting node ids of the members that do not answer, or cannot vote
+   */
+  public record Margin(int failures, List<String> notVoting) {
+
+    /** The margin until the reports of the coordinators are added. */
+    public static final Margin UNKNOWN = new Margin(0, List.of());
+
+    public Margin {
+      notVoting = List.copyOf(notVoting);
+    }
   }
 
   /**
@@ -84,7 +129,8 @@ public record ClusterStatus(
       List<String> leaving,
       int memoryPercent,
       int ratePerSecond,
-      long createdAt) {
+      long createdAt,
+      Margin margin) {
 
     public Namespace {
       coordinators = List.copyOf(coordinators);

@@ -254,7 +254,8 @@ final class WireShapesTest {
             Map.of(),
             List.of(),
             false,
-            List.of());
+            List.of(),
+            new ClusterStatus.Margin(-1, List.of("n3")));
     JsonText out = new JsonText(64);
 
     // when
@@ -267,7 +268,8 @@ final class WireShapesTest {
         "{\"cluster_id\":\"c1\",\"catalog_version\":7,\"groups\":[{\"id\":\"tasks-0\","
             + "\"leader\":null,\"term\":1,\"commit\":2,\"applied\":3,\"members\":[\"n1\"],"
             + "\"running\":false,\"detail\":\"disk\"}],"
-            + "\"nodes\":{\"active\":1,\"suspected\":0,\"failed\":0},"
+            + "\"nodes\":{\"active\":1,\"suspected\":0,\"failed\":1},"
+            + "\"survives_failures\":-1,\"not_voting\":[\"n3\"],"
             + "\"engine_level\":{\"used\":3,\"newest\":4,\"older\":[\"n2\"],"
             + "\"unreachable\":[\"n3\"]},\"held\":false,\"missing_workers\":{}}\n"
             + "{\"nodes\":[{\"node_id\":\"n1\",\"node_type\":\"coordinator\",\"address\":\"h:1\","

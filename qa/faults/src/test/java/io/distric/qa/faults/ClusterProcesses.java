@@ -47,7 +47,7 @@ final class ClusterProcesses implements AutoCloseable {
   private final Path dir;
   private final Path catalog;
   private final boolean setsClocks;
-  private final List<String> cacheOptions;
+  private final List<String> releaseOptions;
   private final @Nullable NodeCertificates certificates;
   private final ClusterShape shape;
   private final NodeLaunch nodes;
@@ -57,14 +57,16 @@ final class ClusterProcesses implements AutoCloseable {
   private final Map<String, Process> workers = new HashMap<>();
   private final HttpClient client;
 
-  private ClusterProcesses(Path dir, Path catalog, ClusterShape shape, List<ClusterFault> faults)
+  private ClusterProcesses(
+      Path dir, Path catalog, ClusterShape shape, List<ClusterFault> faults, List<String> agents)
       throws IOException, InterruptedException {
     int size = shape.coordinators();
     this.shape = shape;
     this.dir = dir;
     this.catalog = catalog;
     this.setsClocks = faults.stream().anyMatch(ClusterFault::needsClock);
-    this.cacheOptions = CACHE ? cacheOptions(dir.resolve("node.aot")) : JavaCommand.cacheOptions();
+    // The JVM cannot use a cache together with an agent.
+    this.releaseOptions = agents.isEmpty() ? cacheOptions(dir) : agents;
     this.certificates =
         faults.contains(ClusterFault.CERTIFICATES)
             ? NodeCertificates.create(dir.resolve("certificates"), size)
@@ -84,9 +86,16 @@ final class ClusterProcesses implements AutoCloseable {
   static ClusterProcesses start(
       Path dir, String rules, ClusterShape shape, List<ClusterFault> faults)
       throws IOException, InterruptedException {
+    return start(dir, rules, shape, faults, List.of());
+  }
+
+  /** Starts a new cluster whose nodes have Java agents, which are given as JVM options. */
+  static ClusterProcesses start(
+      Path dir, String rules, ClusterShape shape, List<ClusterFault> faults, List<String> agents)
+      throws IOException, InterruptedException {
     Path catalog = Files.createDirectories(dir.resolve("catalog"));
     Files.writeString(catalog.resolve("rules.yaml"), rules);
-    ClusterProcesses cluster = new ClusterProcesses(dir, catalog, shape, faults);
+    ClusterProcesses cluster = new ClusterProcesses(dir, catalog, shape, faults, agents);
     int size = shape.coordinators();
     try {
       for (int i = 0; i < size; i++) {
@@ -278,16 +287,25 @@ final class ClusterProcesses implements AutoCloseable {
     return null;
   }
 
+  /** Waits until a coordinator has caught up with its logs, also with those of its namespaces. */
+  void awaitNamespaces(int i) throws InterruptedException {
+    awaitReady(i, "/health/ready?namespaces=true");
+  }
+
   void awaitReady(int i) throws InterruptedException {
+    awaitReady(i, "/health/ready");
+  }
+
+  private void awaitReady(int i, String path) throws InterruptedException {
     long deadline = System.nanoTime() + READY_MAX.toNanos();
-    HttpResponse<String> response = get(url(i) + "/health/ready");
+    HttpResponse<String> response = get(url(i) + path);
     while (response == null || response.statusCode() != 200) {
       String last = response == null ? "no answer" : response.body();
       if (System.nanoTime() - deadline > 0 || !processes.get(i).isAlive()) {
         throw new AssertionError("coordinator " + i + " is not ready: " + last + log(i));
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
-      response = get(url(i) + "/health/ready");
+      response = get(url(i) + path);
     }
   }
 
@@ -308,8 +326,12 @@ final class ClusterProcesses implements AutoCloseable {
     }
   }
 
-  /** Creates a cache. Returns the JVM option that uses it. */
-  private static List<String> cacheOptions(Path cache) throws IOException, InterruptedException {
+  /** Returns the JVM options that use a cache, and creates it if the test asks for one. */
+  private static List<String> cacheOptions(Path dir) throws IOException, InterruptedException {
+    if (!CACHE) {
+      return JavaCommand.cacheOptions();
+    }
+    Path cache = dir.resolve("node.aot");
     NodeCache.create(JAR, cache);
     return List.of("-XX:AOTCache=" + cache);
   }
@@ -339,7 +361,7 @@ final class ClusterProcesses implements AutoCloseable {
   }
 
   private List<String> jvmOptions(String jar) {
-    List<String> options = new ArrayList<>(jar.equals(JAR) ? cacheOptions : List.of());
+    List<String> options = new ArrayList<>(jar.equals(JAR) ? releaseOptions : List.of());
     if (certificates == null) {
       // Several processes share few cores, so a quick start matters more than peak speed. But only
       // the second compiler makes encryption fast.

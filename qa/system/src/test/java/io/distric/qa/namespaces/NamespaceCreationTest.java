@@ -5,6 +5,7 @@ import static io.distric.qa.namespaces.PlacedNamespace.assertStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.qa.fixtures.LocalCluster;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ final class NamespaceCreationTest {
     cluster.stop(0);
 
     // when
-    fraud.create(1, ALL).run(2, "first");
+    fraud.create(1).run(2, "first");
     cluster.start(0);
 
     // then
@@ -106,6 +107,27 @@ final class NamespaceCreationTest {
     cluster.start(0);
     cluster.stop(1);
     fraud.awaitInstances(0, 0);
+  }
+
+  @Test
+  @Tag("all")
+  void shouldKeepAChosenCoordinatorUntilTheCreationHasEnded() throws Exception {
+    // given
+    block(1);
+    block(2);
+    beginCreation(0);
+    cluster.stop(2);
+    String remove = "/api/v1/cluster/nodes/n2/remove";
+
+    // when
+    LocalCluster.await(
+        "a refusal",
+        () -> fraud.post(0, remove, new JsonObject()).body().contains("being created"));
+    unblock(1);
+
+    // then
+    fraud.awaitReadyOn(0, ALL);
+    assertStatus(200, fraud.post(0, remove, new JsonObject()));
   }
 
   @Test

@@ -139,7 +139,8 @@ final class PlacementTest {
     // when
     assertStatus(200, fraud.place(1, "n0", "n2"));
     fraud.awaitReadyOn(1, "n0", "n2");
-    assertStatus(200, fraud.post(1, NODES + "n0/drain", none));
+    assertRefused(409, "--confirm fraud", fraud.post(1, NODES + "n0/drain", none));
+    assertStatus(200, fraud.post(1, NODES + "n0/drain?confirm=fraud", none));
 
     // then
     assertEquals(Set.of("n2"), fraud.ofLogs(0, "leader"));

@@ -43,6 +43,15 @@ public final class Cluster {
     return call(Request.post("/cluster/nodes/{}/remove", nodeId));
   }
 
+  /**
+   * Removes a stopped coordinator, although it can have the last copy of some namespaces.
+   *
+   * @param confirmed names of these namespaces
+   */
+  public ClusterStatus remove(String nodeId, List<String> confirmed) {
+    return call(confirm(Request.post("/cluster/nodes/{}/remove", nodeId), confirmed));
+  }
+
   /** Makes a coordinator the leader of all replicated logs. */
   public ClusterStatus transferLeader(String nodeId) {
     return call(Request.post("/cluster/nodes/{}/transfer-leader", nodeId));
@@ -51,6 +60,19 @@ public final class Cluster {
   /** Prepares a coordinator for a stop: others lead instead of it, and it gets no new tasks. */
   public ClusterStatus drain(String nodeId) {
     return call(Request.post("/cluster/nodes/{}/drain", nodeId));
+  }
+
+  /**
+   * Prepares a coordinator for a stop, although some namespaces have no majority without it.
+   *
+   * @param confirmed names of these namespaces
+   */
+  public ClusterStatus drain(String nodeId, List<String> confirmed) {
+    return call(confirm(Request.post("/cluster/nodes/{}/drain", nodeId), confirmed));
+  }
+
+  private static Request confirm(Request request, List<String> names) {
+    return names.isEmpty() ? request : request.query("confirm", String.join(",", names));
   }
 
   /** Turns on the features of a new release. Older releases cannot open the data after that. */

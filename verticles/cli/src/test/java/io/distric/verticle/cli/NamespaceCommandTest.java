@@ -43,9 +43,10 @@ final class NamespaceCommandTest {
         node.seen);
     assertEquals(
         List.of(
-            "NAME STATE COORDINATORS LEAVING MEMORY_PERCENT RATE_PER_SECOND",
-            "fraud ready n1,n2 - 4 0"),
+            "NAME STATE COORDINATORS LEAVING MEMORY_PERCENT RATE_PER_SECOND SURVIVES_FAILURES",
+            "fraud ready n1,n2 - 4 0 0"),
         console.out().lines().map(line -> line.replaceAll(" +", " ")).toList());
+    assertTrue(console.err().contains("survives no failure"), console.err());
   }
 
   @Test
@@ -140,7 +141,7 @@ final class NamespaceCommandTest {
   private static String fraud(String state, String first, String second) {
     return """
     {"name": "fraud", "state": "%s", "coordinators": ["%s", "%s"], "leaving": [],
-     "memory_percent": 4, "rate_per_second": 0}\
+     "memory_percent": 4, "rate_per_second": 0, "survives_failures": 0}\
     """
         .formatted(state, first, second);
   }

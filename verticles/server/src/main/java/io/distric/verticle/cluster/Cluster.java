@@ -22,6 +22,7 @@ import io.distric.verticle.link.Destination;
 import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
+import io.distric.verticle.majority.Majorities;
 import io.distric.verticle.vertx.EventLoops;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Handler;
@@ -153,7 +154,8 @@ public final class Cluster {
             new Hosting(
                 0,
                 0,
-                Map.of(placement.info().id(), new Hosting.State(placement.serves(), 0, 0)),
+                Map.of(
+                    placement.info().id(), new Hosting.State(placement.serves(), 0, 0, List.of())),
                 !missingEvents.isComplete()));
     this.deployed = loops.deployBeside(host.link.context(), link);
   }
@@ -242,7 +244,8 @@ public final class Cluster {
 
   /**
    * Adds the paused and missing workers, CPU and memory that this coordinator and the others
-   * report. For the node, also adds the placement of the namespaces.
+   * report, and the failures that the logs survive. For the node, also adds the placement of the
+   * namespaces.
    */
   public ClusterStatus addReports(ClusterStatus status) {
     Map<String, String> paused = new TreeMap<>(member.pausedWorkers());
@@ -253,8 +256,17 @@ public final class Cluster {
       coordinators.add(report(peer.node(), peer.resources()));
     }
     return status
-        .withReports(paused, coordinators)
+        .withReports(paused, coordinators, majorities().own().margin())
         .withNamespaces(host == null ? namespaces().list() : List.of());
+  }
+
+  private Majorities majorities() {
+    return view(Objects.requireNonNull(logs)).majorities(member);
+  }
+
+  /** Whether a majority of the coordinators of a namespace vote. Only the node knows this. */
+  public boolean hasMajority(NamespaceInfo namespace) {
+    return majorities().of(namespace).hasMajority();
   }
 
   private ClusterStatus.Coordinator report(String node, @Nullable NodeResources resources) {

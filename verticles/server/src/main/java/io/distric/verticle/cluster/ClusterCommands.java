@@ -10,18 +10,22 @@ import io.distric.replica.ReplicaGroup;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.PeerStatus;
+import io.distric.verticle.majority.Departure;
+import io.distric.verticle.majority.Majorities;
+import io.distric.verticle.majority.Survival;
 import io.distric.verticle.node.FailureText;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +40,13 @@ record ClusterCommands(
     implements MemberCommands {
 
   private static final long TIMEOUT_SECONDS = 30;
+
+  /** Time for which a request waits for the votes of members that start. */
+  private static final Duration VOTES_TIMEOUT = Duration.ofSeconds(15);
+
+  /** Time in which the coordinators report a change of their votes. */
+  static final Duration REPORT_TIMEOUT = Duration.ofSeconds(3);
+
   private static final long POLL_MILLIS = 100;
   private static final int RETRY_SECONDS = 5;
 
@@ -43,7 +54,8 @@ record ClusterCommands(
   private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   @Override
-  public @Nullable Problem run(Action action, String node) throws InterruptedException {
+  public @Nullable Problem run(Action action, String node, Set<String> confirmed)
+      throws InterruptedException {
     if (action != Action.ADD && groupsOf(node).isEmpty()) {
       return ProblemCode.COORDINATOR_NOT_FOUND.problem(
           "'%s' is not a member of the cluster; see 'distric cluster status'".formatted(node));
@@ -57,9 +69,9 @@ record ClusterCommands(
     }
     return switch (action) {
       case ADD -> add(node);
-      case REMOVE -> remove(node);
+      case REMOVE -> remove(node, confirmed);
       case LEAD -> lead(node);
-      case DRAIN -> drain(node);
+      case DRAIN -> drain(node, confirmed);
     };
   }
 
@@ -75,11 +87,13 @@ record ClusterCommands(
     allow(node);
     // The leaders add the node themselves, see MemberChanges.
     return repeat(
-        () -> groupsOf(node).size() == cluster.replicas().groups().size(),
+        () ->
+            groupsOf(node).size() == cluster.replicas().groups().size()
+                && majorities().own().votes(node),
         () -> {
           allow(node);
-          return ("'%s' has not copied all data yet; check that the other coordinators can reach"
-                  + " its replica.advertise and replica.port")
+          return ("'%s' has not copied all data and cannot vote yet; check that the other"
+                      + " coordinators can reach its replica.advertise and replica.port")
               .formatted(node);
         });
   }
@@ -91,22 +105,18 @@ record ClusterCommands(
     }
   }
 
-  private @Nullable Problem remove(String node) throws InterruptedException {
-    List<String> connected = cluster.connected();
-    List<String> held = namespaces(namespace -> namespace.holders().contains(node));
-    if (!held.isEmpty() && connected.contains(node)) {
-      return placeFirst("'%s' holds the namespaces %s".formatted(node, held), held);
+  private @Nullable Problem remove(String node, Set<String> confirmed) throws InterruptedException {
+    Problem refusal = departure(node, confirmed).refusalToRemove();
+    if (refusal != null) {
+      return refusal;
     }
-    for (String group : groupsOf(node)) {
-      List<String> members = cluster.members(group);
-      List<String> rest = members.stream().filter(member -> !member.equals(node)).toList();
-      if (!cluster.reachesMajority(members) || !cluster.reachesMajority(rest)) {
-        return ProblemCode.MEMBER_CHANGE_REFUSED.problem(
-            ("a majority of the members of the replicated log '%s' must be reachable before and"
-                    + " after '%s' is removed. Its members are %s, and reachable are %s. Start or"
-                    + " add others first")
-                .formatted(group, node, members, connected));
-      }
+    if (!await(() -> majorities().own().survivesRemovalOf(node), REPORT_TIMEOUT)) {
+      Survival survival = majorities().own();
+      return ProblemCode.MEMBER_CHANGE_REFUSED.problem(
+          ("a majority of the members of each replicated log must be reachable before and after"
+               + " '%s' is removed. The members are %s, of which %s do not answer or cannot vote."
+               + " Start or add others first")
+              .formatted(node, survival.members(), survival.notVoting()));
     }
     for (String group : groupsOf(node)) {
       Problem problem =
@@ -125,15 +135,14 @@ record ClusterCommands(
     return null;
   }
 
-  private List<String> namespaces(Predicate<NamespaceInfo> condition) {
-    return namespaces.get().stream().filter(condition).map(NamespaceInfo::name).toList();
+  private Majorities majorities() {
+    return cluster.majorities(self);
   }
 
-  private static Problem placeFirst(String why, List<String> names) {
-    return ProblemCode.MEMBER_CHANGE_REFUSED.problem(
-        ("%s; first move each to other coordinators, for example with 'distric namespace place %s"
-                + " --on NODE,NODE,NODE', and wait until its state is ready")
-            .formatted(why, names.getFirst()));
+  private Departure departure(String node, Set<String> confirmed) {
+    List<NamespaceInfo> held =
+        namespaces.get().stream().filter(it -> it.holders().contains(node)).toList();
+    return new Departure(node, majorities(), held, confirmed);
   }
 
   /** A member other than the leader that can lead a log instead. */
@@ -179,25 +188,28 @@ record ClusterCommands(
     return null;
   }
 
-  private @Nullable Problem drain(String node) throws InterruptedException {
-    if (cluster.members("catalog").size() == 1) {
-      return ProblemCode.MEMBER_CHANGE_REFUSED.problem(
-          "'%s' is the only member of the cluster; add others first".formatted(node));
+  private @Nullable Problem drain(String node, Set<String> confirmed) throws InterruptedException {
+    Problem refusal = departure(node, confirmed).refusalToDrain();
+    if (refusal != null) {
+      return refusal;
     }
-    List<String> only = namespaces(namespace -> namespace.coordinators().equals(List.of(node)));
-    if (!only.isEmpty()) {
-      return placeFirst(
-          "'%s' is the only coordinator of the namespaces %s".formatted(node, only), only);
+    Supplier<String> danger = () -> departure(node, confirmed).whyNotYet();
+    String reason = await(() -> danger.get().isEmpty(), VOTES_TIMEOUT) ? "" : danger.get();
+    if (!reason.isEmpty()) {
+      return ProblemCode.NOT_READY.retry(
+          "'%s' was not drained: %s".formatted(node, reason), RETRY_SECONDS);
     }
     String failure = send(node, new MemberChange(Action.DRAIN, "", node));
-    return failure.isEmpty()
-        ? repeat(() -> othersLead(node) && ledBy(node).isEmpty(), () -> whyStillLeads(node))
-        : incomplete(failure);
-  }
-
-  private String whyStillLeads(String node) {
-    List<String> led = ledBy(node);
-    return led.isEmpty() ? "" : "no other coordinator has taken over the namespaces " + led;
+    if (!failure.isEmpty()) {
+      return incomplete(failure);
+    }
+    // Another coordinator can have been drained at the same time.
+    return repeat(
+        () -> othersLead(node) && ledBy(node).isEmpty() && danger.get().isEmpty(),
+        () ->
+            ledBy(node).isEmpty()
+                ? danger.get()
+                : "no other coordinator has taken over the namespaces " + ledBy(node));
   }
 
   /** The namespaces with a log that a node leads, or that has no leader. */
@@ -209,7 +221,10 @@ record ClusterCommands(
             .findFirst()
             .orElse(node.equals(cluster.node()) ? self.hosting() : Hosting.NONE)
             .namespaces();
-    return namespaces(it -> states.getOrDefault(it.id(), Hosting.State.KNOWN).leads() > 0);
+    return namespaces.get().stream()
+        .filter(it -> states.getOrDefault(it.id(), Hosting.State.KNOWN).leads() > 0)
+        .map(NamespaceInfo::name)
+        .toList();
   }
 
   /** Whether other members lead all logs of a node. During a transfer, a log has no leader. */
@@ -236,6 +251,18 @@ record ClusterCommands(
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
     return null;
+  }
+
+  /** Returns whether a condition holds within a time. */
+  static boolean await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    while (!condition.getAsBoolean()) {
+      if (System.nanoTime() - deadline > 0) {
+        return false;
+      }
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+    return true;
   }
 
   private static Problem incomplete(String why) {

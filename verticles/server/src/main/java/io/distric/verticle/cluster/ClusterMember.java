@@ -14,6 +14,7 @@ import io.distric.verticle.data.DataFolder;
 import io.distric.verticle.data.Partitions;
 import io.distric.verticle.link.Hosting;
 import io.distric.verticle.link.LocalCoordinator;
+import io.distric.verticle.link.LogSeat;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.ReplicaReport;
 import io.distric.verticle.link.Startup;
@@ -121,6 +122,7 @@ final class ClusterMember implements LocalCoordinator {
   void placeBy(Placement wanted, ClusterMember node) {
     placement = wanted;
     host = node;
+    wanted.followSeats(this::seats);
   }
 
   /** Where the namespace should be; null for {@code default}, which is on all coordinators. */
@@ -225,7 +227,12 @@ final class ClusterMember implements LocalCoordinator {
         resources.sample(),
         replicaReport(),
         startup(),
-        hosting());
+        hosting().with(seats()));
+  }
+
+  List<LogSeat> seats() {
+    Replicas open = replicas;
+    return open == null ? List.of() : LogSeat.of(open);
   }
 
   /** The settings and replicas of this coordinator. */

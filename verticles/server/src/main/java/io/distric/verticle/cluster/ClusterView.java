@@ -1,9 +1,11 @@
 package io.distric.verticle.cluster;
 
+import io.distric.access.NamespaceInfo;
 import io.distric.replica.Member;
 import io.distric.replica.Replicas;
 import io.distric.verticle.link.LinkVerticle;
 import io.distric.verticle.link.PeerStatus;
+import io.distric.verticle.majority.Majorities;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,6 +37,18 @@ record ClusterView(String node, Replicas replicas, LinkVerticle link) {
   /** Returns whether some nodes include more than half of some members. */
   static boolean isMajority(Collection<String> nodes, List<String> members) {
     return 2 * members.stream().filter(nodes::contains).count() > members.size();
+  }
+
+  /** Returns what the coordinators report about their votes. */
+  Majorities majorities(ClusterMember self) {
+    PeerStatus own = self.status();
+    Placement placement = self.placement();
+    Stream<PeerStatus> others =
+        link.peers().stream().filter(peer -> peer.proposedCluster().equals(own.proposedCluster()));
+    return new Majorities(
+        placement == null ? NamespaceInfo.DEFAULT : placement.info().name(),
+        replicas.group("catalog").status().members(),
+        Stream.concat(Stream.of(own), others).toList());
   }
 
   /** Returns the members of a replicated log. */

@@ -4,6 +4,7 @@ import io.distric.catalog.CatalogService;
 import io.distric.job.Jobs;
 import io.distric.job.NextRound;
 import io.distric.job.RunsOn;
+import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Health;
 import io.distric.verticle.data.DataFolder;
 import java.io.IOException;
@@ -149,7 +150,6 @@ final class ClusterWatch {
   }
 
   private boolean isMember() {
-    return cluster.replicas().groups().stream()
-        .allMatch(group -> cluster.members(group.name()).contains(cluster.node()));
+    return cluster.replicas().groups().stream().allMatch(ReplicaGroup::votes);
   }
 }

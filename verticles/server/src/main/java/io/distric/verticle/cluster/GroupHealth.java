@@ -70,7 +70,14 @@ public final class GroupHealth {
 
   public static void register(ReplicaGroup group, Health health) {
     GroupHealth check = new GroupHealth(System::nanoTime);
-    health.register("log-" + group.name(), () -> check.of(group.status()));
+    health.register("log-" + group.name(), () -> check.of(group.status(), group.votes()));
+  }
+
+  Health.Result of(ReplicaGroup.Status status, boolean votes) {
+    Health.Result result = of(status);
+    return !result.up() || votes || status.leads()
+        ? result
+        : Health.Result.down("this node copies the log, but cannot vote in it yet");
   }
 
   Health.Result of(ReplicaGroup.Status status) {

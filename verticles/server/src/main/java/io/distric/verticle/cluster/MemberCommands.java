@@ -2,6 +2,7 @@ package io.distric.verticle.cluster;
 
 import io.distric.api.Problem;
 import io.distric.protocol.MemberChange.Action;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out the commands of a node. Thread-safe. */
@@ -11,7 +12,9 @@ public interface MemberCommands {
    * Changes the cluster, and waits until the change is complete.
    *
    * @param node id of the coordinator to which the change applies
+   * @param confirmed names of the namespaces whose outage or loss the operator accepts
    * @return why the change was refused or is not complete; null if it is
    */
-  @Nullable Problem run(Action action, String node) throws InterruptedException;
+  @Nullable Problem run(Action action, String node, Set<String> confirmed)
+      throws InterruptedException;
 }

@@ -4,12 +4,12 @@ import io.distric.access.NamespaceInfo;
 import io.distric.replica.SupervisedGroup;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.Startup;
+import io.distric.verticle.majority.Majorities;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Moves a namespace to its wanted coordinators. {@link MemberChanges} adds them. When all have the
@@ -89,18 +89,20 @@ final class Moves {
   }
 
   /**
-   * Whether all wanted coordinators run, and have all that the others have. For a new namespace, a
+   * Whether all wanted coordinators vote, and have all that the others have. For a new namespace, a
    * majority is enough.
    */
   private boolean haveArrived(NamespaceInfo info) {
     boolean isNew = info.state() == NamespaceInfo.State.CREATING;
+    Majorities majorities = cluster.majorities(self);
     List<String> arrived =
-        Stream.concat(Stream.of(self.status()), cluster.link().peers().stream())
+        majorities.reports().stream()
             .filter(peer -> !peer.cluster().isEmpty() && peer.joining().isEmpty())
             .filter(peer -> peer.startup() != Startup.LOADING)
             .filter(peer -> isNew || !peer.hosting().lacksHistory())
             .map(PeerStatus::node)
             .filter(this::isInAllLogs)
+            .filter(majorities.own()::votes)
             .toList();
     return isNew ? ClusterView.isMajority(arrived, wanted) : arrived.containsAll(wanted);
   }

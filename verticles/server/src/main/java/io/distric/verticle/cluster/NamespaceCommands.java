@@ -11,6 +11,8 @@ import io.distric.catalog.keys.AccessService;
 import io.distric.catalog.log.Author;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.Startup;
+import io.distric.verticle.majority.Majorities;
+import io.distric.verticle.majority.Survival;
 import io.distric.verticle.refusal.RefusedException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -74,14 +76,26 @@ public final class NamespaceCommands {
     List<String> members = cluster.members("catalog");
     int taken = members.stream().mapToInt(spread::memoryPercent).max().orElse(0);
     NamespaceInfo own = entry(NamespaceInfo.DEFAULT, members, State.READY, ALL_PERCENT - taken);
-    return Stream.concat(Stream.of(own), others.stream()).map(NamespaceCommands::describe).toList();
+    Majorities majorities = cluster.majorities(self);
+    return Stream.concat(
+            Stream.of(describe(own, majorities.own())),
+            others.stream().map(info -> describe(info, majorities.of(info))))
+        .toList();
   }
 
   private static NamespaceInfo entry(String name, List<String> nodes, State state, int percent) {
     return new NamespaceInfo(name, "", nodes, List.of(), state, percent, 0, 0);
   }
 
-  private static ClusterStatus.Namespace describe(NamespaceInfo info) {
+  private Survival survival(NamespaceInfo info) {
+    return cluster.majorities(self).of(info);
+  }
+
+  private ClusterStatus.Namespace describe(NamespaceInfo info) {
+    return describe(info, survival(info));
+  }
+
+  private static ClusterStatus.Namespace describe(NamespaceInfo info, Survival survival) {
     return new ClusterStatus.Namespace(
         info.name(),
         info.state().word(),
@@ -89,7 +103,8 @@ public final class NamespaceCommands {
         sorted(info.leaving()),
         info.memoryPercent(),
         info.ratePerSecond(),
-        info.createdAt());
+        info.createdAt(),
+        survival.margin());
   }
 
   private static List<String> sorted(List<String> nodes) {
@@ -144,9 +159,8 @@ public final class NamespaceCommands {
     int percent = limits.memoryPercent().orElse(MEMORY_PERCENT);
     NamespaceSpread spread = spreadWithout(name);
     nodes.forEach(node -> requireUsable(name, node, false));
-    List<String> candidates = usable().stream().filter(answers.running()::contains).toList();
     List<String> chosen =
-        new ArrayList<>(spread.order(nodes.isEmpty() ? spread.choose(candidates, percent) : nodes));
+        new ArrayList<>(spread.order(nodes.isEmpty() ? choose(spread, percent, answers) : nodes));
     if (chosen.isEmpty()) {
       throw refused(
           name,
@@ -179,6 +193,16 @@ public final class NamespaceCommands {
         percent,
         limits.ratePerSecond().orElse(0),
         System.currentTimeMillis());
+  }
+
+  /** Prefers the coordinators that answer. A stopped one joins later, which is better than none. */
+  private List<String> choose(NamespaceSpread spread, int percent, RollCall.Answers answers) {
+    List<String> running =
+        spread.choose(usable().stream().filter(answers.running()::contains).toList(), percent);
+    List<String> stopped =
+        cluster.members("catalog").stream().filter(it -> !answers.running().contains(it)).toList();
+    List<String> filled = spread.fill(running, stopped, percent);
+    return ClusterView.isMajority(answers.able(), filled) ? filled : running;
   }
 
   private static String lacksMajority(List<String> members, Collection<String> running) {
@@ -223,6 +247,7 @@ public final class NamespaceCommands {
           connected().filter(peer -> peer.hosting().serves(id)).map(PeerStatus::node).toList();
       if (info.state() != State.CREATING
           && ClusterView.isMajority(serving, info.coordinators())
+          && survival(info).hasMajority()
           && (over || isKnownEverywhere(info))) {
         return;
       }
@@ -298,10 +323,25 @@ public final class NamespaceCommands {
                 .formatted(node));
       }
     }
+    requireMajority(info);
     return change(
         author,
         "place namespace '%s' on %s".formatted(name, sorted(nodes)),
         new TokenChange.PlaceNamespace(info.id(), spreadWithout(name).order(nodes)));
+  }
+
+  /** Without a majority a move cannot end, and a new coordinator would discard an old copy. */
+  private void requireMajority(NamespaceInfo info) throws InterruptedException {
+    if (!ClusterCommands.await(
+        () -> survival(info).hasMajority(), ClusterCommands.REPORT_TIMEOUT)) {
+      Survival survival = survival(info);
+      throw refused(
+          info.name(),
+          ("cannot be moved, because it has no majority: of its coordinators %s, %s do not answer"
+               + " or cannot vote. Start them, or wait until they have opened it. If their data is"
+               + " lost, see 'distric namespace recover %s'")
+              .formatted(survival.members(), survival.notVoting(), info.name()));
+    }
   }
 
   /** Changes the limits that a request names. */

@@ -33,6 +33,15 @@ record NamespaceSpread(List<NamespaceInfo> others) {
         .toList();
   }
 
+  /** Adds those of some further candidates that have room, until there are three coordinators. */
+  List<String> fill(List<String> chosen, List<String> further, int memoryPercent) {
+    Stream<String> fitting =
+        choose(further, memoryPercent).stream()
+            .filter(node -> hasMemory(node, memoryPercent))
+            .filter(node -> heldBy(node).count() < NamespaceList.OF_NODE_MAX);
+    return Stream.concat(chosen.stream(), fitting).limit(COORDINATORS).toList();
+  }
+
   private boolean hasMemory(String node, int percent) {
     return memoryPercent(node) + percent <= NamespaceList.MEMORY_PERCENT_MAX;
   }

@@ -81,7 +81,8 @@ public final class NodeStatus implements Supplier<ClusterStatus> {
         Map.of(),
         List.of(),
         false,
-        List.of());
+        List.of(),
+        ClusterStatus.Margin.UNKNOWN);
   }
 
   private List<ClusterStatus.Node> nodes() {

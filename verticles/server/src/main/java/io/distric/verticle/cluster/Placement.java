@@ -2,6 +2,7 @@ package io.distric.verticle.cluster;
 
 import io.distric.access.NamespaceInfo;
 import io.distric.access.NamespaceList;
+import io.distric.verticle.link.LogSeat;
 import io.distric.verticle.link.PeerStatus;
 import java.util.Comparator;
 import java.util.List;
@@ -19,6 +20,7 @@ public final class Placement {
   private volatile NamespaceInfo known;
   private volatile List<String> reached = List.of();
   private volatile boolean serves;
+  private volatile Supplier<List<LogSeat>> seats = List::of;
   private volatile Standing standing = Standing.MEMBER;
 
   /** Whether this node is a member of the logs, as their leaders report it. */
@@ -71,6 +73,15 @@ public final class Placement {
 
   public void setServes(boolean answers) {
     serves = answers;
+  }
+
+  /** The part of this node in the logs of the namespace; empty until they are open. */
+  public List<LogSeat> seats() {
+    return seats.get();
+  }
+
+  void followSeats(Supplier<List<LogSeat>> source) {
+    seats = source;
   }
 
   void setProgress(List<String> complete, Standing own) {

@@ -77,6 +77,7 @@ public final class Diagnosis {
     diagnosis.checkLogs(first);
     diagnosis.checkUpgrade(first.cluster().getJsonObject("engine_level", new JsonObject()));
     diagnosis.checkMembers(first);
+    diagnosis.checkVotes(first);
     diagnosis.checkWorkers(reports);
     diagnosis.checkStuckWorkers(reports);
     reports.forEach(report -> diagnosis.findings.addAll(TaskDelivery.findings(report)));
@@ -149,6 +150,28 @@ public final class Diagnosis {
           report.isOfDefault()
               ? "use 3 or 5: distric cluster add, or distric cluster remove"
               : "use 3 or 5: an admin of the cluster runs 'distric namespace place %s'"
+                  .formatted(report.namespace()));
+    }
+  }
+
+  /** Finds members that are missing in the majority, but are not listed as failed nodes. */
+  private void checkVotes(Report report) {
+    Set<Object> silent = new TreeSet<>();
+    report.cluster().getJsonArray("not_voting", new JsonArray()).forEach(silent::add);
+    objects(report.nodes())
+        .filter(node -> !"active".equals(node.getString("status")))
+        .forEach(node -> silent.remove(node.getString("node_id")));
+    if (!silent.isEmpty()) {
+      addProblem(
+          "the coordinators %s do not answer or cannot vote, so that %s %s"
+              .formatted(
+                  silent,
+                  report.isOfDefault() ? "the cluster" : "the namespace",
+                  NamespaceFindings.survives(report.cluster().getInteger("survives_failures"))),
+          report.isOfDefault()
+              ? "start them, or see their logs. Run 'distric cluster remove' for those that are"
+                    + " gone for good"
+              : "start them, or see their logs. To replace them, an admin of the cluster runs 'distric namespace place %s'"
                   .formatted(report.namespace()));
     }
   }

@@ -53,7 +53,11 @@ final class NamespaceFindings {
     List<Finding> findings = new ArrayList<>();
     objects(first.cluster().getJsonArray("namespaces", new JsonArray()))
         .filter(namespace -> !"default".equals(namespace.getString("name")))
-        .forEach(namespace -> check(namespace, absent, reports, findings));
+        .forEach(
+            namespace -> {
+              check(namespace, absent, reports, findings);
+              checkFull(namespace.getString("name"), reports, findings);
+            });
     return findings;
   }
 
@@ -68,12 +72,17 @@ final class NamespaceFindings {
     List<String> missing = wanted.stream().filter(absent).toList();
     String state = namespace.getString("state");
     double seconds = highest(reports, "distric_namespace_unsettled_seconds", name);
-    if (state.equals("ready") && !missing.isEmpty() && 2 * missing.size() >= wanted.size()) {
+    // An older release does not report the votes.
+    List<?> silent = namespace.getJsonArray("not_voting", new JsonArray(missing)).getList();
+    int failures =
+        namespace.getInteger("survives_failures", (wanted.size() - 1) / 2 - missing.size());
+    if (state.equals("ready") && failures < 0) {
       findings.add(
           new Finding(
               true,
-              "namespace '%s' has no majority: of its coordinators %s, %s do not answer"
-                  .formatted(name, wanted, missing),
+              "namespace '%s' has no majority: of its coordinators %s, %s do not answer%s"
+                  .formatted(
+                      name, wanted, silent, missing.containsAll(silent) ? "" : " or cannot vote"),
               ("start them again. If their data is lost, see 'distric namespace recover %s', or"
                       + " delete the namespace and restore it from a backup")
                   .formatted(name)));
@@ -94,6 +103,13 @@ final class NamespaceFindings {
               "namespace '%s' has been %s for %.0f minutes".formatted(name, state, seconds / 60),
               "copying much data can take that long; otherwise see the logs of %s, and 'distric doctor --namespace %s'"
                   .formatted(wanted, name)));
+    } else if (state.equals("ready") && !silent.isEmpty() && namespace.containsKey("not_voting")) {
+      findings.add(
+          new Finding(
+              false,
+              "namespace '%s' %s, because its coordinators %s do not answer or cannot vote"
+                  .formatted(name, survives(failures), silent),
+              "start them, or choose others with 'distric namespace place %s'".formatted(name)));
     } else if (state.equals("ready") && wanted.size() == 2) {
       findings.add(
           new Finding(
@@ -102,6 +118,19 @@ final class NamespaceFindings {
                   .formatted(name, wanted),
               "give it 3 with 'distric namespace place %s'".formatted(name)));
     }
+  }
+
+  /** Describes the field {@code survives_failures}. */
+  static String survives(int failures) {
+    return switch (failures) {
+      case -1 -> "has no majority";
+      case 0 -> "survives no further failure";
+      case 1 -> "survives 1 further failure";
+      default -> "survives %d further failures".formatted(failures);
+    };
+  }
+
+  private static void checkFull(String name, List<Report> reports, List<Finding> findings) {
     if (highest(reports, "distric_namespace_full", name) > 0) {
       findings.add(
           new Finding(

@@ -13,8 +13,11 @@ import io.distric.verticle.route.Call;
 import io.distric.verticle.route.Handlers;
 import io.distric.verticle.route.Routes;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Routes that change the members of a cluster. They answer with its new state. */
@@ -49,7 +52,13 @@ final class MemberRoutes implements Routes {
 
   private void change(Call call, Action action) {
     String node = call.pathParam("id");
-    change(call, () -> commands.run(action, node));
+    Set<String> confirmed =
+        call.request().params().getAll("confirm").stream()
+            .flatMap(names -> Stream.of(names.split(",")))
+            .map(String::strip)
+            .filter(name -> !name.isEmpty())
+            .collect(Collectors.toSet());
+    change(call, () -> commands.run(action, node, confirmed));
   }
 
   private void change(Call call, Callable<@Nullable Problem> change) {

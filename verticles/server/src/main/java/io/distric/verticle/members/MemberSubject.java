@@ -31,7 +31,7 @@ public final class MemberSubject implements Subject {
   @Override
   public List<Routes> routes() {
     MemberCommands commands = namespace.cluster.commands(namespace.replicas);
-    return List.of(nodes, new MemberRoutes(commands, namespace.upgrade, namespace::reportedStatus));
+    return List.of(nodes, new MemberRoutes(commands, namespace.upgrade, nodes::complete));
   }
 
   /** Returns the state of the cluster, as its route does. */

@@ -23,17 +23,23 @@ record NodeRoutes(Supplier<ClusterStatus> cluster, BlockingReads reads, Connecte
     handlers.on("listNodes", call -> reads.json(call, this::members));
   }
 
-  JsonText status(boolean withNamespaces) {
+  /** Returns the state of the cluster, also with the nodes that gossip does not know. */
+  ClusterStatus complete() {
     ClusterStatus status = cluster.get();
+    return status.withNodes(allNodes(status));
+  }
+
+  JsonText status(boolean withNamespaces) {
+    ClusterStatus status = complete();
     JsonText out = new JsonText(1024);
     ClusterJson.status(out, withNamespaces ? status : status.withNamespaces(List.of()));
     return out;
   }
 
   JsonText members() {
-    ClusterStatus status = cluster.get();
+    ClusterStatus status = complete();
     JsonText out = new JsonText(1024);
-    ClusterJson.nodes(out, allNodes(status), status.pausedWorkers());
+    ClusterJson.nodes(out, status.nodes(), status.pausedWorkers());
     return out;
   }
 

@@ -18,6 +18,7 @@ import io.distric.verticle.route.Routes;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +79,16 @@ public record MonitoringRoutes(
   }
 
   void ready(Call call) {
-    send(call, health.report());
+    Health.Report report = health.report();
+    String wanted = call.request().getParam("namespaces", "false");
+    if (wanted.equals("false") || namespaces.haveOpened()) {
+      send(call, report);
+      return;
+    }
+    List<Health.Check> checks = new ArrayList<>(report.checks());
+    String detail = "this node has not caught up with all its namespaces since its start";
+    checks.add(new Health.Check("namespaces-open", Health.Result.down(detail)));
+    send(call, new Health.Report(checks));
   }
 
   public JsonText readiness() {

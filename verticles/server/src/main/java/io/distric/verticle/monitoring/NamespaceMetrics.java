@@ -34,6 +34,8 @@ public final class NamespaceMetrics {
   /** When this node first saw each creation or move that has not ended. */
   private volatile Map<Change, Long> unsettledSince = Map.of();
 
+  private volatile boolean opened;
+
   /**
    * A namespace that runs on this node.
    *
@@ -64,7 +66,18 @@ public final class NamespaceMetrics {
 
   /** Returns the metrics of a process without namespaces. */
   public static NamespaceMetrics none() {
-    return new NamespaceMetrics("", Map::of, () -> 0);
+    NamespaceMetrics none = new NamespaceMetrics("", Map::of, () -> 0);
+    none.markOpened();
+    return none;
+  }
+
+  /** Whether the node has caught up with its namespaces since its start. Then it stays true. */
+  public boolean haveOpened() {
+    return opened;
+  }
+
+  public void markOpened() {
+    opened = true;
   }
 
   public void add(String id, Open namespace) {

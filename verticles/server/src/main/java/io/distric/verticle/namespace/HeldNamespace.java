@@ -177,15 +177,19 @@ final class HeldNamespace {
   /** Returns the state that this node reports to the other coordinators. */
   Hosting.State state() {
     Namespace running = open;
-    if (running == null || closing || placement.info().state() == NamespaceInfo.State.CREATING) {
+    if (closing) {
       return Hosting.State.KNOWN;
+    }
+    if (running == null || placement.info().state() == NamespaceInfo.State.CREATING) {
+      return new Hosting.State(false, 0, 0, placement.seats());
     }
     long leads =
         running.parts().replicas.groups().stream()
             .map(log -> log.status().leader())
             .filter(leader -> leader.isEmpty() || leader.equals(host.node()))
             .count();
-    return new Hosting.State(!withdrawn, (int) leads, running.parts().upgrade.ownLevel());
+    return new Hosting.State(
+        !withdrawn, (int) leads, running.parts().upgrade.ownLevel(), placement.seats());
   }
 
   /** Whether the namespace does not work on this node, although it has had time to open. */

@@ -111,11 +111,34 @@ final class Namespaces implements AutoCloseable {
     suspended.forEach(this::closeSuspended);
     list.byName().values().forEach(info -> openIfDue(info, current));
     hosting = report(list);
+    if (current
+        && !host.metrics().haveOpened()
+        && list.byName().values().stream().noneMatch(this::isAwaited)) {
+      host.metrics().markOpened();
+    }
     host.metrics().watch();
     if (current && !list.byName().equals(compared) && System.nanoTime() - deletesAt >= 0) {
       deleteUnused(list);
     }
     return CHECKED;
+  }
+
+  /**
+   * Whether the start of this node is incomplete without a namespace. One that has no majority is
+   * only awaited while its logs open, so that it cannot keep all its coordinators from being ready.
+   */
+  private boolean isAwaited(NamespaceInfo info) {
+    HeldNamespace namespace = held.get(info.id());
+    Hosting.State state = hosting.namespaces().getOrDefault(info.id(), Hosting.State.KNOWN);
+    boolean needed = namespace != null || info.coordinators().contains(host.node());
+    if (!needed || state.serves() || info.state() == NamespaceInfo.State.CREATING) {
+      return false;
+    }
+    boolean loads =
+        state.seats().isEmpty()
+            && !pauses.containsKey(info.id())
+            && host.folders().hasLogs(info.id());
+    return loads || host.home().cluster.hasMajority(info);
   }
 
   private Optional<NamespaceInfo> heldHere(NamespaceList list, String id) {

@@ -18,6 +18,14 @@ class GroupHealthTest {
   private final GroupHealth health = new GroupHealth(() -> now);
 
   @Test
+  void shouldBeDownWhileAFollowerCannotVote() {
+    Status follows = new Status(true, false, false, "m", 1, 7, 7, MEMBERS, "");
+
+    assertFalse(health.of(follows, false).up());
+    assertTrue(health.of(follows, true).up());
+  }
+
+  @Test
   void shouldBeDownWhileTheElectedLeaderIsNotReady() {
     // In a new log nothing is committed, so that all entries count as applied.
     Status elected = new Status(true, true, false, "n", 1, -1, -1, List.of("n"), "");

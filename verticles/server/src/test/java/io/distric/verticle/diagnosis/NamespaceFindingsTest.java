@@ -47,6 +47,20 @@ final class NamespaceFindingsTest {
   }
 
   @Test
+  void shouldReportCoordinatorsThatRunButCannotVote() {
+    assertEquals(
+        List.of(
+            "namespace 'pay' survives no further failure, because its coordinators [n3] do not"
+                + " answer or cannot vote"),
+        findingsOfVotes(0, "n3"));
+    assertEquals(
+        List.of(
+            "namespace 'pay' has no majority: of its coordinators [n1, n2, n3], [n2, n3] do not"
+                + " answer or cannot vote"),
+        findingsOfVotes(-1, "n2", "n3"));
+  }
+
+  @Test
   void shouldAdviseTheCommandsOfANamespaceInIt() {
     JsonObject log =
         JsonObject.of("id", "catalog", "leader", "n2", "members", JsonArray.of("n2", "n3"));
@@ -64,6 +78,16 @@ final class NamespaceFindingsTest {
     Metrics metrics = Metrics.parse("dead 1\ndead{namespace=\"pay\"} 5");
 
     assertEquals(1, metrics.sum("dead"));
+  }
+
+  private static List<String> findingsOfVotes(int failures, String... silent) {
+    JsonObject pay =
+        JsonObject.of(
+                "name", "pay", "state", "ready", "coordinators", JsonArray.of("n1", "n2", "n3"))
+            .put("survives_failures", failures)
+            .put("not_voting", new JsonArray(List.of(silent)));
+    JsonObject cluster = JsonObject.of("namespaces", JsonArray.of(pay));
+    return NamespaceFindings.of(reports(cluster, "default")).stream().map(Finding::what).toList();
   }
 
   private static List<String> findingsOfPair(JsonArray unreachable) {

@@ -37,7 +37,18 @@ final class ReportedResourcesTest {
             resources,
             ReplicaReport.NONE,
             Startup.WARMING_UP,
-            new Hosting(8080, 7070, Map.of("id", new Hosting.State(true, 2, 7)), true));
+            new Hosting(
+                    8080,
+                    7070,
+                    Map.of(
+                        "id",
+                        new Hosting.State(
+                            true,
+                            2,
+                            7,
+                            List.of(new LogSeat("catalog", List.of("n1"), true, false)))),
+                    true)
+                .with(List.of(new LogSeat("facts", List.of("n1", "n2"), false, true))));
 
     // when, then
     assertEquals(status, PeerStatus.decode(status.encode()));

@@ -16,6 +16,6 @@ public final class MemberFixture {
       BlockingReads reads, ConnectedWorkers workers, Supplier<ClusterStatus> status) {
     return List.of(
         new NodeRoutes(status, reads, workers),
-        new MemberRoutes((action, node) -> null, () -> null, status));
+        new MemberRoutes((_, _, _) -> null, () -> null, status));
   }
 }

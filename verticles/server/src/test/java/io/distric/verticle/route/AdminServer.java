@@ -295,7 +295,16 @@ public final class AdminServer implements AutoCloseable {
     Supplier<ClusterStatus> status =
         () ->
             new ClusterStatus(
-                "c1", 7, List.of(), List.of(), ENGINE_LEVEL, Map.of(), List.of(), false, List.of());
+                "c1",
+                7,
+                List.of(),
+                List.of(),
+                ENGINE_LEVEL,
+                Map.of(),
+                List.of(),
+                false,
+                List.of(),
+                ClusterStatus.Margin.UNKNOWN);
     BlockingReads reads = new BlockingReads(config.http().readsInflightMax());
     ConnectedWorkers workers = new ConnectedWorkers(config.coordinate().leaseDuration());
     workers.register(registry);

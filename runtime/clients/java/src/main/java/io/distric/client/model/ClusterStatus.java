@@ -2,6 +2,7 @@ package io.distric.client.model;
 
 import io.distric.client.json.JsonMap;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * The state of the replicated logs of a cluster.
@@ -41,5 +42,18 @@ public record ClusterStatus(JsonMap json) implements View {
   /** Whether the cluster was restored with a hold, and starts nothing. */
   public boolean isHeld() {
     return json.flag("held");
+  }
+
+  /**
+   * The number of further coordinators that can fail; -1: a log has no majority. Empty if the node
+   * runs an older release.
+   */
+  public OptionalLong survivesFailures() {
+    return json.findNumber("survives_failures");
+  }
+
+  /** The node ids of the members that do not answer, or cannot vote. */
+  public List<String> notVoting() {
+    return json.texts("not_voting");
   }
 }

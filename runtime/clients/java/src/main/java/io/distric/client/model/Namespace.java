@@ -4,6 +4,7 @@ import io.distric.client.json.JsonMap;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * A namespace with its placement and its limits.
@@ -55,5 +56,18 @@ public record Namespace(JsonMap json) implements View {
   /** Empty for {@code default}. */
   public Optional<Instant> createdAt() {
     return json.findTime("created_at");
+  }
+
+  /**
+   * The number of further coordinators that can fail; -1: a log has no majority. Empty if the node
+   * runs an older release.
+   */
+  public OptionalLong survivesFailures() {
+    return json.findNumber("survives_failures");
+  }
+
+  /** The node ids of the members that do not answer, or cannot vote. */
+  public List<String> notVoting() {
+    return json.texts("not_voting");
   }
 }

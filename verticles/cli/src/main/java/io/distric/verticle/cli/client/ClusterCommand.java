@@ -16,6 +16,7 @@ import io.distric.verticle.cli.session.OutputOption;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import io.vertx.core.json.JsonArray;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiFunction;
@@ -34,12 +35,13 @@ import picocli.CommandLine.Parameters;
       "Shows the cluster, or changes its coordinators.",
       "add: adds a coordinator that cluster.coordinators does not list. remove: removes a"
           + " coordinator. transfer-leader: makes a coordinator the leader of all replicated logs."
-          + " drain: prepares a coordinator for a stop: others become leaders instead of it, and it"
-          + " gets no new tasks until it restarts. finish-upgrade: lets the cluster use the new"
-          + " features of the release that all coordinators run; older releases cannot open the"
-          + " data after that. recover: if a majority of the coordinators is lost for good, makes"
-          + " the stopped one with the data folder --data the only member of a new cluster."
-          + " release: lets a cluster start its work after 'backup restore --hold'."
+          + " drain: prepares a coordinator for a stop, if each namespace keeps a majority: others"
+          + " become leaders instead of it, and it gets no new tasks until it restarts."
+          + " finish-upgrade: lets the cluster use the new features of the release that all"
+          + " coordinators run; older releases cannot open the data after that. recover: if a"
+          + " majority of the coordinators is lost for good, makes the stopped one with the data"
+          + " folder --data the only member of a new cluster. release: lets a cluster start its"
+          + " work after 'backup restore --hold'."
     })
 public final class ClusterCommand implements CliCommand {
 
@@ -80,6 +82,15 @@ public final class ClusterCommand implements CliCommand {
           "For recover: accept the loss of everything that only other coordinators have stored.")
   private boolean acceptLoss;
 
+  @Option(
+      names = "--confirm",
+      split = ",",
+      paramLabel = "NAMESPACES",
+      description =
+          "drain: accept that these namespaces have no majority while the coordinator is stopped."
+              + " remove: accept that it can have their last copy.")
+  private List<String> confirmed = new ArrayList<>();
+
   @Override
   public int run(Session session) throws Exception {
     Terminal terminal = session.terminal();
@@ -88,6 +99,10 @@ public final class ClusterCommand implements CliCommand {
           "cluster recover changes the whole data folder, with all its namespaces; leave out"
               + " --namespace");
     }
+    if (!confirmed.isEmpty() && verb != Verb.drain && verb != Verb.remove) {
+      throw CliException.usage(
+          "'distric cluster %s' does not take --confirm; leave it out".formatted(verb));
+    }
     return switch (verb) {
       case recover -> new Recovery(terminal, output).run(node.data(), acceptLoss);
       case nodes -> print(terminal, cluster().members());
@@ -95,9 +110,9 @@ public final class ClusterCommand implements CliCommand {
       case finishUpgrade -> print(terminal, cluster().finishUpgrade());
       case release -> print(terminal, cluster().release());
       case add -> change(terminal, Cluster::add);
-      case remove -> change(terminal, Cluster::remove);
+      case remove -> change(terminal, (cluster, id) -> cluster.remove(id, confirmed));
       case transferLeader -> change(terminal, Cluster::transferLeader);
-      case drain -> change(terminal, Cluster::drain);
+      case drain -> change(terminal, (cluster, id) -> cluster.drain(id, confirmed));
     };
   }
 
@@ -165,13 +180,14 @@ public final class ClusterCommand implements CliCommand {
   private void status(Terminal terminal, ClusterStatus status) throws CliException {
     JsonMap nodes = status.nodeCounts();
     terminal.print(
-        "cluster %s, catalog version %s, nodes active %s, suspected %s, failed %s"
+        "cluster %s, catalog version %s, nodes active %s, suspected %s, failed %s%s"
             .formatted(
                 status.json().get("cluster_id"),
                 status.json().get("catalog_version"),
                 nodes.get("active"),
                 nodes.get("suspected"),
-                nodes.get("failed")));
+                nodes.get("failed"),
+                survival(status)));
     JsonArray logs = new JsonArray();
     for (ReplicatedLog log : status.logs()) {
       // Without spaces, so that the members are one word for tools such as awk.
@@ -208,6 +224,15 @@ public final class ClusterCommand implements CliCommand {
             : ("The upgrade cannot be finished until all coordinators run the new release. Older"
                     + " release: %s. Not reachable: %s.")
                 .formatted(names(older), names(unreachable)));
+  }
+
+  private static String survival(ClusterStatus status) {
+    if (status.survivesFailures().isEmpty()) {
+      return "";
+    }
+    long failures = status.survivesFailures().getAsLong();
+    return (failures < 0 ? "; no majority" : "; survives further failures: " + failures)
+        + (status.notVoting().isEmpty() ? "" : "; not voting: " + names(status.notVoting()));
   }
 
   private static String names(List<String> nodes) {

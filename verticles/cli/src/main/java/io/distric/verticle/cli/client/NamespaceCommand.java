@@ -172,6 +172,23 @@ public final class NamespaceCommand implements CliCommand {
         "The namespace uses these files and settings. Remove those that were meant for an earlier"
             + " namespace with this name, before you create keys:",
         namespace.inherits());
+    warnOfFailures(terminal, namespace);
+  }
+
+  /** Warns unless the cluster is a single node, or the user has asked for one coordinator. */
+  private void warnOfFailures(Terminal terminal, Namespace namespace) throws CliException {
+    if (namespace.survivesFailures().orElse(1) > 0
+        || (namespace.coordinators().size() == 1
+            && (on != null || namespaces().list().getFirst().coordinators().size() == 1))) {
+      return;
+    }
+    terminal.printError(
+        "warning: namespace '%s' survives no failure of a coordinator; %s"
+            .formatted(
+                namespace.name(),
+                namespace.notVoting().isEmpty()
+                    ? "give it three with 'distric namespace place %s'".formatted(namespace.name())
+                    : "start " + String.join(", ", namespace.notVoting())));
   }
 
   private void place(Terminal terminal) throws CliException, InterruptedException {
@@ -188,6 +205,9 @@ public final class NamespaceCommand implements CliCommand {
       state = new PlacementWatch(patient, inside, terminal).await(state, wait);
     }
     print(terminal, output, List.of(state));
+    if (state.state().equals("ready") && coordinators.size() == 2) {
+      warnOfFailures(terminal, state);
+    }
   }
 
   private void limit(Terminal terminal) throws CliException {
@@ -342,10 +362,20 @@ public final class NamespaceCommand implements CliCommand {
       if (!output.json()) {
         row.put("coordinators", oneWord(namespace.coordinators()))
             .put("leaving", oneWord(namespace.leaving()));
+        if (namespace.survivesFailures().orElse(0) < 0) {
+          row.put("survives_failures", "no-majority");
+        }
       }
       rows.add(row);
     }
-    new ItemList("name", "state", "coordinators", "leaving", "memory_percent", "rate_per_second")
+    new ItemList(
+            "name",
+            "state",
+            "coordinators",
+            "leaving",
+            "memory_percent",
+            "rate_per_second",
+            "survives_failures")
         .print(terminal, output, rows);
   }
 

@@ -1,0 +1,50 @@
+package io.distric.verticle.link;
+
+import io.distric.grpc.v1.GroupSeat;
+import io.distric.replica.Member;
+import io.distric.replica.Replicas;
+import io.distric.replica.SupervisedGroup;
+import java.util.List;
+
+/**
+ * The part that a coordinator has in an open replicated log.
+ *
+ * @param log name of the log
+ * @param members node ids of the members, as the coordinator knows them
+ * @param votes whether it is a member, and takes part in elections
+ */
+public record LogSeat(String log, List<String> members, boolean votes, boolean leads) {
+
+  public LogSeat {
+    members = List.copyOf(members);
+  }
+
+  /** Returns the seats of this node. */
+  public static List<LogSeat> of(Replicas logs) {
+    return logs.groups().stream().map(LogSeat::of).toList();
+  }
+
+  private static LogSeat of(SupervisedGroup log) {
+    List<String> members = log.members().stream().map(Member::nodeId).toList();
+    return new LogSeat(log.name(), members, log.votes(), log.status().leads());
+  }
+
+  static List<GroupSeat> encode(List<LogSeat> seats) {
+    return seats.stream()
+        .map(
+            seat ->
+                GroupSeat.newBuilder()
+                    .setGroup(seat.log)
+                    .addAllMembers(seat.members)
+                    .setVotes(seat.votes)
+                    .setLeads(seat.leads)
+                    .build())
+        .toList();
+  }
+
+  static List<LogSeat> decode(List<GroupSeat> seats) {
+    return seats.stream()
+        .map(it -> new LogSeat(it.getGroup(), it.getMembersList(), it.getVotes(), it.getLeads()))
+        .toList();
+  }
+}

@@ -1,0 +1,164 @@
+package io.distric.verticle.majority;
+
+import io.distric.access.NamespaceInfo;
+import io.distric.api.ClusterStatus;
+import io.distric.verticle.link.Hosting;
+import io.distric.verticle.link.LogSeat;
+import io.distric.verticle.link.PeerStatus;
+import io.distric.verticle.link.Startup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Which coordinators a namespace can lose, so that each of its logs keeps a majority. A member
+ * counts only if it reports that it votes. Immutable.
+ */
+public final class Survival {
+
+  private final String name;
+  private final List<Log> logs;
+  private final Set<String> steady;
+
+  /** The members of a log, and those of them that vote. */
+  private record Log(List<String> members, Set<String> voters) {
+
+    int failures(Predicate<String> counts) {
+      long voting = members.stream().filter(voters::contains).filter(counts).count();
+      return (int) voting - (members.size() / 2 + 1);
+    }
+  }
+
+  /**
+   * The report of a coordinator about one namespace.
+   *
+   * @param seats empty if its logs are not open, or if it runs a release that reports none
+   * @param works whether it has caught up with all logs since its start
+   * @param draining whether it is about to stop, or cannot write
+   */
+  record Copy(String node, List<LogSeat> seats, boolean works, boolean draining) {
+
+    boolean votesIn(String log) {
+      return seats.isEmpty()
+          ? works
+          : seats.stream().anyMatch(seat -> seat.log().equals(log) && seat.votes());
+    }
+
+    /** The report about the namespace in which the status was sent. */
+    static Copy of(PeerStatus status) {
+      boolean works = status.startup() != Startup.LOADING && status.joining().isEmpty();
+      return new Copy(status.node(), status.hosting().seats(), works, status.draining());
+    }
+
+    /** The report of a node about a namespace other than {@code default}. */
+    static Copy of(PeerStatus status, NamespaceInfo namespace) {
+      Hosting.State state =
+          status.hosting().namespaces().getOrDefault(namespace.id(), Hosting.State.KNOWN);
+      return new Copy(status.node(), state.seats(), state.serves(), status.draining());
+    }
+  }
+
+  private Survival(String name, List<Log> logs, Set<String> steady) {
+    this.name = name;
+    this.logs = List.copyOf(logs);
+    this.steady = steady;
+  }
+
+  /**
+   * Evaluates the reports of the coordinators that answer.
+   *
+   * @param placed the members, if no report names them
+   */
+  static Survival of(String name, List<String> placed, List<Copy> copies) {
+    List<LogSeat> voting =
+        copies.stream().flatMap(copy -> copy.seats().stream()).filter(LogSeat::votes).toList();
+    Set<String> led =
+        voting.stream().filter(LogSeat::leads).map(LogSeat::log).collect(Collectors.toSet());
+    List<Log> logs = new ArrayList<>();
+    for (LogSeat seat : voting) {
+      // Only the leader certainly knows the members. Without one, each opinion must hold.
+      if (seat.leads() || !led.contains(seat.log())) {
+        logs.add(new Log(seat.members(), nodes(copies, copy -> copy.votesIn(seat.log()))));
+      }
+    }
+    if (logs.isEmpty()) {
+      logs.add(new Log(placed, nodes(copies, copy -> copy.seats().isEmpty() && copy.works())));
+    }
+    return new Survival(name, logs, nodes(copies, copy -> copy.works() && !copy.draining()));
+  }
+
+  private static Set<String> nodes(List<Copy> copies, Predicate<Copy> condition) {
+    return copies.stream().filter(condition).map(Copy::node).collect(Collectors.toSet());
+  }
+
+  /** The name of the namespace. */
+  String name() {
+    return name;
+  }
+
+  /** The number of further coordinators that can fail, whichever they are; -1: no majority. */
+  public int failures() {
+    return Math.max(-1, logs.stream().mapToInt(log -> log.failures(_ -> true)).min().orElse(-1));
+  }
+
+  public boolean hasMajority() {
+    return failures() >= 0;
+  }
+
+  /** The members of any log, sorted. */
+  public List<String> members() {
+    return logs.stream().flatMap(log -> log.members().stream()).distinct().sorted().toList();
+  }
+
+  /** The members that do not answer, or cannot vote in one of their logs. */
+  public List<String> notVoting() {
+    return members().stream()
+        .filter(
+            node ->
+                logs.stream()
+                    .anyMatch(log -> log.members().contains(node) && !log.voters().contains(node)))
+        .toList();
+  }
+
+  /** Whether a coordinator is a member of all logs, and votes in them. */
+  public boolean votes(String node) {
+    return logs.stream()
+        .allMatch(log -> log.members().contains(node) && log.voters().contains(node));
+  }
+
+  /**
+   * Whether a coordinator can stop: each log in which it votes has a majority of others that have
+   * caught up, and are not about to stop themselves.
+   */
+  boolean survivesStopOf(String node) {
+    return logs.stream()
+        .filter(log -> log.members().contains(node) && log.voters().contains(node))
+        .allMatch(log -> log.failures(it -> !it.equals(node) && steady.contains(it)) >= 0);
+  }
+
+  /** The other members that keep a coordinator from stopping. */
+  List<String> unsteadyBesides(String node) {
+    List<String> silent = notVoting();
+    return members().stream()
+        .filter(it -> !it.equals(node) && (!steady.contains(it) || silent.contains(it)))
+        .toList();
+  }
+
+  /** Whether each log has a majority before and after the removal of a member. */
+  public boolean survivesRemovalOf(String node) {
+    return hasMajority()
+        && logs.stream()
+            .map(
+                log ->
+                    new Log(
+                        log.members().stream().filter(it -> !it.equals(node)).toList(),
+                        log.voters()))
+            .allMatch(rest -> rest.failures(_ -> true) >= 0);
+  }
+
+  public ClusterStatus.Margin margin() {
+    return new ClusterStatus.Margin(failures(), notVoting());
+  }
+}
