@@ -115,6 +115,35 @@ final class NamespaceRestoreTest {
     }
   }
 
+  @Test
+  void shouldSaveTheOthersWhileANamespaceCannotOpen() throws Exception {
+    // given
+    Path settings = Files.createDirectories(dir.resolve("settings"));
+    String[] own = {
+      "http.insecure", "false", "http.key", KEY, "namespaces.configDir", settings.toString()
+    };
+    try (LocalNode node = LocalNode.start(dir, CATALOG, own)) {
+      create(node, "broken", "", 0);
+      create(node, "pay", "", 1);
+    }
+    Files.writeString(settings.resolve("broken.yaml"), "unknown: 1");
+    Path backup = dir.resolve("partial.backup");
+
+    try (LocalNode node = LocalNode.start(dir, CATALOG, own)) {
+      awaitInstances(node, "pay", 1);
+
+      // when
+      HttpResponse<String> whole = node.get("/api/v1/backup", "X-API-Key", KEY);
+      String written = run(node, 0, "backup create --skip-broken " + backup);
+
+      // then
+      assertEquals(503, whole.statusCode());
+      assertTrue(whole.body().contains("--skip-broken"), whole::body);
+      assertTrue(written.contains("namespaces: default, pay"), written);
+      assertTrue(written.contains("lacks the namespace 'broken'"), written);
+    }
+  }
+
   private static List<Path> list(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files.sorted().toList();
