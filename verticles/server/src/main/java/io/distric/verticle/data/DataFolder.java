@@ -41,6 +41,7 @@ public final class DataFolder implements AutoCloseable {
   private final Path dir;
   private final FileChannel channel;
   private final FileLock lock;
+  private final Opening opening;
   private final Map<Path, Object> watched = new ConcurrentSkipListMap<>();
   private volatile Identity identity = new Identity("", "", Membership.FOUNDER);
 
@@ -51,6 +52,7 @@ public final class DataFolder implements AutoCloseable {
     this.dir = dir;
     this.channel = channel;
     this.lock = lock;
+    this.opening = new Opening(dir);
   }
 
   /**
@@ -177,6 +179,10 @@ public final class DataFolder implements AutoCloseable {
     } catch (OverlappingFileLockException e) {
       return null;
     }
+  }
+
+  public Opening opening() {
+    return opening;
   }
 
   public Path dir() {
@@ -334,6 +340,7 @@ public final class DataFolder implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    opening.end();
     lock.release();
     channel.close();
   }

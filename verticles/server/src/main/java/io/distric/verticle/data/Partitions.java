@@ -14,6 +14,7 @@ import io.distric.partition.PartitionMachine;
 import io.distric.partition.PartitionQueries;
 import io.distric.replica.GroupSpec;
 import io.distric.replica.LocalMember;
+import io.distric.replica.LogMachine;
 import io.distric.replica.LogProgress;
 import io.distric.replica.Peers;
 import io.distric.replica.Replicas;
@@ -243,9 +244,9 @@ public final class Partitions implements AutoCloseable {
       @Nullable Replicas host)
       throws IOException {
     List<GroupSpec> groups = new ArrayList<>();
-    groups.add(new GroupSpec("catalog", catalog, jobs::changed));
+    groups.add(spec("catalog", catalog));
     for (int p = 0; p < machines.size(); p++) {
-      groups.add(new GroupSpec(group(p), machines.get(p), jobs::changed));
+      groups.add(spec(group(p), machines.get(p)));
     }
     if (joinsFacts || StoredLogs.names(folder.raft()).contains(FactsMachine.LOG)) {
       groups.add(factsLog());
@@ -410,7 +411,11 @@ public final class Partitions implements AutoCloseable {
 
   /** Describes the log {@code facts}, which need not exist yet. */
   public GroupSpec factsLog() {
-    return new GroupSpec(FactsMachine.LOG, facts, jobs::changed);
+    return spec(FactsMachine.LOG, facts);
+  }
+
+  private GroupSpec spec(String log, LogMachine machine) {
+    return new GroupSpec(log, data.opening().watch(log, machine), jobs::changed);
   }
 
   private static Health.Result health(FileJournal journal) {

@@ -187,6 +187,7 @@ public final class Node implements RunningNode {
     long startedAt = System.currentTimeMillis();
     DiskWatch disk = openFolder();
     identify();
+    folder.opening().begin(config);
     Place place = Place.prepare(config, folder, health, registry, resources);
     Cluster cluster = connect(disk);
     SharedParts shared =
@@ -221,6 +222,7 @@ public final class Node implements RunningNode {
     subjects.sources.start(this::giveUp);
     writeNodeFile(startedAt, home.replicas, cluster.port(), gossip);
     awaitReady(readiness, onWaiting);
+    folder.opening().end();
   }
 
   /** Lets a namespace other than {@code default} serve its clients, when it has caught up. */

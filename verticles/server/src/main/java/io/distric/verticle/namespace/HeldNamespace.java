@@ -237,7 +237,9 @@ final class HeldNamespace {
       return;
     }
     StoredData.check(data, config, host.home().shared.engineLevelMax());
+    data.opening().begin(config);
     Namespace running = new Namespace(host, placement, config, data, health);
+    data.opening().end();
     open = running;
     LOG.info("Namespace '{}' is open", name);
     placement.setServes(true);

@@ -206,7 +206,7 @@ final class Namespaces implements AutoCloseable {
       Duration doubled = last == null ? RETRY_MIN : last.length().multipliedBy(2);
       length = Collections.min(List.of(doubled, RETRY_MAX));
       LOG.error(
-          "Namespace '{}' does not run on this node: {}. It is opened again in {} s",
+          "Namespace '{}' does not run on this node: {}. The node checks it again in {} s",
           info.name(),
           fault,
           length.toSeconds());
