@@ -70,6 +70,7 @@ public final class Checker {
     Checker checker = new Checker(model, sources, dialects);
     checker.check(model, fresh);
     if (checker.diagnostics.stream().noneMatch(found -> found.severity() == Severity.ERROR)) {
+      ConstantSizes.check(model, checker::diagnosticsOf);
       new CatalogShapes(checker.declared, sources, checker.diagnostics, tasks).check(model, fresh);
       for (Workflow workflow : model.workflows()) {
         new DecisionSteps(model, checker.diagnosticsOf(Sources.Part.WORKFLOW, workflow.id()))

@@ -6,12 +6,15 @@ import static io.distric.dsl.compile.ClassDescriptors.VALUE;
 
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Expr.BinaryOperator;
+import io.distric.dsl.expand.SubExpressions;
 import io.distric.dsl.value.ElementTest;
 import io.distric.dsl.value.TextPattern;
 import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.value.ValueBudget;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.Label;
+import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +25,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConditionWriter {
 
+  /**
+   * The values of the first tests that build any count until the end of the rule, because their
+   * release would slow down ordinary rules.
+   */
+  private static final int UNRELEASED_MAX = 2;
+
+  private static final ClassDesc BUDGET = ClassDescriptors.of(ValueBudget.class);
+
   private final ExpressionWriter writer;
   private final ElementConditions elements;
+  private int buildingTests;
 
   ConditionWriter(ExpressionWriter writer) {
     this.writer = writer;
@@ -97,6 +109,25 @@ final class ConditionWriter {
 
   /** Pushes the truth of a condition. */
   void truth(Expr expr) {
+    boolean combines =
+        expr instanceof Expr.Unary || (expr instanceof Expr.Binary it && Operators.isChain(it));
+    if (combines || !buildsValue(expr) || ++buildingTests <= UNRELEASED_MAX) {
+      computeTruth(expr);
+      return;
+    }
+    writer.invoke(BUDGET, "mark", INT);
+    computeTruth(expr);
+    writer.invoke(BUDGET, "tested", INT, INT, INT);
+  }
+
+  private static boolean buildsValue(Expr expr) {
+    return expr instanceof Expr.Call
+        || expr instanceof Expr.Template
+        || (expr instanceof Expr.Binary sum && sum.operator() == BinaryOperator.ADD)
+        || SubExpressions.of(expr).stream().anyMatch(ConditionWriter::buildsValue);
+  }
+
+  private void computeTruth(Expr expr) {
     writer.count();
     switch (expr) {
       case Expr.Unary(var operator, var operand, _) when operator == Expr.UnaryOperator.NOT -> {

@@ -13,6 +13,7 @@ import io.distric.dsl.match.MessageView;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.value.ValueTooLargeException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,14 +103,15 @@ public final class DecisionEvaluator {
     Matcher matcher = ready.matcher();
     MessageView view = matcher.newView();
     Matches matches = matcher.newMatches();
+    byte[] reply;
     try {
       view.readData(inputs, 0, inputs.length, now, null);
       matcher.match(view, matches);
-    } catch (MalformedMessage e) {
+      reply = Objects.requireNonNull(matches.reply());
+    } catch (MalformedMessage | ValueTooLargeException e) {
       return new Refused("decision '" + name + "' cannot use its inputs: " + e.getMessage());
     }
-    Value value =
-        Paths.field(Json.trusted(Objects.requireNonNull(matches.reply())), DecisionStep.VALUE);
+    Value value = Paths.field(Json.trusted(reply), DecisionStep.VALUE);
     if (ready.isDmn()) {
       Optional<String> fault = DmnSource.fault(value);
       if (fault.isPresent()) {

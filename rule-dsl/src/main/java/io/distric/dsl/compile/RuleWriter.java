@@ -9,6 +9,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.StartOptions;
+import io.distric.dsl.expand.ReadPaths;
 import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.match.rule.CompiledRule;
 import io.distric.dsl.match.rule.PlannedRule;
@@ -23,6 +24,7 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.JsonWriter;
 import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.value.ValueBudget;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.Label;
 import java.lang.constant.ConstantDescs;
@@ -39,6 +41,8 @@ import java.util.function.Function;
  * Generates the bytecode of one rule: its condition, its variables and the values of its effects.
  */
 final class RuleWriter {
+
+  private static final int COPY_BYTES_MAX = 4 << 10;
 
   private final Rule rule;
   private final DispatchClassWriter classWriter;
@@ -205,10 +209,16 @@ final class RuleWriter {
   private RuleEffect.Body body(List<Expr.Entry> entries) {
     Expr map = new Expr.MapOf(entries, Span.NONE);
     Value known = names.known(map);
-    return known == null
+    return known == null || repeatsLargeConstant(map, known)
         ? new RuleEffect.Body.Assembled(
             entries.stream().filter(this::mayBePresent).map(this::part).toList())
         : new RuleEffect.Body.Constant(Json.write(known));
+  }
+
+  /** Such a value is written for each message, because a copy in each rule would have no limit. */
+  private static boolean repeatsLargeConstant(Expr expr, Value known) {
+    return ValueBudget.sizeOf(known, COPY_BYTES_MAX) > COPY_BYTES_MAX
+        && !ReadPaths.of(expr).isEmpty();
   }
 
   private boolean mayBePresent(Expr.Entry entry) {
@@ -224,7 +234,7 @@ final class RuleWriter {
 
   private RuleEffect.Source source(Expr value) {
     Value known = names.known(value);
-    if (known != null) {
+    if (known != null && !repeatsLargeConstant(value, known)) {
       return new RuleEffect.Source.Fixed(Json.write(known));
     }
     int slot = value instanceof Expr.Path path ? names.directSlot(path) : -1;

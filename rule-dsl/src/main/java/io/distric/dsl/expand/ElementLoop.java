@@ -6,6 +6,7 @@ import io.distric.dsl.value.Builtin;
 import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.value.ValueBudget;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -57,7 +58,9 @@ record ElementLoop(Builtin function, ElementCode.Part list, ElementCode.Part bod
         kept.add(element);
       }
     }
-    return function == Builtin.COUNT ? Value.Num.of(kept.size()) : new Value.Items(kept);
+    return function == Builtin.COUNT
+        ? Value.Num.of(kept.size())
+        : ValueBudget.selected(new Value.Items(kept));
   }
 
   private Value valueFor(ListRun run, Value element) {

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.value.Builtin;
 import io.distric.dsl.value.ElementSet;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.value.ValueBudget;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -58,9 +59,11 @@ public final class ListExpression {
 
   /** Returns the result; empty if it takes more than {@link #STEPS_MAX} steps. */
   public Optional<Value> withinLimit(Value[] values) {
+    int mark = ValueBudget.mark();
     try {
       return Optional.of(code.value(new ListRun(values, depth)));
     } catch (ListRun.Exhausted e) {
+      ValueBudget.releaseAfter(mark);
       return Optional.empty();
     }
   }

@@ -27,6 +27,7 @@ import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.value.Value.Fields;
+import io.distric.dsl.value.ValueBudget;
 import io.distric.dsl.window.Facts;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -170,6 +171,8 @@ public final class Explainer {
         new RuleVariables(shared, message, time, view.violations().isEmpty(), mvel)
             .from(sender)
             .withDecisions(decisions, models);
+    // An explanation computes some values several times.
+    long bytesMax = 2 * ValueBudget.bytesMax(json.length);
     String schema = schema(names, type);
     for (String score : matches.scores().keySet()) {
       names = names.withScore(score, Scores.START);
@@ -182,10 +185,15 @@ public final class Explainer {
     Rule stopped = null;
     for (Rule rule : requested.isEmpty() ? order : matchedAnd(requested, matched)) {
       if (requested.isEmpty() || requested.contains(rule.id())) {
-        explained.add(stopped == null ? explain(rule, names, schema) : stopped(rule, stopped));
+        RuleVariables seen = names;
+        explained.add(
+            stopped == null
+                ? ValueBudget.call(bytesMax, () -> explain(rule, seen, schema))
+                : stopped(rule, stopped));
       }
       if (matched.contains(rule.id())) {
-        names = inRule(rule, names).after(rule.effects());
+        RuleVariables own = inRule(rule, names);
+        names = ValueBudget.call(bytesMax, () -> own.after(rule.effects()));
         chains.recordMatch(rule.id());
         stopped = rule.effects().stream().anyMatch(Effect.Stop.class::isInstance) ? rule : stopped;
       }

@@ -6,6 +6,7 @@ import io.distric.dsl.ast.Test;
 import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
+import io.distric.dsl.value.ValueTooLargeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +71,9 @@ public final class TestRunner {
       List<Failure> failures = new ArrayList<>(story.refusals());
       failures.addAll(new ExpectationChecker(story, reasons).failures(test.expectations()));
       return new TestOutcome(test, failures);
+    } catch (ValueTooLargeException e) {
+      return new TestOutcome(
+          test, List.of(new Failure(test.span(), String.valueOf(e.getMessage()), List.of())));
     } catch (MalformedMessage e) {
       throw new IllegalStateException(
           "internal error: a message that was already read is malformed", e);

@@ -15,6 +15,7 @@ import io.distric.dsl.testing.WorkflowTrials.Start;
 import io.distric.dsl.value.CronTimes;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.value.ValueTooLargeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -114,7 +115,7 @@ final class TestScript implements WorkflowTrials.Script {
     givens.put(seen.size(), due.given);
     try {
       return Optional.of(give(due.given, due.at));
-    } catch (MalformedMessage e) {
+    } catch (MalformedMessage | ValueTooLargeException e) {
       String why = "a node would reject this message: " + e.getMessage();
       fault = new Failure(due.given.span(), why, List.of());
       return Optional.empty();

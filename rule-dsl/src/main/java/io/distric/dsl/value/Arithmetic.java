@@ -38,7 +38,8 @@ public final class Arithmetic {
   public static Value add(Value left, Value right) {
     return switch (left) {
       case Num(var a) when right instanceof Num(var b) -> number(a.add(b));
-      case Text(var a) when right instanceof Text(var b) -> new Text(a + b);
+      case Text(var a) when right instanceof Text(var b) ->
+          ValueBudget.built(new Text(a + b), left, right);
       case Time(var a) when Functions.durationOrSame(right) instanceof Length(var b) ->
           orMissing(() -> new Time(a.plus(b)));
       case Length(var a) when right instanceof Length(var b) ->

@@ -142,6 +142,6 @@ public enum Builtin {
   /** Calls the function. The result is missing if the number of arguments is wrong. */
   public Value apply(Value now, Value[] arguments) {
     boolean right = arguments.length >= argumentsMin && arguments.length <= argumentsMax;
-    return right ? function.apply(now, arguments) : MISSING;
+    return right ? ValueBudget.built(function.apply(now, arguments), arguments) : MISSING;
   }
 }

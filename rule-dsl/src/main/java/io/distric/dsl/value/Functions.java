@@ -34,7 +34,7 @@ public final class Functions {
         present[i] = Value.Null.NULL;
       }
     }
-    return new Items(Arrays.asList(present));
+    return ValueBudget.built(new Items(Arrays.asList(present)), elements);
   }
 
   /** Creates a map. Missing values are omitted. */
@@ -45,7 +45,7 @@ public final class Functions {
         fields.put(keys[i], values[i]);
       }
     }
-    return new Fields(fields);
+    return ValueBudget.built(new Fields(fields), values);
   }
 
   /** Joins the parts of a text template. Missing if one of them is missing or null. */
@@ -55,9 +55,10 @@ public final class Functions {
       if (!(text(part) instanceof Text(var text))) {
         return MISSING;
       }
+      ValueBudget.require((long) joined.length() + text.length());
       joined.append(text);
     }
-    return new Text(joined.toString());
+    return ValueBudget.built(new Text(joined.toString()), parts);
   }
 
   public static Value text(Value value) {

@@ -23,6 +23,10 @@ public final class JsonWriter {
   private static final int KEPT_BYTES_MAX = 4 << 20;
 
   private static final int BYTES = 256;
+
+  /** A long text is written in parts, because each byte needs room for an escape of six. */
+  private static final int CHUNK_BYTES = 8 << 10;
+
   private static final int PLAIN_ZEROS_MAX = 30;
   private static final int PLAIN_SCALE_MAX = 20;
   private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
@@ -88,8 +92,18 @@ public final class JsonWriter {
 
   /** Writes a string in UTF-8 with quotes and the necessary escapes. */
   public void text(byte[] utf8, int from, int to) {
-    ensure((to - from) * 6 + 2);
+    int start = from;
+    ensure(Math.min(to - from, CHUNK_BYTES) * 6 + 2);
     buffer[length++] = '"';
+    for (; to - start > CHUNK_BYTES; start += CHUNK_BYTES) {
+      escaped(utf8, start, start + CHUNK_BYTES);
+      ensure(CHUNK_BYTES * 6 + 1);
+    }
+    escaped(utf8, start, to);
+    buffer[length++] = '"';
+  }
+
+  private void escaped(byte[] utf8, int from, int to) {
     for (int i = from; i < to; i++) {
       byte b = utf8[i];
       if ((b >= ' ' || b < 0) && b != '"' && b != '\\') {
@@ -98,7 +112,6 @@ public final class JsonWriter {
         escape(b);
       }
     }
-    buffer[length++] = '"';
   }
 
   /** Writes bytes as a text in Base64. */
@@ -232,6 +245,7 @@ public final class JsonWriter {
 
   private void ensure(int more) {
     if (buffer.length - length <= more) {
+      ValueBudget.require(length);
       buffer = Arrays.copyOf(buffer, Math.max(buffer.length * 2, length + more + 1));
     }
   }

@@ -67,7 +67,7 @@ public final class Paths {
         present.add(value);
       }
     }
-    return new Items(present);
+    return ValueBudget.selected(new Items(present));
   }
 
   private static void collect(Value from, Object[] steps, int first, List<Value> found) {

@@ -176,6 +176,7 @@ public final class TextFunctions {
       return MISSING;
     }
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    ValueBudget.require(ValueSize.of(bytes));
     try {
       return Json.parse(bytes, 0, bytes.length, JSON_DEPTH_MAX);
     } catch (MalformedJson e) {

@@ -18,6 +18,7 @@ public enum ProblemCode implements ProblemKind {
   NUMBER_RANGE(1006, 422, "Number out of range"),
   MESSAGE_TOO_LARGE(1007, 413, "Message too large"),
   REPLY_TOO_LARGE(1060, 422, "Reply too large"),
+  VALUE_TOO_LARGE(1061, 422, "Computed value too large"),
   MESSAGE_ID(1008, 422, "Bad message id"),
   KEY_REUSED(1009, 409, "Id already used"),
   OUTCOME_UNKNOWN(1010, 503, "Outcome unknown"),

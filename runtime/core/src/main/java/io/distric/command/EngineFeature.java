@@ -451,6 +451,12 @@ public enum EngineFeature {
    */
   INSTANCES_ON_DISK(7),
 
+  /**
+   * The values of a step have a budget, and nested instances wait for the {@link Room} of their
+   * partition.
+   */
+  MEMORY_BUDGET(8),
+
   /** New instances keep a record of their effects, which undos, retries, moves and keys read. */
   EFFECT_RECORD(8);
 

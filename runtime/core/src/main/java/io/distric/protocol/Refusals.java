@@ -4,6 +4,7 @@ import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Violation;
+import io.distric.dsl.value.ValueTooLargeException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,11 @@ public final class Refusals {
     return ProblemCode.REPLY_TOO_LARGE.problem(
         "the reply of the rules has %d bytes, but %d are allowed; let the rules reply with fewer or shorter values"
             .formatted(reply.length, REPLY_BYTES_MAX));
+  }
+
+  /** Returns the reply to a message whose rules compute too much. */
+  public static Problem of(ValueTooLargeException error) {
+    return ProblemCode.VALUE_TOO_LARGE.problem(String.valueOf(error.getMessage()));
   }
 
   /** Returns the reply to an invalid message in JSON. */

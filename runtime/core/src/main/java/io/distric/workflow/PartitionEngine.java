@@ -5,6 +5,7 @@ import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
 import io.distric.command.RefusedRecord;
+import io.distric.command.Room;
 import io.distric.command.TaskLimit;
 import io.distric.dsl.value.EarlierMeaning;
 import io.distric.dsl.value.Times;
@@ -14,6 +15,7 @@ import io.distric.workflow.decide.Applied;
 import io.distric.workflow.decide.DryRuns;
 import io.distric.workflow.decide.EntryProcessor;
 import io.distric.workflow.plan.ParseCache;
+import io.distric.workflow.plan.StepBudget;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.EngineGauges;
 import io.distric.workflow.state.EngineState;
@@ -178,6 +180,11 @@ public final class PartitionEngine {
     return memory;
   }
 
+  /** Returns the part of the {@link Room} that nested instances take, in bytes. Any thread. */
+  public long nestedBytes() {
+    return state.nested.bytes();
+  }
+
   private void replaceState(EngineState next) {
     state = next;
     lastView = null;
@@ -185,8 +192,15 @@ public final class PartitionEngine {
     memory = next.waiting.memory();
   }
 
-  /** Calls a function whose expressions have the meaning of the engine level. */
+  /** Calls a function whose expressions have the meaning and the budget of the engine level. */
   private <T> T atLevel(Supplier<T> decision) {
+    return state.has(EngineFeature.MEMORY_BUDGET)
+        ? StepBudget.call(Room.of(state.values.all()).valueBytesMax(), () -> withMeaning(decision))
+        : withMeaning(decision);
+  }
+
+  /** Leaves out the budget, which a task that runs already may have started without. */
+  private <T> T withMeaning(Supplier<T> decision) {
     return EarlierMeaning.call(
         !state.has(EngineFeature.TYPED_EXPRESSIONS),
         state.has(EngineFeature.SHORT_TIMESTAMPS)
@@ -198,7 +212,7 @@ public final class PartitionEngine {
   public List<Assignment> running(Set<String> sessions) {
     return Collections.disjoint(state.sessions.names(), sessions)
         ? List.of()
-        : atLevel(() -> dryRuns().assignments(sessions));
+        : withMeaning(() -> dryRuns().assignments(sessions));
   }
 
   /**

@@ -5,6 +5,8 @@ import io.distric.api.Status;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.Requester;
+import io.distric.command.Room;
+import io.distric.dsl.value.ValueBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -14,6 +16,9 @@ import java.util.UUID;
 final class SimulatedOperators {
 
   private static final int DEAD_LETTERS_BYTES_MAX = 100_000;
+
+  /** So small that nested instances often wait for room. */
+  private static final int ROOM_BYTES_MAX = 10_000;
 
   private final Random random;
   private final SimulatedNetwork network;
@@ -49,6 +54,9 @@ final class SimulatedOperators {
 
   private Command command(InstanceChanged last) {
     UUID id = last.instance();
+    if (random.nextInt(10) == 0) {
+      return new Room(random.nextInt(ROOM_BYTES_MAX), ValueBudget.BYTES_MIN).toCommand();
+    }
     if (last.status() != Status.FAILED) {
       return switch (random.nextInt(8)) {
         case 0 ->

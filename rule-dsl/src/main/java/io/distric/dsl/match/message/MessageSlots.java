@@ -69,6 +69,7 @@ public final class MessageSlots {
   /** The slots that have got a value, so that {@link #begin} resets only these. */
   private final FilledSlots filled;
 
+  private final MessageBudget budget = new MessageBudget();
   private boolean inexact;
 
   /** Whether a slot has lost its value, so that it is missing but registered. */
@@ -175,6 +176,10 @@ public final class MessageSlots {
     System.arraycopy(copy.own, 0, own, 0, ownLength);
     inexact = copy.inexact;
     sender = copy.sender;
+  }
+
+  public MessageBudget budget() {
+    return budget;
   }
 
   public void setSender(Sender from) {
@@ -473,6 +478,7 @@ public final class MessageSlots {
 
   /** Stores the value of a {@code let} variable. */
   public Value let(int position, Value value) {
+    budget.hold();
     lets[position] = value;
     return value;
   }

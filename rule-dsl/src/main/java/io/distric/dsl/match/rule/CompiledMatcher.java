@@ -9,6 +9,7 @@ import io.distric.dsl.match.index.IndexScratch;
 import io.distric.dsl.match.message.PathTrie;
 import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.value.ValueTooLargeException;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -232,6 +233,15 @@ public final class CompiledMatcher implements Matcher {
     if (view.owner() != this) {
       throw new IllegalArgumentException("the message was read by a view of another matcher");
     }
+    boolean begun = view.slots().budget().begin();
+    try {
+      matchWithinBudget(view, found);
+    } finally {
+      view.slots().budget().end(begun);
+    }
+  }
+
+  private void matchWithinBudget(SlotView view, MatchBuffer found) {
     found.begin(view);
     schemas.select(view);
     view.beginScores();
@@ -326,8 +336,12 @@ public final class CompiledMatcher implements Matcher {
     // Inputs and events of rules that matched first must not contain the edits of this one.
     found.computeBodies();
     rule.bindLets(view.slots());
-    for (RuleEffect effect : rule.effects()) {
-      apply(effect, rule, view, found);
+    try {
+      for (RuleEffect effect : rule.effects()) {
+        apply(effect, rule, view, found);
+      }
+    } catch (ValueTooLargeException tooLarge) {
+      throw rule.named(tooLarge);
     }
     found.markComputed();
     return !rule.hasStop();

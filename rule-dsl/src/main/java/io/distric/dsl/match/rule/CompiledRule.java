@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Rule;
 import io.distric.dsl.match.message.MessageSlots;
 import io.distric.dsl.value.Comparison;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.value.ValueTooLargeException;
 import java.util.List;
 
 /**
@@ -108,6 +109,7 @@ public final class CompiledRule implements Comparable<CompiledRule> {
 
   /** Computes all {@code let} variables before the rule changes the message. */
   void bindLets(MessageSlots message) {
+    message.budget().next();
     if (lets.length > 0) {
       message.beginLets(lets.length);
       for (int let : lets) {
@@ -118,7 +120,20 @@ public final class CompiledRule implements Comparable<CompiledRule> {
   }
 
   Value value(int expression, MessageSlots slots) {
-    return code.value(expression, slots);
+    try {
+      return code.value(expression, slots);
+    } catch (ValueTooLargeException tooLarge) {
+      throw named(tooLarge);
+    }
+  }
+
+  /** Returns a value that stays until the end of the message. */
+  Value kept(int expression, MessageSlots slots) {
+    return slots.budget().keep(value(expression, slots));
+  }
+
+  ValueTooLargeException named(ValueTooLargeException tooLarge) {
+    return tooLarge.in("rule '" + id + "'");
   }
 
   List<RuleEffect> effects() {
@@ -126,7 +141,12 @@ public final class CompiledRule implements Comparable<CompiledRule> {
   }
 
   boolean matches(MessageSlots slots) {
-    return code.test(position, slots);
+    slots.budget().next();
+    try {
+      return code.test(position, slots);
+    } catch (ValueTooLargeException tooLarge) {
+      throw named(tooLarge);
+    }
   }
 
   /** The total order: higher priority first, then ids by code points. */

@@ -82,12 +82,22 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
   @Override
   public WindowRequest request(MessageView message, WindowHasher hasher) {
     SlotView view = (SlotView) message;
+    boolean begun = view.slots().budget().begin();
+    try {
+      return requestWithinBudget(view, hasher);
+    } finally {
+      view.slots().budget().end(begun);
+    }
+  }
+
+  private WindowRequest requestWithinBudget(SlotView view, WindowHasher hasher) {
     ((CompiledMatcher) view.owner()).schemas().select(view);
     MessageSlots slots = view.slots();
     List<WindowAccess> accesses = new ArrayList<>();
     List<WindowRequest.Named> names = new ArrayList<>();
     for (int i = 0; i < sources.size(); i++) {
       Source source = sources.get(i);
+      slots.budget().next();
       WindowAccess access =
           applies(source, slots) && isNew(source, names) ? access(source, slots, hasher) : null;
       if (access != null) {

@@ -8,6 +8,7 @@ import io.distric.dsl.match.message.MessageSlots;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.value.JsonWriter;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.value.ValueTooLargeException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -80,9 +81,20 @@ final class MatchBuffer implements Matches {
   /** Computes the bodies of all rules that matched so far. */
   void computeBodies() {
     SlotView message = view;
-    if (message == null) {
+    if (message == null || computed == rules.size()) {
       return;
     }
+    boolean begun = message.slots().budget().begin();
+    try {
+      computeRest(message);
+    } catch (ValueTooLargeException tooLarge) {
+      throw rules.get(computed).named(tooLarge);
+    } finally {
+      message.slots().budget().end(begun);
+    }
+  }
+
+  private void computeRest(SlotView message) {
     for (; computed < rules.size(); computed++) {
       CompiledRule rule = rules.get(computed);
       // The matcher itself computes the bodies of rules with edits, in the order of their effects.
@@ -119,16 +131,16 @@ final class MatchBuffer implements Matches {
                   rule.id(),
                   workflow,
                   name,
-                  rule.value(key, slots),
+                  rule.kept(key, slots),
                   json(payload, rule, slots),
                   keep,
                   computedKeep == RuleEffect.Run.NO_KEY
                       ? Value.Missing.MISSING
-                      : rule.value(computedKeep, slots),
+                      : rule.kept(computedKeep, slots),
                   values(labels, rule, slots)));
       case RuleEffect.Cancel(var workflow, int key, var labels) ->
           cancels.add(
-              new Cancel(rule.id(), workflow, rule.value(key, slots), values(labels, rule, slots)));
+              new Cancel(rule.id(), workflow, rule.kept(key, slots), values(labels, rule, slots)));
       case RuleEffect.Emit(var topic, var data) ->
           emits.add(new Emit(rule.id(), topic, json(data, rule, slots)));
       case RuleEffect.Uncount(var window) -> uncounts.add(window);
@@ -146,7 +158,7 @@ final class MatchBuffer implements Matches {
       return Map.of();
     }
     Map<String, Value> values = new LinkedHashMap<>();
-    labels.forEach(label -> values.put(label.name(), rule.value(label.expression(), slots)));
+    labels.forEach(label -> values.put(label.name(), rule.kept(label.expression(), slots)));
     return Collections.unmodifiableMap(values);
   }
 
@@ -169,10 +181,10 @@ final class MatchBuffer implements Matches {
   private static Options options(RuleEffect.Run run, CompiledRule rule, MessageSlots slots) {
     Options options = run.options();
     if (run.idempotencyKey() != RuleEffect.Run.NO_KEY) {
-      options = options.withIdempotencyKey(literal(rule.value(run.idempotencyKey(), slots)));
+      options = options.withIdempotencyKey(literal(rule.kept(run.idempotencyKey(), slots)));
     }
     if (run.affinity() != RuleEffect.Run.NO_KEY) {
-      options = options.withAffinity(literal(rule.value(run.affinity(), slots)));
+      options = options.withAffinity(literal(rule.kept(run.affinity(), slots)));
     }
     if (run.computed().isEmpty()) {
       return options;
@@ -180,7 +192,7 @@ final class MatchBuffer implements Matches {
     List<Expr.Entry> more = new ArrayList<>(options.more());
     for (RuleEffect.ComputedOption option : run.computed()) {
       more.removeIf(entry -> entry.key().equals(option.name()));
-      Value value = rule.value(option.expression(), slots);
+      Value value = rule.kept(option.expression(), slots);
       if (option.name().equals(StartOptions.BATCH)) {
         more.add(new Expr.Entry(option.name(), new Expr.Literal(value, Span.NONE)));
       } else {
@@ -201,7 +213,7 @@ final class MatchBuffer implements Matches {
 
   private byte[] json(RuleEffect.Body body, CompiledRule rule, MessageSlots slots) {
     return switch (body) {
-      case RuleEffect.Body.Constant(var json) -> json;
+      case RuleEffect.Body.Constant(var json) -> slots.budget().keep(json);
       case RuleEffect.Body.Assembled(var parts) -> {
         writer.reset();
         writer.raw('{');
@@ -210,7 +222,7 @@ final class MatchBuffer implements Matches {
         }
         // This also removes the last comma.
         writer.close('}');
-        yield writer.toByteArray();
+        yield slots.budget().keep(writer.toByteArray());
       }
     };
   }

@@ -48,6 +48,7 @@ public record SchemaSelector(
       return type;
     }
     for (int i = 0; i < names.size(); i++) {
+      view.slots().budget().next();
       if (code.test(i, view.slots())) {
         return names.get(i);
       }

@@ -55,10 +55,17 @@ public final class SharedValue {
     if (schema != ALL_SCHEMAS && slots.number(SlotTable.SCHEMA) != schema) {
       return;
     }
+    slots.budget().next();
     Value value = form.of(code.value(position, slots));
-    // Each text that is set takes memory until the next message.
-    if (!(value instanceof Value.Text) || !value.equals(slots.value(slot))) {
+    boolean canBeLarge =
+        value instanceof Value.Text
+            || value instanceof Value.Items
+            || value instanceof Value.Fields;
+    if (!canBeLarge) {
       slots.set(slot, value);
+    } else if (!value.equals(slots.value(slot))) {
+      // Each text that is set takes memory until the next message.
+      slots.set(slot, slots.budget().count(value));
     }
   }
 }

@@ -102,6 +102,7 @@ final class SlotView implements MessageView {
   private void begin(byte[] source, int from, int count, long now, @Nullable String declaredType) {
     type = declaredType;
     slots.begin(source, now);
+    slots.budget().reset(count);
     edits.begin(source, from, count);
     stalePriority = SlotReaders.NONE;
   }
@@ -197,7 +198,7 @@ final class SlotView implements MessageView {
 
   /** Sets a field, or removes it if the value is missing. Later rules see the change. */
   void edit(List<String> path, Value value) {
-    Value json = MessageEdits.asJson(value);
+    Value json = MessageEdits.asJson(slots.budget().keep(value));
     edits.add(path, json);
     String first = path.getFirst();
     int[] related = trie.slotsUnder(first);
@@ -206,7 +207,11 @@ final class SlotView implements MessageView {
     }
     Value root = path.size() == 1 ? json : Paths.field(edits.tree(), first);
     for (int slot : related) {
-      slots.set(slot, below(root, trie.steps(slot)));
+      Value part = below(root, trie.steps(slot));
+      // Each text that is set takes memory until the next message.
+      if (path.size() == 1 || !(part instanceof Value.Text) || !part.equals(slots.value(slot))) {
+        slots.set(slot, part);
+      }
       stalePriority = Math.max(stalePriority, reads.priority(slot));
     }
   }

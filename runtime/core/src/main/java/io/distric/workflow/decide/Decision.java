@@ -67,6 +67,12 @@ final class Decision {
    */
   @Nullable Throwable fault;
 
+  /** The limits of the entry. Only decisions that are applied have any. */
+  Growth growth = Growth.UNLIMITED;
+
+  /** Size of the values that {@link Growth#keep} has counted for this decision. */
+  long keptBytes;
+
   private long nextPosition;
 
   /** A change and the part of the state that it belongs to. */

@@ -3,6 +3,7 @@ package io.distric.workflow.decide;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.command.Command;
+import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.protocol.Assignment;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowLanguage;
@@ -54,9 +55,13 @@ public final class DryRuns {
     return running;
   }
 
-  /** Computes the input of a task in the same way as for an assignment. */
-  public byte[] input(InstanceState instance, PlanNode task) {
-    return TaskInputs.of(draft(instance), task);
+  /** Computes the input of a task in the same way as for an assignment; null if it is too large. */
+  public byte @Nullable [] input(InstanceState instance, PlanNode task) {
+    try {
+      return TaskInputs.of(draft(instance), task);
+    } catch (ValueTooLargeException _) {
+      return null;
+    }
   }
 
   /** Returns the input that the last attempt of a task was sent, or null if it is unknown. */

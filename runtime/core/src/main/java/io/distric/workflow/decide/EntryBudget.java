@@ -43,7 +43,9 @@ final class EntryBudget {
     STORED_BROADCASTS,
     PAUSE_SCAN,
     PAUSE_REVIEWS,
-    PARKING
+    PARKING,
+    NESTED_STARTS,
+    ASSIGNMENTS
   }
 
   EntryBudget(EngineState state) {
@@ -68,6 +70,11 @@ final class EntryBudget {
     boolean fits = size == 0 || deadLetterBytes < BYTES_MAX;
     deadLetterBytes += size;
     return fits || !state.has(EngineFeature.DEAD_LETTERS_ON_DISK);
+  }
+
+  /** Counts other data that stays in memory until the end of the entry. */
+  void count(long more) {
+    bytes += more;
   }
 
   /** Returns whether some work can continue. Its limit begins with the first call. */

@@ -6,7 +6,7 @@ import io.distric.api.TaskDemand;
 import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Entry;
-import io.distric.tracing.LogIds;
+import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowLanguage;
 import io.distric.workflow.state.Cooldowns;
 import io.distric.workflow.state.DeepStack;
@@ -27,8 +27,6 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Processes one log entry: executes its commands, then assigns ready tasks to the worker slots that
@@ -36,16 +34,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class EntryProcessor {
 
-  private static final Logger LOG = LoggerFactory.getLogger(EntryProcessor.class);
-
-  private static final Event.Failure INTERNAL =
-      new Event.Failure("internal", "the engine could not go on with this instance");
-
   private final EngineState state;
   private final Entry entry;
   private final int partition;
   private final WorkflowLanguage language;
   private final EntryBudget budget;
+  private final Growth growth;
   private final DecisionApplier applier;
 
   /** See {@link Decision#consequences}. */
@@ -68,6 +62,7 @@ public final class EntryProcessor {
     this.state = state;
     this.entry = entry;
     this.budget = new EntryBudget(state);
+    this.growth = Growth.of(state, budget, pending);
     this.applier = new DecisionApplier(state, budget);
     this.accept =
         new AcceptMessageProcessor(state, new BroadcastProcessor(state, budget, this::decide));
@@ -105,6 +100,7 @@ public final class EntryProcessor {
       var _ = decide(d -> LogProcessor.decide(d, state, ended));
     }
     return switch (command) {
+      case Command.AcceptMessage _ when !growth.acceptsMessages() -> Growth.BUSY;
       case Command.AcceptMessage message ->
           accept.process(message, position, applier.events(), this::decide);
       case Command.CompleteTask report ->
@@ -140,7 +136,7 @@ public final class EntryProcessor {
   private Outcome decide(Consumer<Decision> processor) {
     Decision decision = decision(processor);
     if (decision.fault != null) {
-      return internalError(decision.fault);
+      return Faults.rejection(decision.context, decision.fault);
     }
     consequences.addAll(decision.consequences);
     apply(decision);
@@ -154,6 +150,7 @@ public final class EntryProcessor {
     }
     pauses.addReviews(decision);
     applier.apply(decision);
+    growth.count(decision);
 
     pending.addAll(decision.followUps);
     // The caller already runs the loop below, which processes them.
@@ -164,7 +161,10 @@ public final class EntryProcessor {
     while (!pending.isEmpty()) {
       FollowUp next = pending.remove();
       InstanceState target = followUps.target(next);
-      if (target != null) {
+      if (target != null && next instanceof FollowUp.Start start && mustWait(target, start)) {
+        pending.removeIf(start::isOfSameStep);
+        decideOrFail(target, d -> NestedSteps.postpone(d.draft(target), start));
+      } else if (target != null) {
         // After too many follow-ups, the next elements of loops and the next instances with a
         // business key start with a later log entry.
         boolean later = followed++ >= FollowUps.ENTRY_MAX;
@@ -172,6 +172,12 @@ public final class EntryProcessor {
       }
     }
     processesFollowUps = false;
+  }
+
+  /** A block never waits: its wait has begun, and it is a single instance. */
+  private boolean mustWait(InstanceState outer, FollowUp.Start start) {
+    return growth.turn(outer.header) != Growth.Turn.NOW
+        && !(outer.header.plan.node(start.ordinal()).work() instanceof PlanNode.Block);
   }
 
   /** Gives the kept signals to instances that open: new ones, and failed ones after a retry. */
@@ -183,18 +189,6 @@ public final class EntryProcessor {
         decision.followUps.add(new FollowUp.TakeKept(draft.id()));
       }
     }
-  }
-
-  private Outcome internalError(Throwable fault) {
-    LOG.error(
-        "Partition {} rejects a command of log entry {} because of a bug",
-        partition,
-        state.index,
-        fault);
-    return new Outcome.Rejection(
-        Outcome.Reason.INTERNAL,
-        "an internal error prevented this command; nothing was changed. The node's log has"
-            + " details");
   }
 
   /**
@@ -210,7 +204,7 @@ public final class EntryProcessor {
     }
     InstanceState instance = state.instances.get(InstanceIds.instanceOf(task));
     if (instance == null || !decision.context.has(EngineFeature.FAILURE_AFTER_INTERNAL_ERROR)) {
-      return internalError(fault);
+      return Faults.rejection(decision.context, fault);
     }
     failAt(instance, InstanceIds.ordinalOf(task), result, decision, fault);
     return Outcome.Done.DONE;
@@ -292,7 +286,8 @@ public final class EntryProcessor {
     // limit for follow-ups, this loop would start a long queue of instances in one entry.
     int end = followed + FollowUps.ENTRY_MAX;
     for (int fired = 0; fired < state.limits.timersPerAdvance() && followed < end; fired++) {
-      InstanceState instance = budget.allows(EntryBudget.Work.TIMERS) ? state.firstDue() : null;
+      boolean fires = budget.allows(EntryBudget.Work.TIMERS) && growth.firesTimers();
+      InstanceState instance = fires ? state.firstDue() : null;
       if (instance == null) {
         break;
       }
@@ -307,7 +302,8 @@ public final class EntryProcessor {
     ReservedSlots slots = new ReservedSlots(entry.reservations());
     int parked = 0;
     while (slots.left() > 0 && state.ready.size() > 0 && parked < PauseProcessor.REVIEWS_MAX) {
-      ReadyQueue.Waiting next = state.ready.poll(slots::accepts, state.now);
+      ReadyQueue.Waiting next =
+          growth.assignsTasks() ? state.ready.poll(slots::accepts, state.now) : null;
       if (next == null) {
         break;
       }
@@ -357,7 +353,7 @@ public final class EntryProcessor {
     } else if (decision.context.has(EngineFeature.FAILURE_AFTER_INTERNAL_ERROR)) {
       failAt(instance, decision.currentTask, null, decision, fault);
     } else {
-      abort(instance, INTERNAL, decision, fault);
+      abort(instance, Faults.INTERNAL, decision, fault);
     }
   }
 
@@ -376,7 +372,7 @@ public final class EntryProcessor {
       Throwable fault) {
     String place =
         ordinal < 0 ? "its deadline" : "step '" + instance.header.plan.node(ordinal).id() + "'";
-    Event.Failure cause = internal(place, result != null, fault, broken.currentFailure);
+    Event.Failure cause = Faults.failure(place, result != null, fault, broken.currentFailure);
     Decision decision =
         decision(
             d -> Flow.failAfterInternalError(rescued(d, instance, broken), ordinal, result, cause));
@@ -385,13 +381,7 @@ public final class EntryProcessor {
       if (ordinal >= 0 && broken.cancellations.contains(instance.header.taskId(ordinal))) {
         decision.cancellations.addFirst(instance.header.taskId(ordinal));
       }
-      try (LogIds _ = LogIds.of(instance.header.trace())) {
-        LOG.error(
-            "Workflow instance {} fails because of a bug: {}",
-            instance.header.id(),
-            cause.message(),
-            fault);
-      }
+      Faults.log(instance, cause, fault, true);
       apply(decision);
       return;
     }
@@ -404,20 +394,14 @@ public final class EntryProcessor {
     if (broken.followUp instanceof FollowUp.HandOver report) {
       HandOvers.add(draft, report.run(), report.end().nested());
     } else if (broken.followUp instanceof FollowUp.Reopen reopen) {
-      Undos.abandon(draft, reopen.place(), INTERNAL.message());
+      Undos.abandon(draft, reopen.place(), Faults.INTERNAL.message());
     }
     return draft;
   }
 
   private void abort(
       InstanceState instance, Event.Failure cause, Decision broken, Throwable fault) {
-    try (LogIds _ = LogIds.of(instance.header.trace())) {
-      LOG.error(
-          "Workflow instance {} fails because of a bug, and its completed tasks are not undone: {}",
-          instance.header.id(),
-          cause.message(),
-          fault);
-    }
+    Faults.log(instance, cause, fault, false);
     apply(
         DeepStack.get(
             () -> {
@@ -425,22 +409,6 @@ public final class EntryProcessor {
               Flow.abort(rescued(decision, instance, broken), Status.FAILED, cause);
               return decision;
             }));
-  }
-
-  /**
-   * Names only the class of the exception: its message can differ between releases, but the state
-   * must be equal on all replicas.
-   */
-  private static Event.Failure internal(
-      String place, boolean completed, Throwable fault, Event.@Nullable Failure currentFailure) {
-    return new Event.Failure(
-        INTERNAL.code(),
-        (completed ? "what follows from the result of " : "what follows at ")
-            + place
-            + " could not be decided ("
-            + fault.getClass().getSimpleName()
-            + "); the log of the node has the cause"
-            + (currentFailure == null ? "" : "; before it: " + currentFailure.message()));
   }
 
   /** Processes a command. After an exception, returns the incomplete decision with the fault. */
@@ -470,7 +438,9 @@ public final class EntryProcessor {
 
   private Decision newDecision() {
     EntryContext context = EntryContext.of(partition, language, state, entry.seed());
-    return new Decision(context, state.instances, state.nextPosition);
+    Decision decision = new Decision(context, state.instances, state.nextPosition);
+    decision.growth = growth;
+    return decision;
   }
 
   private static boolean runsAt(InstanceState instance, List<String> sessions) {

@@ -7,7 +7,7 @@ import io.distric.dsl.value.Value;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.TaskState;
 
-/** Handles the step {@code fail}. */
+/** Handles the step {@code fail}, and other steps that fail as they start. */
 final class Failures {
   /** The code if the expression of the step gives none. */
   private static final String FAILED = "failed";
@@ -28,10 +28,20 @@ final class Failures {
                 && work.message().evaluate(instance.scope()) instanceof Value.Text(String text)
             ? shortened(text, MESSAGE_CHARS_MAX)
             : "step '" + node.id() + "' has failed the workflow";
-    instance.tasks[node.ordinal()] = TaskState.paused(instance.context.now(), Long.MAX_VALUE);
+    atStart(instance, node, new Event.Failure(code, message));
+  }
+
+  /** Fails a step of any kind that is about to start, in a follow-up. */
+  static void atStart(InstanceDraft instance, PlanNode node, Event.Failure cause) {
+    TaskState before = instance.tasks[node.ordinal()];
+    TaskState paused = TaskState.paused(instance.context.now(), Long.MAX_VALUE);
+    // Workers ignore an attempt with a number that they have run before.
+    instance.tasks[node.ordinal()] =
+        before != null && node.work() instanceof PlanNode.RunTask
+            ? paused.withAttempts(before.attempt())
+            : paused;
     instance.emit(node.ordinal(), Status.PENDING, null, null);
-    instance.decision.followUps.add(
-        new FollowUp.Fail(instance.id(), node.ordinal(), new Event.Failure(code, message)));
+    instance.decision.followUps.add(new FollowUp.Fail(instance.id(), node.ordinal(), cause));
   }
 
   /** Cuts a text after a number of characters, and marks the cut. */

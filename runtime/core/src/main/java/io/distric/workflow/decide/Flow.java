@@ -4,9 +4,11 @@ import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.command.EngineFeature;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.workflow.plan.Binding;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
+import io.distric.workflow.plan.StepBudget;
 import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.TaskState;
 import java.util.ArrayDeque;
@@ -265,6 +267,16 @@ final class Flow {
       return;
     }
     Successors.supersede(instance);
+    try {
+      startIfWanted(instance, node, ended);
+    } catch (ValueTooLargeException | NoRoomException exceeded) {
+      String place = "step '" + node.id() + "'";
+      Failures.atStart(instance, node, Faults.failure(place, false, exceeded, null));
+    }
+  }
+
+  private static void startIfWanted(
+      InstanceDraft instance, PlanNode node, ArrayDeque<Integer> ended) {
     Event.Failure cause = failureBefore(instance, node);
     if (cause != null || !shouldRun(instance, node)) {
       instance.skip(
@@ -333,7 +345,9 @@ final class Flow {
     }
     Value value = choice.on().evaluate(instance.scope());
     byte[] result =
-        value == Value.Missing.MISSING ? null : instance.context.language().print(value);
+        value == Value.Missing.MISSING
+            ? null
+            : instance.counted(StepBudget.json(() -> instance.context.language().print(value)));
     instance.choose(node.ordinal(), branch, result);
   }
 
@@ -349,11 +363,10 @@ final class Flow {
   private static void finishIfAllEnded(InstanceDraft instance, Part part) {
     if (part == Part.MAIN) {
       if (instance.ended == instance.plan.mainNodes) {
-        Binding output = instance.plan.output;
         if (instance.plan.body != null) {
           instance.finish(Status.COMPLETED, LoopResults.ofBody(instance));
         } else {
-          instance.finish(Status.COMPLETED, output == null ? null : output.bind(instance.scope()));
+          finishWithOutput(instance);
         }
       }
       return;
@@ -364,6 +377,18 @@ final class Flow {
       }
     }
     finishAfterFailure(instance);
+  }
+
+  private static void finishWithOutput(InstanceDraft instance) {
+    Binding binding = instance.plan.output;
+    byte[] output;
+    try {
+      output = binding == null ? null : instance.counted(binding.bind(instance.scope()));
+    } catch (ValueTooLargeException | NoRoomException exceeded) {
+      failInstance(instance, -1, Faults.failure("the output", false, exceeded, null));
+      return;
+    }
+    instance.finish(Status.COMPLETED, output);
   }
 
   private static void finishAfterFailure(InstanceDraft instance) {

@@ -27,7 +27,14 @@ sealed interface FollowUp {
    * @param number number of the element, round or run
    * @param nested id of the new instance
    */
-  record Start(UUID instance, int ordinal, int number, UUID nested) implements FollowUp {}
+  record Start(UUID instance, int ordinal, int number, UUID nested) implements FollowUp {
+
+    boolean isOfSameStep(FollowUp other) {
+      return other instanceof Start start
+          && start.ordinal == ordinal
+          && start.instance.equals(instance);
+    }
+  }
 
   /**
    * The end of a nested instance.

@@ -28,9 +28,6 @@ final class HandOvers {
   /** Number of the first elements or rounds of each loop of which a record has all details. */
   private static final int FIRST_RUNS = 20;
 
-  /** Estimated memory of a record above which its loops start nothing more, in bytes. */
-  static final long BYTES_MAX = 256L << 20;
-
   /** Size up to which the input of a child workflow without undo tasks is kept, in bytes. */
   private static final int INPUT_BYTES_MAX = 1 << 10;
 
@@ -128,7 +125,9 @@ final class HandOvers {
       return false;
     }
     EffectCounts counts = run.counts();
-    boolean full = outer.record().ended().runs() + counts.runs() > RUNS_MAX;
+    boolean full =
+        outer.record().ended().runs() + counts.runs() > RUNS_MAX
+            || outer.record().bytes() > outer.decision.growth.recordBytesMax() / 2;
     if (counts.needed() == 0) {
       return full || run.place().kind() == RunPlace.Kind.ROUND;
     }

@@ -150,6 +150,12 @@ final class InstanceDraft {
     return condition.evaluate(scope()).equals(Value.Bool.TRUE);
   }
 
+  /** Counts a computed value that the instance stores or publishes, see {@link Growth#keep}. */
+  byte[] counted(byte[] json) {
+    decision.growth.keep(this, json.length);
+    return json;
+  }
+
   /** Returns whether the instance undoes its tasks if it fails or is cancelled now. */
   boolean compensates() {
     return header.compensates() || Blocks.isUndone(this);

@@ -66,6 +66,9 @@ final class NestedStarts {
       failWithoutPlan(outer, ordinal);
       return;
     }
+    boolean isChild = header.plan.body == null;
+    outer.decision.growth.requireRoom(outer, 0);
+    outer.decision.growth.keep(outer, isChild ? header.input.length : 0);
     if (stopped != null) {
       outer.tasks[ordinal] = task.with(runs.with(runs.stopped().with(start.number(), null)));
     }

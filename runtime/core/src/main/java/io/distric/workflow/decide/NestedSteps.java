@@ -10,6 +10,7 @@ import io.distric.workflow.plan.PlanNode.Foreach;
 import io.distric.workflow.plan.PlanNode.Repeat;
 import io.distric.workflow.plan.PlanNode.RunNested;
 import io.distric.workflow.plan.PlanNode.RunWorkflow;
+import io.distric.workflow.plan.StepBudget;
 import io.distric.workflow.state.ChunkedList;
 import io.distric.workflow.state.InstanceIds;
 import io.distric.workflow.state.InstanceState;
@@ -46,6 +47,10 @@ final class NestedSteps {
    */
   private static final int STARTS_MAX = 250;
 
+  // The time between two looks for room. It grows with the age of the step.
+  private static final long ROOM_MILLIS_MIN = 50;
+  private static final long ROOM_MILLIS_MAX = 60_000;
+
   private static final String NO_LIST = "foreach_no_list";
   private static final String TOO_MANY = "foreach_too_long";
   private static final String OTHER_LIST = "foreach_other_list";
@@ -80,8 +85,7 @@ final class NestedSteps {
                         + ITEMS_MAX
                         + " are possible");
         case Value.Items(var elements) -> {
-          List<byte @Nullable []> json = new ArrayList<>(elements.size());
-          elements.forEach(element -> json.add(instance.context.language().print(element)));
+          List<byte @Nullable []> json = json(instance, elements);
           ChunkedList<String> matched = ElementLabels.of(instance, node, elements);
           if (matched == null) {
             failure = unmatched(node);
@@ -109,8 +113,21 @@ final class NestedSteps {
       instance.complete(ordinal, "[]".getBytes(StandardCharsets.UTF_8));
       ended.add(ordinal);
     } else {
-      startNext(instance, ordinal, work);
+      var _ = startNext(instance, ordinal, work);
     }
+  }
+
+  private static List<byte @Nullable []> json(InstanceDraft instance, List<Value> elements) {
+    List<byte @Nullable []> json = new ArrayList<>(elements.size());
+    long bytes = 0;
+    for (Value element : elements) {
+      byte[] item = StepBudget.json(() -> instance.context.language().print(element));
+      bytes += item.length;
+      StepBudget.require(bytes);
+      json.add(item);
+    }
+    instance.decision.growth.keep(instance, bytes + NestedRuns.ELEMENT_BYTES * json.size());
+    return json;
   }
 
   private static Event.Failure unmatched(PlanNode node) {
@@ -136,8 +153,7 @@ final class NestedSteps {
       instance.decision.followUps.add(new FollowUp.Fail(instance.id(), ordinal, failure));
       return;
     }
-    startNext(instance, ordinal, work);
-    if (runs(instance, ordinal).open().isEmpty()) {
+    if (!startNext(instance, ordinal, work)) {
       // All elements have a result. The timer completes the step.
       instance.tasks[ordinal] = instance.task(ordinal).nested(runs(instance, ordinal), now, now);
     }
@@ -153,12 +169,18 @@ final class NestedSteps {
         };
   }
 
-  private static void startNext(InstanceDraft instance, int ordinal, RunNested work) {
+  /** Returns whether the step has nested instances that run, or that wait for their start. */
+  private static boolean startNext(InstanceDraft instance, int ordinal, RunNested work) {
     NestedRuns runs = runs(instance, ordinal);
     int parallel = work instanceof Foreach loop ? loop.parallel() : 1;
     // A repeat starts one round at a time, and a child workflow is a single instance.
     int count = work instanceof Foreach ? runs.items().size() : runs.next() + 1;
-    int openMax = Math.min(parallel, runs.open().size() + STARTS_MAX);
+    if (runs.failure() != null && instance.context.has(EngineFeature.MEMORY_BUDGET)) {
+      count = runs.next();
+    }
+    Growth.Turn turn = instance.decision.growth.turnToPlan(instance.header);
+    int openMax =
+        Math.min(parallel, runs.open().size() + (turn == Growth.Turn.NOW ? STARTS_MAX : 0));
     while (runs.open().size() < openMax && runs.next() < count) {
       int number = runs.next();
       if (work instanceof Foreach && runs.results().get(number) != null) {
@@ -174,7 +196,45 @@ final class NestedSteps {
     // A timer starts the rest with a later log entry.
     boolean pauses = runs.open().size() < parallel && runs.next() < count;
     instance.tasks[ordinal] =
-        instance.task(ordinal).nested(runs, now, pauses ? now + 1 : Long.MAX_VALUE);
+        instance
+            .task(ordinal)
+            .nested(runs, now, pauses ? nextTry(instance, ordinal, turn) : Long.MAX_VALUE);
+    return pauses || !runs.open().isEmpty();
+  }
+
+  private static long nextTry(InstanceDraft instance, int ordinal, Growth.Turn turn) {
+    long now = instance.context.now();
+    long age = now - instance.task(ordinal).startedAt();
+    return now
+        + (turn == Growth.Turn.WHEN_ROOM
+            ? Math.clamp(age / 4, ROOM_MILLIS_MIN, ROOM_MILLIS_MAX)
+            : 1);
+  }
+
+  /** Takes back a planned start and the later ones of its step. A timer plans them again. */
+  static void postpone(InstanceDraft instance, FollowUp.Start start) {
+    int ordinal = start.ordinal();
+    instance.decision.currentTask = ordinal;
+    TaskState task = instance.tasks[ordinal];
+    if (task == null
+        || task.stage() != TaskState.Stage.NESTED
+        || !runs(instance, ordinal).open().contains(start.nested())) {
+      return;
+    }
+    NestedRuns runs = runs(instance, ordinal).before(start.number(), start.nested());
+    boolean ends = runs.failure() != null || instance.phase == Phase.SETTLING;
+    long next = nextTry(instance, ordinal, instance.decision.growth.turn(instance.header));
+    instance.tasks[ordinal] =
+        task.nested(runs, instance.context.now(), ends ? Long.MAX_VALUE : next);
+    if (!ends || !runs.open().isEmpty()) {
+      return;
+    }
+    if (instance.phase == Phase.SETTLING) {
+      instance.cancel(ordinal);
+      Compensation.begin(instance);
+    } else {
+      continueStep(instance, instance.plan.node(ordinal), false, false);
+    }
   }
 
   static UUID newId(InstanceDraft instance, int ordinal, int number) {
@@ -201,8 +261,10 @@ final class NestedSteps {
       String message =
           "the record of the effects that '"
               + node.id()
-              + "' could undo has reached its limit of 256 MB; split the work among several"
-              + " instances";
+              + "' could undo has reached its limit of "
+              + instance.decision.growth.recordBytesMax()
+              + " bytes; split the work among several instances, or raise coordinate.openBytesMax"
+              + " or the memory of the namespace";
       failure = new Event.Failure(EFFECTS, message);
       instance.tasks[ordinal] = instance.task(ordinal).with(runs.failed(failure));
     }
@@ -237,7 +299,8 @@ final class NestedSteps {
   }
 
   private static boolean isFull(InstanceDraft instance) {
-    return instance.effects != null && instance.effects.bytes() > HandOvers.BYTES_MAX;
+    return instance.effects != null
+        && instance.effects.bytes() > instance.decision.growth.recordBytesMax();
   }
 
   /** Adds the failure of an undo inside a step to the failure of the step. */
@@ -269,8 +332,7 @@ final class NestedSteps {
   /** Starts the next round, or the next elements. If the list has ended, completes the step. */
   static void nextRound(InstanceDraft instance, int ordinal) {
     RunNested work = (RunNested) instance.plan.node(ordinal).work();
-    startNext(instance, ordinal, work);
-    if (runs(instance, ordinal).open().isEmpty()) {
+    if (!startNext(instance, ordinal, work)) {
       LoopResults.complete(instance, instance.plan.node(ordinal));
     }
   }

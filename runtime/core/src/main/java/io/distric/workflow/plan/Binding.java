@@ -35,6 +35,24 @@ public sealed interface Binding {
   }
 
   /**
+   * An object without variables that is too large to keep in the plan.
+   *
+   * @param computed computes it each time
+   */
+  record LargeConstant(Computed computed) implements Binding {
+
+    @Override
+    public byte[] bind(Scope scope) {
+      return computed.bind(scope);
+    }
+
+    @Override
+    public Binding with(String key, CompiledExpression value) {
+      return this;
+    }
+  }
+
+  /**
    * An object whose values are evaluated each time.
    *
    * @param keys keys of the object, in order
@@ -45,6 +63,10 @@ public sealed interface Binding {
       implements Binding {
     @Override
     public byte[] bind(Scope scope) {
+      return StepBudget.json(() -> write(scope));
+    }
+
+    private byte[] write(Scope scope) {
       LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
       for (int i = 0; i < keys.size(); i++) {
         Value value = values.get(i).evaluate(scope);

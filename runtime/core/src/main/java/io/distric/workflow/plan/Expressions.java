@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.value.EarlierMeaning;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.value.ValueTooLargeException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,6 +16,9 @@ import java.util.function.Supplier;
  * than compiling each one alone.
  */
 final class Expressions {
+
+  /** Larger parameters without variables are computed for each task, and not kept in the plan. */
+  private static final long CONSTANT_BYTES_MAX = 64 << 10;
 
   private final WorkflowLanguage language;
   private final List<Expr> sources = new ArrayList<>();
@@ -50,11 +54,16 @@ final class Expressions {
 
   /** A constant such as {@code [1, 2][-1]} changes with the engine level, and stays computed. */
   private static Binding once(Binding.Computed constant) {
-    Supplier<byte[]> json = () -> constant.bind(_ -> Value.Missing.MISSING);
-    byte[] earlier = EarlierMeaning.call(true, json);
-    return Arrays.equals(earlier, EarlierMeaning.call(false, json))
-        ? new Binding.Constant(earlier)
-        : constant;
+    Supplier<byte[]> json =
+        () -> StepBudget.call(CONSTANT_BYTES_MAX, () -> constant.bind(_ -> Value.Missing.MISSING));
+    try {
+      byte[] earlier = EarlierMeaning.call(true, json);
+      return Arrays.equals(earlier, EarlierMeaning.call(false, json))
+          ? new Binding.Constant(earlier)
+          : constant;
+    } catch (ValueTooLargeException _) {
+      return new Binding.LargeConstant(constant);
+    }
   }
 
   /** Compiles the expressions, which are inside the given loops. */
@@ -63,6 +72,6 @@ final class Expressions {
         sources.isEmpty()
             ? List.of()
             : new TypedExpressions(sources, language.compile(sources), language, types, loops)
-                .all();
+                .all().stream().map(StepBudget::limit).toList();
   }
 }

@@ -2,6 +2,7 @@ package io.distric.workflow.state;
 
 import io.distric.dsl.value.EarlierMeaning;
 import io.distric.dsl.value.Times;
+import io.distric.workflow.plan.StepBudget;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -21,14 +22,16 @@ public final class DeepStack {
 
   /**
    * Returns the result of a function, which must be safe to run twice. The new thread gets the
-   * scoped value {@link Times#COMPLETE_ONLY} and the {@link EarlierMeaning} of this thread.
+   * scoped value {@link Times#COMPLETE_ONLY}, the {@link StepBudget} and the {@link EarlierMeaning}
+   * of this thread.
    */
   public static <T> T get(Supplier<T> task) {
     try {
       return task.get();
     } catch (StackOverflowError _) {
       boolean earlier = EarlierMeaning.applies();
-      Supplier<T> same = () -> EarlierMeaning.call(earlier, task);
+      long budget = StepBudget.bytesMax();
+      Supplier<T> same = () -> StepBudget.call(budget, () -> EarlierMeaning.call(earlier, task));
       return join(
           CompletableFuture.supplyAsync(
               Times.COMPLETE_ONLY.isBound()

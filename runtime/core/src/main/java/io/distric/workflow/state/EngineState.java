@@ -22,6 +22,7 @@ public final class EngineState {
   public final InstanceTable instances;
   public final WaitingInstances waiting;
   public final InstanceIndex openIndex = new InstanceIndex();
+  public final NestedLoad nested = new NestedLoad();
   public final LabelIndex labels = new LabelIndex();
   public final TimerHeap timers;
   public final BusinessKeys keys;
@@ -171,6 +172,7 @@ public final class EngineState {
     unusedSignals.stay(state);
     openIndex.put(old, state);
     labels.replace(old, state);
+    nested.replace(old, state);
     pauses.replace(old, state);
     waiting.replace(old, state);
     if (old != null && old.header != state.header) {
@@ -191,6 +193,7 @@ public final class EngineState {
       unusedSignals.leave(removed);
       openIndex.remove(removed);
       labels.replace(removed, null);
+      nested.replace(removed, null);
       pauses.replace(removed, null);
       waiting.replace(removed, null);
       timers.remove(removed.header);

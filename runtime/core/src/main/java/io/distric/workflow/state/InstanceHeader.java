@@ -349,6 +349,11 @@ public final class InstanceHeader implements Timed {
     return LABEL_BYTES * plan.source.labels().size();
   }
 
+  /** Returns the number of instances around this one. */
+  public int depth() {
+    return nesting == null ? 0 : nesting.depth();
+  }
+
   public UUID id() {
     return new UUID(high, low);
   }

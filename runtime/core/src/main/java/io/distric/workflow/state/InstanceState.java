@@ -158,6 +158,16 @@ public final class InstanceState implements InstanceSlot {
     return signals.isEmpty() ? 0 : signals.stream().mapToLong(Signal::bytes).sum();
   }
 
+  /** Returns the memory that the elements of its lists take beyond {@link #bytes}. */
+  public long elementBytes() {
+    long elements = 0;
+    for (TaskState task : tasks) {
+      NestedRuns runs = task == null ? null : task.runs();
+      elements += runs == null ? 0 : runs.items().size();
+    }
+    return NestedRuns.ELEMENT_BYTES * elements;
+  }
+
   public Status status() {
     if (phase == Phase.HELD) {
       return Status.COMPLETED;

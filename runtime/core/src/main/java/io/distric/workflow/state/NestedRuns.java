@@ -16,6 +16,9 @@ public final class NestedRuns {
   /** Ends the part of a label that idempotency keys contain. */
   public static final char LABEL_SEPARATOR = ' ';
 
+  /** Estimated memory of an element of a list without its JSON. */
+  public static final long ELEMENT_BYTES = 20;
+
   private static final long OVERHEAD = 150;
 
   /** Estimated memory of a label or a key without its characters. */
@@ -168,6 +171,12 @@ public final class NestedRuns {
     List<UUID> more = new ArrayList<>(open);
     more.add(instance);
     return restored(number + 1, List.copyOf(more), held, failure, undoFailure);
+  }
+
+  /** Returns the progress as it was before an instance, and those after it, were started. */
+  public NestedRuns before(int number, UUID instance) {
+    List<UUID> earlier = List.copyOf(open.subList(0, open.indexOf(instance)));
+    return restored(number, earlier, held, failure, undoFailure);
   }
 
   /** Returns the progress while a stopped instance repeats its undo tasks. */

@@ -16,6 +16,7 @@ import java.util.UUID;
  *     contains the loop; for a child workflow, the nested instance itself
  * @param step the step as users see it, such as {@code each_item[3]}, {@code end[while]} or {@code
  *     hotel}
+ * @param depth number of instances around it, from 1
  */
 public record Nesting(
     UUID outer,
@@ -25,7 +26,8 @@ public record Nesting(
     boolean inBlock,
     long age,
     UUID workflow,
-    String step) {
+    String step,
+    int depth) {
 
   /**
    * Creates the place of an instance.
@@ -44,7 +46,8 @@ public record Nesting(
         block || outer.isInBlock(),
         outer.age(),
         body ? outer.workflowInstance() : nested,
-        outer.stepPrefix() + step(node, number));
+        outer.stepPrefix() + step(node, number),
+        outer.depth() + 1);
   }
 
   /** Names a nested instance in its outer one. */

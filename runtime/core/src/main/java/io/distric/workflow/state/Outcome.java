@@ -101,6 +101,8 @@ public sealed interface Outcome {
     /** The sender may not start the workflow. */
     START_NOT_ALLOWED,
     /** A move, retry or cancellation would avoid an approval that its sender cannot answer. */
-    APPROVAL_AVOIDED
+    APPROVAL_AVOIDED,
+    /** Expressions of a workflow exceed their budget, and there is no step that could fail. */
+    VALUE_TOO_LARGE
   }
 }

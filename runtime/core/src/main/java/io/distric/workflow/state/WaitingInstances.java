@@ -74,6 +74,9 @@ public final class WaitingInstances {
   /** By how much less memory the instances on disk take than {@link InstanceTable#bytes} says. */
   private long savedBytes;
 
+  /** The {@link InstanceState#elementBytes} of the instances in the heap. */
+  private long elementBytes;
+
   private int onDisk;
 
   /** Number of bytes that compaction has to read, to keep up with the writes. */
@@ -128,8 +131,8 @@ public final class WaitingInstances {
   }
 
   private long heapBytes() {
-    long index = INDEX_BYTES * state.instances.size();
-    return state.instances.bytes() + state.cooldowns.bytes() + index - savedBytes + letterBytes();
+    long more = INDEX_BYTES * state.instances.size() + elementBytes;
+    return state.instances.bytes() + state.cooldowns.bytes() + more - savedBytes + letterBytes();
   }
 
   /** Returns the memory of the dead letters that have to move. */
@@ -162,6 +165,8 @@ public final class WaitingInstances {
     if (disk == null) {
       return;
     }
+    elementBytes +=
+        (next == null ? 0 : next.elementBytes()) - (old == null ? 0 : old.elementBytes());
     if (old != null && Activity.of(old) == Activity.WAITS && waiting.remove(old) != null) {
       waitingBytes -= old.bytes;
     } else if (old != null && !backlog.isEmpty()) {

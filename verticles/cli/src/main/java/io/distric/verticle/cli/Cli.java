@@ -3,6 +3,7 @@ package io.distric.verticle.cli;
 import io.distric.api.ProblemCode;
 import io.distric.client.DistricException;
 import io.distric.config.ConfigException;
+import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.verticle.cli.client.ClientErrors;
 import io.distric.verticle.cli.session.CliCommand;
 import io.distric.verticle.cli.session.CliException;
@@ -117,6 +118,10 @@ public final class Cli {
         yield known.exitCode();
       }
       case DistricException call -> report(ClientErrors.of(call));
+      case ValueTooLargeException large -> {
+        terminal.printError(ProblemCode.VALUE_TOO_LARGE.code() + ": " + large.getMessage());
+        yield ExitCode.FAILED;
+      }
       case ConfigException bad -> {
         terminal.printError(ProblemCode.BAD_CONFIGURATION.code() + ": " + bad.getMessage());
         yield ExitCode.USAGE;

@@ -12,6 +12,7 @@ import io.distric.command.KeyText;
 import io.distric.command.MessageSignals;
 import io.distric.command.MessageSignals.RuleSignal;
 import io.distric.command.PlannedTime;
+import io.distric.command.Room;
 import io.distric.command.SenderRoles;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.ast.Sender;
@@ -24,6 +25,7 @@ import io.distric.dsl.testing.WorkflowTrials.Refusal;
 import io.distric.dsl.testing.WorkflowTrials.Script;
 import io.distric.dsl.testing.WorkflowTrials.Start;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.value.ValueBudget;
 import io.distric.protocol.Assignment;
 import io.distric.workflow.PartitionEngine;
 import io.distric.workflow.decide.Applied;
@@ -54,6 +56,9 @@ final class EngineTrial {
 
   /** The limit grows by this number with each message. */
   private static final int ENTRIES_PER_MESSAGE = 100;
+
+  /** A node runs tests in its own heap, where nothing goes to disk. */
+  private static final Room ROOM = new Room(4 << 20, ValueBudget.BYTES_MIN);
 
   private static final long VERSION = 1;
   private static final long KEPT_BYTES_MAX = 64 << 20;
@@ -106,7 +111,10 @@ final class EngineTrial {
 
   WorkflowTrials.Story runToEnd() {
     // A new engine behaves like an old release (level 1), which does not support loops.
-    var _ = apply(List.of(), List.of(new Command.RaiseLevel(PartitionEngine.LEVEL_MAX)));
+    var _ =
+        apply(
+            List.of(),
+            List.of(new Command.RaiseLevel(PartitionEngine.LEVEL_MAX), ROOM.toCommand()));
     long entriesMax = ENTRIES_MAX + (long) ENTRIES_PER_MESSAGE * script.size();
     boolean going = true;
     while (going && index <= entriesMax) {

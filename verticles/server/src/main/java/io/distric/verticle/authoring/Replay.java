@@ -13,6 +13,7 @@ import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.dsl.window.Facts;
 import io.distric.dsl.window.LiveRows;
 import io.distric.dsl.window.WindowShape;
@@ -123,14 +124,22 @@ public final class Replay {
       skip(input.name(), e);
       return;
     }
-    messages++;
-    first = Math.min(first, input.time());
-    input.lost().forEach(field -> lost.merge(field, 1L, Long::sum));
+    try {
+      compare(input);
+    } catch (ValueTooLargeException e) {
+      unreadable.add(input.name() + ": " + e.getMessage());
+    }
+  }
+
+  private void compare(Input input) {
     Map<String, Value> seen = new HashMap<>(input.seen().fields());
     // A read by a key has a name such as failures[user].
     seen.keySet().removeIf(read -> !unchanged.contains(read.replaceFirst("(?s)\\[.*", "")));
     Value.Fields old = before.decide(input, seen, rows);
     Value.Fields fresh = after.decide(input, seen, rows);
+    messages++;
+    first = Math.min(first, input.time());
+    input.lost().forEach(field -> lost.merge(field, 1L, Long::sum));
     compareUncounts();
     if (input.matched() != null && !input.matched().equals(before.matched())) {
       disagreeing.add(input.name());

@@ -8,6 +8,7 @@ import io.distric.dsl.testing.WorkflowTrials.Arrival;
 import io.distric.dsl.testing.WorkflowTrials.Script;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.protocol.Assignment;
 import java.util.HashMap;
 import java.util.List;
@@ -67,7 +68,7 @@ final class TrialMessages {
           new Receipt(arrival.hasEffect(), arrival.matched(), receiver.receive(arrival, depth + 1));
       sent.put(task.idempotencyKey(), receipt);
       return completed(task, receipt, false);
-    } catch (MalformedMessage e) {
+    } catch (MalformedMessage | ValueTooLargeException e) {
       return rejected(
           task, "message_refused", "the cluster refused the message: " + e.getMessage());
     }

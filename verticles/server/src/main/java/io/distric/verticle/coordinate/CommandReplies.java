@@ -244,6 +244,7 @@ final class CommandReplies {
       case ROLE_MISSING -> ProblemCode.ANSWER_NOT_ALLOWED.problem(rejection.message());
       case START_NOT_ALLOWED -> ProblemCode.START_NOT_ALLOWED.problem(rejection.message());
       case APPROVAL_AVOIDED -> ProblemCode.APPROVAL_AVOIDED.problem(rejection.message());
+      case VALUE_TOO_LARGE -> ProblemCode.VALUE_TOO_LARGE.problem(rejection.message());
       case BAD_PAYLOAD -> ProblemCode.BAD_SIGNAL_PAYLOAD.problem(rejection.message());
       case STALE_ATTEMPT, BAD_DEFINITION, INTERNAL ->
           ProblemCode.INTERNAL.problem(rejection.message());

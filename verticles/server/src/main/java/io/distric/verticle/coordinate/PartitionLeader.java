@@ -57,6 +57,7 @@ final class PartitionLeader {
   private final Workers workers;
   private final OwnTaskTypes ownTypes;
   private final ConnectionLimits connectionLimits;
+  private final RoomSetting room = new RoomSetting();
   private final EngineClock clock;
   private final EngineTimer timer;
   private final CommandReplies replies;
@@ -335,6 +336,8 @@ final class PartitionLeader {
     deadLetterWarning.check(
         state.deadLetterBytes(), settings.deadLetterBytesMax(state), settingsCheckedAt);
     settings.changes(state, engineLevel.getAsInt()).forEach(this::addOwn);
+    int level = Math.max(state.level(), engineLevel.getAsInt());
+    room.changes(config, machine.engine(), level).forEach(this::addOwn);
     connectionLimits.changes(state.level()).forEach(this::addOwn);
     ownTypes.changes(state.level()).forEach(this::addOwn);
   }

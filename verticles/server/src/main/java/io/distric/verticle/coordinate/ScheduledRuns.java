@@ -21,6 +21,7 @@ import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
+import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.message.JsonHash;
 import io.distric.protocol.EvaluatedBatch;
 import java.time.Instant;
@@ -241,7 +242,7 @@ public final class ScheduledRuns {
       if (schedule.runsEachMissedTime() && planned <= missedUntil.getOrDefault(schedule.id(), 0L)) {
         runs = queued(runs);
       }
-    } catch (MalformedMessage | InvalidStartException e) {
+    } catch (MalformedMessage | InvalidStartException | ValueTooLargeException e) {
       // The message is sent without runs, so that the engine regards this time as done.
       LOG.error(
           "Schedule '{}' did not start its workflow at {}: {}. Correct the schedule",

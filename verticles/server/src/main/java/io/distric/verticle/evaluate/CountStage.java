@@ -2,8 +2,10 @@ package io.distric.verticle.evaluate;
 
 import io.distric.api.Problem;
 import io.distric.catalog.ActiveCatalog;
+import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.facts.FactsLog;
 import io.distric.protocol.InboundMessage;
+import io.distric.protocol.Refusals;
 import io.micrometer.core.instrument.Counter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -166,6 +168,8 @@ final class CountStage {
       if (facts != null && !facts.isComplete()) {
         log.count(facts);
       }
+    } catch (ValueTooLargeException tooLarge) {
+      job.facts.refuse(job.position, Refusals.of(tooLarge));
     } catch (RuntimeException | StackOverflowError bug) {
       LOG.error(
           "The windows of a message could not be computed because of a bug; its client gets an"

@@ -17,6 +17,7 @@ import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.dsl.window.Facts;
 import io.distric.dsl.window.LiveRows;
 import io.distric.dsl.window.RecordedRows;
@@ -194,6 +195,8 @@ final class Evaluation {
   private void evaluateSafely(InboundMessage message, long now) {
     try {
       evaluate(message, now);
+    } catch (ValueTooLargeException tooLarge) {
+      output.reply(message, Refusals.of(tooLarge));
     } catch (RuntimeException | StackOverflowError bug) {
       LOG.error(
           "A message could not be evaluated with catalog version {} because of a bug; its client"

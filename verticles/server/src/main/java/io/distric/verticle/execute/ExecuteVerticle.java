@@ -6,6 +6,7 @@ import io.distric.config.ExecuteConfig;
 import io.distric.config.MemorySize;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.TaskError;
+import io.distric.dsl.value.ValueBudget;
 import io.distric.protocol.Addresses;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.AssignmentBatch;
@@ -60,7 +61,7 @@ public final class ExecuteVerticle extends VerticleBase {
   private final TaskRunner runner;
   private final MeterRegistry meters;
 
-  /** Decides the minimum number of slots for a task type whose tasks only wait. */
+  /** Decides the minimum number of slots for tasks that only wait, and the memory for inputs. */
   private final MemorySize openBytesMax;
 
   private final Map<String, String> labels;
@@ -296,6 +297,10 @@ public final class ExecuteVerticle extends VerticleBase {
           draining ? "the worker stops" : "no free slot for '" + assignment.type() + "'");
       return;
     }
+    if (!attempts.hasRoomFor(assignment, this::inputBytesMax)) {
+      release(assignment, "the inputs of the running tasks fill the memory of the worker");
+      return;
+    }
     if (assignment.attempt() > 1) {
       retries.increment();
     }
@@ -327,6 +332,10 @@ public final class ExecuteVerticle extends VerticleBase {
           watchTimeLimits();
           attempts.interruptOverdue(System.nanoTime());
         });
+  }
+
+  private long inputBytesMax() {
+    return Math.max(ValueBudget.BYTES_MIN, openBytesMax.bytes() / 2);
   }
 
   private boolean hasSlot(Assignment assignment) {

@@ -1,5 +1,6 @@
 package io.distric.verticle.execute;
 
+import io.distric.dsl.value.ValueBudget;
 import io.distric.protocol.Assignment;
 import io.distric.task.run.AttemptLog;
 import io.distric.telemetry.TaskSpan;
@@ -13,6 +14,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,9 @@ final class RunningAttempts {
   /** An attempt that still runs this long after its time limit ignores interrupts. */
   private static final Duration STUCK = Duration.ofSeconds(5);
 
+  /** The slots alone limit the memory of inputs up to this length. */
+  private static final int SHORT_INPUT_BYTES = 4 << 10;
+
   private final Map<UUID, Attempt> running = new HashMap<>();
 
   /** The running attempts, the earliest time limit first. */
@@ -44,6 +49,7 @@ final class RunningAttempts {
   private final Map<String, Integer> isolatedByType = new HashMap<>();
   private final AtomicInteger stuck = new AtomicInteger();
   private final Consumer<Attempt> onAbandoned;
+  private long longInputBytes;
 
   /** Creates an empty set for tasks that log nothing. */
   RunningAttempts() {
@@ -133,6 +139,11 @@ final class RunningAttempts {
     return isolatedByType.getOrDefault(type, 0);
   }
 
+  /** Whether the input of another attempt fits. It does while the others are below a maximum. */
+  boolean hasRoomFor(Assignment assignment, LongSupplier bytesMax) {
+    return assignment.input().length <= SHORT_INPUT_BYTES || longInputBytes < bytesMax.getAsLong();
+  }
+
   /** Number of attempts that ignore interrupts after their time limit. Any thread. */
   int stuck() {
     return stuck.get();
@@ -174,6 +185,9 @@ final class RunningAttempts {
 
   private void count(Assignment assignment, int change) {
     byType.merge(assignment.type(), change, Integer::sum);
+    if (assignment.input().length > SHORT_INPUT_BYTES) {
+      longInputBytes += change * ValueBudget.sizeOf(assignment.input(), 0);
+    }
     if (assignment.isolation() != null) {
       isolatedByType.merge(assignment.type(), change, Integer::sum);
     }

@@ -1,6 +1,8 @@
 package io.distric.verticle.route;
 
 import io.distric.api.ProblemCode;
+import io.distric.dsl.value.ValueTooLargeException;
+import io.distric.protocol.Refusals;
 import io.distric.verticle.http.HttpResponses;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.Operations.Operation;
@@ -134,6 +136,11 @@ public final class ApiRouter {
   private static void failed(RoutingContext context) {
     if (context.failure() instanceof RefusedException refused) {
       refuse(context, refused);
+      return;
+    }
+    // Trials, explanations, fills and runs of schedules evaluate rules.
+    if (context.failure() instanceof ValueTooLargeException large) {
+      refuse(context, new RefusedException(Refusals.of(large)));
       return;
     }
     boolean io =

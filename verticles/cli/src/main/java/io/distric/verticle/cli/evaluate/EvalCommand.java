@@ -5,6 +5,7 @@ import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
+import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.protocol.Refusals;
 import io.distric.verticle.cli.author.OfflineModel;
 import io.distric.verticle.cli.author.RulesOption;
@@ -140,6 +141,9 @@ public final class EvalCommand implements CliCommand {
         String id = message.exported() ? message.input().name() : view.messageId();
         results.add(
             lines.number(), text.matched(lines.number(), id, matches, sequence.facts().windows()));
+      } catch (ValueTooLargeException e) {
+        refused++;
+        results.add(lines.number(), text.refused(lines.number(), Refusals.of(e)));
       } catch (MalformedMessage e) {
         refused++;
         results.add(lines.number(), text.refused(lines.number(), Refusals.of(e)));

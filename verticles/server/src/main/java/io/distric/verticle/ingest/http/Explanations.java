@@ -13,6 +13,7 @@ import io.distric.dsl.explain.Explanation;
 import io.distric.dsl.explain.ExplanationJson;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.MessageView;
+import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.dsl.window.Facts;
 import io.distric.protocol.InboundMessage;
 import io.distric.verticle.facts.FactsReads;
@@ -107,6 +108,8 @@ public final class Explanations {
             explained = work.run();
           } catch (MalformedMessage e) {
             explained = fault("the message is invalid");
+          } catch (ValueTooLargeException e) {
+            explained = fault("the rules compute values that are too large");
           } catch (RuntimeException bug) {
             LOG.error("A message cannot be explained because of a bug", bug);
             explained = fault("internal error; the log of the node has the cause");

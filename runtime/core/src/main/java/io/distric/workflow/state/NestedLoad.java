@@ -1,0 +1,55 @@
+package io.distric.workflow.state;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the open nested instances, and the room that they take. The counts do not depend on which
+ * of them are on disk, so all replicas have the same. Confined to the apply thread, except for
+ * {@link #bytes}.
+ */
+public final class NestedLoad {
+
+  /** The memory that a nested instance on disk takes in the heap, in bytes. */
+  private static final long INSTANCE_BYTES = 400;
+
+  /** The instances can have this multiple of their room on disk. */
+  private static final int DISK_FACTOR = 16;
+
+  /** A larger record of effects counts in full, because the outer instance gets it. */
+  private static final long SMALL_RECORD_BYTES = 4 << 10;
+
+  private int[] countsByDepth = new int[4];
+  private volatile long bytes;
+
+  NestedLoad() {}
+
+  /** Returns the room that the nested instances take, in bytes. */
+  public long bytes() {
+    return bytes;
+  }
+
+  /** Returns whether an open instance has this number of instances around it. */
+  public boolean hasDepth(int depth) {
+    return depth < countsByDepth.length && countsByDepth[depth] > 0;
+  }
+
+  void replace(@Nullable InstanceState old, @Nullable InstanceState next) {
+    add(old, -1);
+    add(next, 1);
+  }
+
+  private void add(@Nullable InstanceState instance, int sign) {
+    if (instance == null || instance.header.nesting == null) {
+      return;
+    }
+    int depth = instance.header.depth();
+    if (depth >= countsByDepth.length) {
+      countsByDepth = Arrays.copyOf(countsByDepth, 2 * depth);
+    }
+    countsByDepth[depth] += sign;
+    long record = instance.effects == null ? 0 : instance.effects.bytes();
+    long stored = (instance.bytes + instance.elementBytes()) / DISK_FACTOR;
+    bytes += sign * (INSTANCE_BYTES + stored + (record > SMALL_RECORD_BYTES ? record : 0));
+  }
+}

@@ -1,0 +1,50 @@
+package io.distric.verticle.coordinate;
+
+import io.distric.command.Command;
+import io.distric.command.EngineFeature;
+import io.distric.command.Room;
+import io.distric.config.NodeConfig;
+import io.distric.dsl.value.ValueBudget;
+import io.distric.verticle.refusal.StorageLimits;
+import io.distric.workflow.PartitionEngine;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares the {@link Room} in the replicated state with the configuration of the leader, and warns
+ * when it is full. Confined to the partition's context.
+ */
+final class RoomSetting {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RoomSetting.class);
+  private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+  private long warnsAt = System.nanoTime();
+
+  /**
+   * Returns the commands that bring the state in line with the configuration.
+   *
+   * @param level engine level that the partition has, or is about to get
+   */
+  List<Command> changes(NodeConfig config, PartitionEngine engine, int level) {
+    if (!EngineFeature.MEMORY_BUDGET.isIn(level)) {
+      return List.of();
+    }
+    long inputBytes =
+        Math.max(config.ingest().messageBytesMax(), config.execute().resultBytesMax());
+    Room room =
+        new Room(StorageLimits.openBytesMax(config.coordinate()), ValueBudget.bytesMax(inputBytes));
+    if (engine.nestedBytes() >= room.nestedBytes(1) && System.nanoTime() - warnsAt >= 0) {
+      warnsAt = System.nanoTime() + WARNING_NANOS;
+      LOG.warn(
+          "Loops and child workflows wait for room, because their open instances take {} of the {}"
+              + " bytes of coordinate.openBytesMax{}. Cancel instances, or raise the limit",
+          engine.nestedBytes(),
+          room.bytes(),
+          config.coordinate().openBytesMax().scope().memoryHint());
+    }
+    return room.equals(Room.of(engine.values())) ? List.of() : List.of(room.toCommand());
+  }
+}
