@@ -42,7 +42,9 @@ final class GrowingCatalogs {
     String last = "v" + lets;
     String action =
         oneOf(
-            "set s = text(%s)".formatted(last),
+            number == 0
+                ? "set s = text(%s)".formatted(last)
+                : "set long = text(%s)".formatted(last),
             "set more = " + last,
             "reply { v: %s }".formatted(last),
             "emit \"grown\" { v: %s }".formatted(last),

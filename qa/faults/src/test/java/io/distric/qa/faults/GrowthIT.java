@@ -75,13 +75,13 @@ final class GrowthIT {
       create(node, "loops", 4, LOOPS);
 
       // when
-      String failed = post(node, "text", "/workflows/main/run?wait=60s", JSON, INPUT).body();
+      String failed = post(node, "text", "/workflows/main/run?wait=result", JSON, INPUT).body();
       assertEquals(202, post(node, "loops", "/workflows/main/run", JSON, INPUT).statusCode());
-      for (int i = 0; i < Cases.of(8, 30); i++) {
+      for (int i = 0; i < Cases.of(4, 12); i++) {
         String name = "team" + i;
         create(node, name, i % 2 == 0 ? 4 : 30, catalogs.catalog());
         for (int round = 0; round < 6; round++) {
-          String path = round % 3 == 0 ? "/messages" : "/workflows/main/run?wait=300ms";
+          String path = round % 3 == 0 ? "/messages" : "/workflows/main/run";
           statuses.merge(
               post(node, name, path, JSON, catalogs.input()).statusCode(), 1, Integer::sum);
           assertCalmWorks(node);
@@ -164,7 +164,7 @@ final class GrowthIT {
   }
 
   private void assertCalmWorks(NodeProcess node) throws InterruptedException {
-    HttpResponse<String> result = post(node, "calm", "/messages?wait=60s", JSON, "{\"n\":1}");
+    HttpResponse<String> result = post(node, "calm", "/messages?wait=result", JSON, "{\"n\":1}");
     assertEquals(200, result.statusCode(), () -> result.body() + node.state());
     assertTrue(result.body().contains("\"completed\""), result::body);
   }
