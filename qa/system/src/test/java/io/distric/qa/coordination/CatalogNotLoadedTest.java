@@ -57,6 +57,7 @@ final class CatalogNotLoadedTest {
                 () -> false,
                 () -> false,
                 partition -> false,
+                partition -> false,
                 "default"),
             new RuleCounts(new SimpleMeterRegistry(), true),
             new SimpleMeterRegistry(),

@@ -12,6 +12,7 @@ import io.distric.verticle.http.ClientPorts;
 import io.distric.verticle.link.Hosting;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,6 +44,7 @@ final class Namespaces implements AutoCloseable {
    */
   private static final Duration LEFT_WAIT = Duration.ofSeconds(20);
 
+  private final InstantSource clock = InstantSource.system();
   private final NamespaceHost host;
   private final Health health;
   private final BooleanSupplier handsOver;
@@ -156,7 +158,7 @@ final class Namespaces implements AutoCloseable {
     } else {
       namespace.check();
       if (namespace.hasLeaders()) {
-        workedAt.put(id, System.currentTimeMillis());
+        workedAt.put(id, clock.millis());
       }
       if (pauses.containsKey(id) && namespace.isStable()) {
         pauses.remove(id);
