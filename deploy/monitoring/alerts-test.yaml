@@ -152,6 +152,17 @@ tests:
             exp_annotations: {summary: "workflow instances that failed with an error were removed, and cannot be retried"}
   - interval: 1m
     input_series:
+      - {series: 'distric_instances_room_full{partition="0"}', values: '1x12'}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: DistricLoopsWaitForRoom
+      - eval_time: 11m
+        alertname: DistricLoopsWaitForRoom
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "loops and child workflows have waited for room for 10 minutes"}
+  - interval: 1m
+    input_series:
       - {series: 'distric_window_bytes{instance="a"}', values: '500 950x10'}
       - {series: 'distric_window_limit_bytes{instance="a"}', values: '1000x11'}
       - {series: 'distric_window_evicted_total{instance="a"}', values: '0x8 7 7 7'}

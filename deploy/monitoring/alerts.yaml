@@ -63,6 +63,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} workflow instances failed within 15 minutes"
+      - alert: DistricLoopsWaitForRoom
+        expr: max by (namespace) (distric_instances_room_full) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "loops and child workflows have waited for room for 10 minutes"
       - alert: DistricDeadLettersNearLimit
         expr: max by (namespace) (distric_stored_bytes{limit="coordinate.deadLetterBytesMax"} / distric_stored_limit_bytes) >= 0.8
         for: 0m

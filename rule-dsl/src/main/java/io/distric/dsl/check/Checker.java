@@ -11,6 +11,7 @@ import io.distric.dsl.ast.Test;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.Connections;
 import io.distric.dsl.expand.Expansion;
+import io.distric.dsl.expand.WorkflowConstants;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.task.TaskDescription;
@@ -69,8 +70,7 @@ public final class Checker {
       List<TaskDescription> tasks) {
     Checker checker = new Checker(model, sources, dialects);
     checker.check(model, fresh);
-    if (checker.diagnostics.stream().noneMatch(found -> found.severity() == Severity.ERROR)) {
-      ConstantSizes.check(model, checker::diagnosticsOf);
+    if (checker.hasNoErrorAfter(0)) {
       new CatalogShapes(checker.declared, sources, checker.diagnostics, tasks).check(model, fresh);
       for (Workflow workflow : model.workflows()) {
         new DecisionSteps(model, checker.diagnosticsOf(Sources.Part.WORKFLOW, workflow.id()))
@@ -78,6 +78,11 @@ public final class Checker {
       }
     }
     return List.copyOf(checker.diagnostics);
+  }
+
+  private boolean hasNoErrorAfter(int count) {
+    return diagnostics.subList(count, diagnostics.size()).stream()
+        .noneMatch(found -> found.severity() == Severity.ERROR);
   }
 
   private void check(Model model, ChangedRules fresh) {
@@ -91,6 +96,11 @@ public final class Checker {
             new RuleScope(declared, Optional.empty()),
             macro -> diagnosticsOf(Sources.Part.MACRO, macro.name()));
     ConstantChecker.check(model, declared, this::diagnosticsOf);
+    // An old error in another item does not stop a change of a catalog, so it must not stop this.
+    if (hasNoErrorAfter(0)) {
+      ConstantSizes.checkCatalog(model, this::diagnosticsOf);
+    }
+    WorkflowConstants sound = hasNoErrorAfter(0) ? new WorkflowConstants(model) : null;
     model.schemas().forEach(this::checkSchema);
     for (Configured endpoint : model.endpoints()) {
       new EndpointChecker(endpoint, diagnosticsOf(Sources.Part.ENDPOINT, endpoint.name())).check();
@@ -106,7 +116,11 @@ public final class Checker {
     checkConnections(model);
     for (Workflow workflow : model.workflows()) {
       ItemDiagnostics own = diagnosticsOf(Sources.Part.WORKFLOW, workflow.id());
+      int before = diagnostics.size();
       new WorkflowChecker(workflow, declared, own).check();
+      if (sound != null && hasNoErrorAfter(before)) {
+        ConstantSizes.checkWorkflow(workflow, sound, own);
+      }
     }
     WorkflowCalls.checkCycles(
         model.workflows(), workflow -> diagnosticsOf(Sources.Part.WORKFLOW, workflow.id()));

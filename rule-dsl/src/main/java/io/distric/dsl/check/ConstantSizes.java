@@ -46,8 +46,8 @@ final class ConstantSizes {
     this.entries = entries;
   }
 
-  /** Checks a model without other errors. */
-  static void check(Model model, BiFunction<Sources.Part, String, ItemDiagnostics> to) {
+  /** Checks the constants and lists. They, the tables and the macros must have no other errors. */
+  static void checkCatalog(Model model, BiFunction<Sources.Part, String, ItemDiagnostics> to) {
     Model values =
         Expansion.of(
             Model.EMPTY
@@ -64,18 +64,17 @@ final class ConstantSizes {
       excess.report(
           "the catalog",
           to.apply(isList ? Sources.Part.LIST : Sources.Part.CONSTANT, excess.entry.key()));
-      return;
     }
-    WorkflowConstants constants = new WorkflowConstants(model);
-    for (Workflow workflow : model.workflows()) {
-      List<Expr.Entry> read = new ArrayList<>(constants.of(workflow));
-      read.addAll(workflow.configuration());
-      excess = new ConstantSizes(read).excess(WORKFLOW_BYTES_MIN);
-      if (excess != null) {
-        new Excess(excess.entry, excess.bytesMax, workflow.span())
-            .report(
-                "workflow '" + workflow.id() + "'", to.apply(Sources.Part.WORKFLOW, workflow.id()));
-      }
+  }
+
+  /** Checks the constants of a workflow. Neither it nor the constants may have other errors. */
+  static void checkWorkflow(Workflow workflow, WorkflowConstants constants, ItemDiagnostics to) {
+    List<Expr.Entry> read = new ArrayList<>(constants.of(workflow));
+    read.addAll(workflow.configuration());
+    Excess excess = new ConstantSizes(read).excess(WORKFLOW_BYTES_MIN);
+    if (excess != null) {
+      new Excess(excess.entry, excess.bytesMax, workflow.span())
+          .report("workflow '" + workflow.id() + "'", to);
     }
   }
 

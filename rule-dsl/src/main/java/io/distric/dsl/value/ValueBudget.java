@@ -64,6 +64,17 @@ public final class ValueBudget {
     }
   }
 
+  /** Returns the result of other work, whose values do not count for a running evaluation. */
+  public static <T> T apart(Supplier<T> work) {
+    ValueBudget running = ofThread();
+    OF_THREAD.set(new ValueBudget());
+    try {
+      return work.get();
+    } finally {
+      OF_THREAD.set(running);
+    }
+  }
+
   /** Begins an evaluation, unless one is running. Pass the result to {@link #end}. */
   public boolean begin(long max) {
     if (bytesMax > 0) {

@@ -132,6 +132,7 @@ final class ValueBudgetTest {
     // then
     assertEquals(1, found.size(), found::toString);
     assertTrue(found.getFirst().startsWith("R203 with 'A"), found::toString);
+    assertTrue(check(source + " rule other { when nothing(1) }").containsAll(found));
   }
 
   @Test

@@ -11,22 +11,45 @@ import java.util.Map;
  *
  * @param bytes memory for the open instances of the partition
  * @param valueBytesMax the {@link ValueBudget} of a step
+ * @param earlierBytes the largest earlier room; 0 if no instance has started with another one
+ * @param changedAt the time up to which instances have started with an earlier room
  */
-public record Room(long bytes, long valueBytesMax) {
+public record Room(long bytes, long valueBytesMax, long earlierBytes, long changedAt) {
 
   /** The room until a leader stores one. */
   public static final Room INITIAL = new Room(512 << 20, ValueBudget.BYTES_MIN);
 
   private static final String KEY = "room";
+  private static final int NUMBERS = 4;
+
+  /** Creates the room of a partition without instances. */
+  public Room(long bytes, long valueBytesMax) {
+    this(bytes, valueBytesMax, 0, 0);
+  }
 
   /** Returns the room that the values of a partition contain. */
   public static Room of(Map<String, byte[]> values) {
     byte[] stored = values.get(KEY);
-    if (stored == null || stored.length < 2 * Long.BYTES) {
+    if (stored == null || stored.length < NUMBERS * Long.BYTES) {
       return INITIAL;
     }
     ByteBuffer numbers = ByteBuffer.wrap(stored);
-    return new Room(numbers.getLong(), numbers.getLong());
+    return new Room(numbers.getLong(), numbers.getLong(), numbers.getLong(), numbers.getLong());
+  }
+
+  /** Returns this room as the successor of another one, with which instances have started. */
+  public Room after(Room earlier, long now) {
+    return new Room(bytes, valueBytesMax, Math.max(earlier.bytes, earlier.earlierBytes), now);
+  }
+
+  /**
+   * Returns the room by which an instance fails. A smaller room lets an older instance wait, but
+   * does not fail it.
+   *
+   * @param receivedAt the time of its message
+   */
+  public long bytesFor(long receivedAt) {
+    return receivedAt <= changedAt ? Math.max(bytes, earlierBytes) : bytes;
   }
 
   /** Returns the part of the room up to which nested instances of a depth start: 2/3, 3/4, 4/5… */
@@ -37,7 +60,12 @@ public record Room(long bytes, long valueBytesMax) {
   /** Returns the command that stores this room. */
   public Command.SetValue toCommand() {
     byte[] value =
-        ByteBuffer.allocate(2 * Long.BYTES).putLong(bytes).putLong(valueBytesMax).array();
+        ByteBuffer.allocate(NUMBERS * Long.BYTES)
+            .putLong(bytes)
+            .putLong(valueBytesMax)
+            .putLong(earlierBytes)
+            .putLong(changedAt)
+            .array();
     return new Command.SetValue(KEY, value, null);
   }
 }

@@ -150,6 +150,9 @@ public final class Metrics {
   /** Gauge: 1 while waiting instances cannot be written to disk, by tag {@link #PARTITION}. */
   public static final String INSTANCES_DISK_FAILING = "distric.instances.disk.failing";
 
+  /** 1 while loops and child workflows wait for room, by tag {@code partition}. */
+  public static final String INSTANCES_ROOM_FULL = "distric.instances.room.full";
+
   /** Counter: ended workflow instances, by tag {@link #STATUS}. */
   public static final String INSTANCES_ENDED = "distric.instances.ended";
 

@@ -180,6 +180,11 @@ public final class PartitionEngine {
     return memory;
   }
 
+  /** Returns whether outer loops and child workflows have to wait for room. Any thread. */
+  public boolean isRoomFull() {
+    return nestedBytes() >= Room.of(values()).nestedBytes(1);
+  }
+
   /** Returns the part of the {@link Room} that nested instances take, in bytes. Any thread. */
   public long nestedBytes() {
     return state.nested.bytes();

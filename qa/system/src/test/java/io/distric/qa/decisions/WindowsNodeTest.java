@@ -166,7 +166,11 @@ final class WindowsNodeTest {
       assertEquals("completed", receipt.getString("status"));
       StringBuilder stored = new StringBuilder();
       try (Stream<Path> files = Files.walk(flagging.node().data())) {
-        for (Path file : files.filter(Files::isRegularFile).toList()) {
+        // The node renames a part file when it is complete.
+        for (Path file :
+            files
+                .filter(it -> !it.toString().endsWith(".part") && Files.isRegularFile(it))
+                .toList()) {
           stored.append(Files.readString(file, StandardCharsets.ISO_8859_1));
         }
       }

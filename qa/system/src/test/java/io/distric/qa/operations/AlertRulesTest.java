@@ -72,6 +72,6 @@ final class AlertRulesTest {
   /** Whether a line has the value of a metric with these labels. */
   private static boolean fits(String line, String name, @Nullable String labels) {
     return line.matches(Pattern.quote(name) + "[ {].*")
-        && (labels == null || line.contains(labels));
+        && (labels == null || line.contains(labels.replace("!=", "=")));
   }
 }

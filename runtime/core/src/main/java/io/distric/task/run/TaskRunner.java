@@ -312,6 +312,11 @@ public final class TaskRunner {
     }
 
     @Override
+    public boolean atMostOnce() {
+      return assignment.atMostOnce();
+    }
+
+    @Override
     public String taskId() {
       return assignment.task().toString();
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the memory of the instances that an entry changes of its own accord. They may come from
@@ -24,7 +25,7 @@ final class EntryBudget {
   /** A larger instance counts once, although the end of each of its nested ones changes it. */
   private static final long SMALL_BYTES_MAX = 4 << 10;
 
-  /** The result of a command that {@link #admits} refuses. */
+  /** The result of {@link #refusal}. */
   static final Outcome TOO_MANY_DEAD_LETTERS =
       new Outcome.Rejection(
           Outcome.Reason.OVERLOADED,
@@ -58,8 +59,8 @@ final class EntryBudget {
     }
   }
 
-  /** Returns false for a command that would bring too many dead letters into the heap at once. */
-  boolean admits(Command command) {
+  /** Refuses a command that would bring too many dead letters into the heap at once. */
+  @Nullable Outcome refusal(Command command) {
     UUID id =
         switch (command) {
           case Command.RetryInstance retry -> retry.instance();
@@ -69,7 +70,7 @@ final class EntryBudget {
     long size = id == null ? 0 : state.deadLetters.bytesOf(id);
     boolean fits = size == 0 || deadLetterBytes < BYTES_MAX;
     deadLetterBytes += size;
-    return fits || !state.has(EngineFeature.DEAD_LETTERS_ON_DISK);
+    return fits || !state.has(EngineFeature.DEAD_LETTERS_ON_DISK) ? null : TOO_MANY_DEAD_LETTERS;
   }
 
   /** Counts other data that stays in memory until the end of the entry. */

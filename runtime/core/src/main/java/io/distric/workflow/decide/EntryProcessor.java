@@ -80,7 +80,9 @@ public final class EntryProcessor {
     List<Command> commands = entry.commands();
     for (int i = 0; i < commands.size(); i++) {
       Command next = commands.get(i);
-      applier.outcome(budget.admits(next) ? process(next, i) : EntryBudget.TOO_MANY_DEAD_LETTERS);
+      Outcome refusal = growth.admits(next) ? budget.refusal(next) : Growth.BUSY;
+      applier.outcome(refusal == null ? process(next, i) : refusal);
+      growth.nextCause();
     }
     pauses.spread(() -> followed);
     int[] slotsUsed = assignReadyTasks();
@@ -100,7 +102,6 @@ public final class EntryProcessor {
       var _ = decide(d -> LogProcessor.decide(d, state, ended));
     }
     return switch (command) {
-      case Command.AcceptMessage _ when !growth.acceptsMessages() -> Growth.BUSY;
       case Command.AcceptMessage message ->
           accept.process(message, position, applier.events(), this::decide);
       case Command.CompleteTask report ->
@@ -176,7 +177,7 @@ public final class EntryProcessor {
 
   /** A block never waits: its wait has begun, and it is a single instance. */
   private boolean mustWait(InstanceState outer, FollowUp.Start start) {
-    return growth.turn(outer.header) != Growth.Turn.NOW
+    return !growth.starts(outer, start.nested())
         && !(outer.header.plan.node(start.ordinal()).work() instanceof PlanNode.Block);
   }
 
@@ -291,6 +292,7 @@ public final class EntryProcessor {
       if (instance == null) {
         break;
       }
+      growth.nextCause();
       if (!pauses.changesBeforeTimer(instance)) {
         decideOrFail(instance, decision -> Attempts.timersFire(decision.draft(instance)));
       }

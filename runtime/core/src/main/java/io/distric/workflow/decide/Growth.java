@@ -1,15 +1,18 @@
 package io.distric.workflow.decide;
 
 import io.distric.api.Event;
+import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.Room;
 import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceHeader;
 import io.distric.workflow.state.InstanceState;
-import io.distric.workflow.state.NestedLoad;
+import io.distric.workflow.state.NestedRuns;
 import io.distric.workflow.state.Outcome;
+import io.distric.workflow.state.TaskState;
 import java.util.Collection;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,15 +20,15 @@ import org.jspecify.annotations.Nullable;
  * for one entry.
  *
  * <p>Instances can go to disk only after the entry, so the values that the entry computes have a
- * limit too. Work that can wait stops well below it: first messages, then timers and nested starts.
- * Only the rest, such as the steps after the report of a worker, can fail at the limit.
+ * limit too. The commands, timers and nested starts after it wait for a later entry. An instance
+ * fails only if a single command or timer computes too much.
  */
 final class Growth {
 
   /** For decisions that change no state. */
   static final Growth UNLIMITED = new Growth();
 
-  /** The outcome of a message that the entry does not accept any more. */
+  /** The outcome of a command that the entry does not accept any more. Its sender repeats it. */
   static final Outcome BUSY =
       new Outcome.Rejection(
           Outcome.Reason.OVERLOADED, "other workflows are computing large values; try again");
@@ -50,6 +53,9 @@ final class Growth {
 
   private final Room room;
   private long keptBytes;
+
+  /** The value of {@link #keptBytes} before the current command or timer. */
+  private long keptBefore;
 
   private record Entry(EngineState state, EntryBudget budget, Collection<FollowUp> pending) {}
 
@@ -86,22 +92,39 @@ final class Growth {
     return fault instanceof NoRoomException ? new Event.Failure(NO_ROOM, message) : null;
   }
 
-  /** Returns the limit for one instance, and for the values of one entry, in bytes. */
-  private long bytesMax() {
-    return Math.max(room.bytes() / 2, VALUES_MIN * room.valueBytesMax());
+  /** Returns the limit for one instance, and for the values of one command, in bytes. */
+  private long bytesMax(long roomBytes) {
+    return Math.max(roomBytes / 2, VALUES_MIN * room.valueBytesMax());
+  }
+
+  private long bytesMax(InstanceDraft instance) {
+    return bytesMax(room.bytesFor(instance.header.receivedAt));
   }
 
   /** Returns the size of a record of effects above which its loops start nothing more. */
-  long recordBytesMax() {
-    return Math.min(RECORD_BYTES_MAX, Math.max(room.bytes() / 2, room.valueBytesMax()));
+  long recordBytesMax(InstanceDraft instance) {
+    long half = room.bytesFor(instance.header.receivedAt) / 2;
+    return Math.min(RECORD_BYTES_MAX, Math.max(half, room.valueBytesMax()));
   }
 
-  boolean acceptsMessages() {
-    return keptBytes <= bytesMax() / 4;
+  /** Returns false for a command that can compute values, if the entry has enough of them. */
+  boolean admits(Command command) {
+    return keptBytes <= bytesMax(room.bytes()) / 4
+        || !(command instanceof Command.AcceptMessage
+            || command instanceof Command.EndAttempt
+            || command instanceof Command.SendSignal
+            || command instanceof Command.CancelInstance
+            || command instanceof Command.RetryInstance
+            || command instanceof Command.MoveInstance);
   }
 
   boolean firesTimers() {
-    return keptBytes <= bytesMax() / 2;
+    return keptBytes <= bytesMax(room.bytes()) / 2;
+  }
+
+  /** Begins a command or timer. What the entry has computed before cannot make it fail. */
+  void nextCause() {
+    keptBefore = keptBytes;
   }
 
   /** Returns whether the entry can give another task to a worker. */
@@ -109,35 +132,58 @@ final class Growth {
     return entry == null || entry.budget.allows(EntryBudget.Work.ASSIGNMENTS);
   }
 
-  /**
-   * Returns whether an instance can start a nested one. Deeper ones may take more of the room, and
-   * one of each depth can always run. So outer loops cannot take the room that inner ones need.
-   */
-  Turn turn(InstanceHeader outer) {
+  /** Returns whether a step can plan nested starts. Each one must then pass {@link #starts}. */
+  Turn turnToPlan(InstanceDraft outer) {
     if (entry == null) {
       return Turn.NOW;
     }
-    int depth = outer.depth() + 1;
-    NestedLoad load = entry.state.nested;
-    if (load.bytes() >= room.nestedBytes(depth) && load.hasDepth(depth)) {
+    if (!hasRoom(entry.state, outer.header, firstOpen(outer.tasks) == null)) {
       return Turn.WHEN_ROOM;
     }
-    return firesTimers() && entry.budget.allows(EntryBudget.Work.NESTED_STARTS)
-        ? Turn.NOW
-        : Turn.NEXT_ENTRY;
+    return firesTimers() && entry.pending.size() <= PENDING_MAX ? Turn.NOW : Turn.NEXT_ENTRY;
   }
 
-  /** Returns whether a step can plan nested starts. Each one needs its {@link #turn} again. */
-  Turn turnToPlan(InstanceHeader outer) {
-    Turn turn = turn(outer);
-    boolean crowded = entry != null && entry.pending.size() > PENDING_MAX;
-    return turn == Turn.NOW && crowded ? Turn.NEXT_ENTRY : turn;
+  /** Returns whether a planned instance can start now. */
+  boolean starts(InstanceState outer, UUID nested) {
+    return entry == null
+        || (hasRoom(entry.state, outer.header, nested.equals(firstOpen(outer.tasks)))
+            && firesTimers()
+            && entry.budget.allows(EntryBudget.Work.NESTED_STARTS));
+  }
+
+  /**
+   * Deeper instances may take more of the room, so that outer loops cannot take what inner ones
+   * need. An outermost instance can always run its first nested instance, this one its first, and
+   * so on. So no instance waits for another workflow.
+   *
+   * @param first whether the new instance is the first open one of the outer instance
+   */
+  private boolean hasRoom(EngineState state, InstanceHeader outer, boolean first) {
+    return state.nested.bytes() < room.nestedBytes(outer.depth() + 1)
+        || (first && isFirst(state, outer));
+  }
+
+  private static boolean isFirst(EngineState state, InstanceHeader instance) {
+    InstanceState outer =
+        instance.nesting == null ? null : state.instances.get(instance.nesting.outer());
+    return outer == null
+        || (instance.id().equals(firstOpen(outer.tasks)) && isFirst(state, outer.header));
+  }
+
+  private static @Nullable UUID firstOpen(@Nullable TaskState[] tasks) {
+    for (TaskState task : tasks) {
+      NestedRuns runs = task == null ? null : task.runs();
+      if (runs != null && !runs.open().isEmpty()) {
+        return runs.open().getFirst();
+      }
+    }
+    return null;
   }
 
   /**
    * Counts a computed value that an instance stores or publishes.
    *
-   * @throws NoRoomException if the instance or the entry would exceed its limit
+   * @throws NoRoomException if the instance or the command would exceed its limit
    */
   void keep(InstanceDraft instance, long bytes) {
     if (entry == null) {
@@ -145,8 +191,8 @@ final class Growth {
     }
     if (bytes > SMALL_BYTES) {
       requireRoom(instance, bytes);
-      if (keptBytes + instance.decision.keptBytes + bytes > bytesMax()) {
-        throw noRoom("the values that the partition computes at this moment have");
+      if (keptBytes - keptBefore + instance.decision.keptBytes + bytes > bytesMax(instance)) {
+        throw noRoom(instance, "the values that one message, result or timer leads to have");
       }
     }
     instance.decision.keptBytes += bytes;
@@ -160,16 +206,16 @@ final class Growth {
     }
     // The record of effects has a limit of its own.
     long record = stored.effects == null ? 0 : stored.effects.bytes();
-    if (stored.bytes + stored.elementBytes() - record + moreBytes > bytesMax()) {
-      throw noRoom("the data of the instance has");
+    if (stored.bytes + stored.elementBytes() - record + moreBytes > bytesMax(instance)) {
+      throw noRoom(instance, "the data of the instance has");
     }
   }
 
-  private NoRoomException noRoom(String subject) {
+  private NoRoomException noRoom(InstanceDraft instance, String subject) {
     return new NoRoomException(
         subject
             + " more than "
-            + bytesMax()
+            + bytesMax(instance)
             + " bytes; keep smaller values, or raise coordinate.openBytesMax or the memory of the"
             + " namespace");
   }
@@ -178,6 +224,7 @@ final class Growth {
   void count(Decision decision) {
     if (entry != null) {
       keptBytes += decision.keptBytes;
+      entry.budget.count(decision.keptBytes);
       entry.budget.count(decision.assignment == null ? 0 : decision.assignment.input().length);
     }
   }

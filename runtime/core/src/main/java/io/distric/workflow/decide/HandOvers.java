@@ -127,7 +127,7 @@ final class HandOvers {
     EffectCounts counts = run.counts();
     boolean full =
         outer.record().ended().runs() + counts.runs() > RUNS_MAX
-            || outer.record().bytes() > outer.decision.growth.recordBytesMax() / 2;
+            || outer.record().bytes() > outer.decision.growth.recordBytesMax(outer) / 2;
     if (counts.needed() == 0) {
       return full || run.place().kind() == RunPlace.Kind.ROUND;
     }

@@ -178,7 +178,7 @@ final class NestedSteps {
     if (runs.failure() != null && instance.context.has(EngineFeature.MEMORY_BUDGET)) {
       count = runs.next();
     }
-    Growth.Turn turn = instance.decision.growth.turnToPlan(instance.header);
+    Growth.Turn turn = instance.decision.growth.turnToPlan(instance);
     int openMax =
         Math.min(parallel, runs.open().size() + (turn == Growth.Turn.NOW ? STARTS_MAX : 0));
     while (runs.open().size() < openMax && runs.next() < count) {
@@ -223,7 +223,8 @@ final class NestedSteps {
     }
     NestedRuns runs = runs(instance, ordinal).before(start.number(), start.nested());
     boolean ends = runs.failure() != null || instance.phase == Phase.SETTLING;
-    long next = nextTry(instance, ordinal, instance.decision.growth.turn(instance.header));
+    instance.tasks[ordinal] = task.with(runs);
+    long next = nextTry(instance, ordinal, instance.decision.growth.turnToPlan(instance));
     instance.tasks[ordinal] =
         task.nested(runs, instance.context.now(), ends ? Long.MAX_VALUE : next);
     if (!ends || !runs.open().isEmpty()) {
@@ -262,7 +263,7 @@ final class NestedSteps {
           "the record of the effects that '"
               + node.id()
               + "' could undo has reached its limit of "
-              + instance.decision.growth.recordBytesMax()
+              + instance.decision.growth.recordBytesMax(instance)
               + " bytes; split the work among several instances, or raise coordinate.openBytesMax"
               + " or the memory of the namespace";
       failure = new Event.Failure(EFFECTS, message);
@@ -300,7 +301,7 @@ final class NestedSteps {
 
   private static boolean isFull(InstanceDraft instance) {
     return instance.effects != null
-        && instance.effects.bytes() > instance.decision.growth.recordBytesMax();
+        && instance.effects.bytes() > instance.decision.growth.recordBytesMax(instance);
   }
 
   /** Adds the failure of an undo inside a step to the failure of the step. */

@@ -5,6 +5,7 @@ import io.distric.dsl.compile.CompiledExpression;
 import io.distric.dsl.expand.TimeRewriter;
 import io.distric.dsl.value.EarlierMeaning;
 import io.distric.dsl.value.Scope;
+import io.distric.dsl.value.ValueBudget;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -65,7 +66,8 @@ final class TypedExpressions {
 
   private List<CompiledExpression> compile(VariableTypes variables) {
     List<Expr> rewritten = rewritten(variables);
-    return isUnchanged(rewritten) ? plain : language.compile(rewritten);
+    // The compiler builds literals, and another replica can have this variant already.
+    return isUnchanged(rewritten) ? plain : ValueBudget.apart(() -> language.compile(rewritten));
   }
 
   private List<Expr> rewritten(VariableTypes variables) {

@@ -23,13 +23,28 @@ public enum FailureKind {
     if (hasUnfinishedCompensation(failed)) {
       return UNFINISHED_COMPENSATION;
     }
-    if (failed.failedTask < 0 || failed.error == null) {
+    if (failed.failedTask < 0 || failed.error == null || hasFailedCleanUp(failed)) {
       return ERROR;
     }
     return failed.header.plan.node(failed.failedTask).work() instanceof PlanNode.Fail
             || containsFailStep(failed.tasks[failed.failedTask], failed.error.code())
         ? FAIL_STEP
         : ERROR;
+  }
+
+  /** Returns whether a step of {@code on_failure} has failed, other than a step {@code fail}. */
+  private static boolean hasFailedCleanUp(InstanceState failed) {
+    for (PlanNode node : failed.header.plan.nodes) {
+      TaskState task = failed.tasks[node.ordinal()];
+      if (node.part() == PlanNode.Part.ON_FAILURE
+          && !(node.work() instanceof PlanNode.Fail)
+          && task != null
+          && task.stage() == TaskState.Stage.FAILED
+          && !node.tolerates(task.error())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean hasUnfinishedCompensation(InstanceState failed) {

@@ -1,12 +1,10 @@
 package io.distric.workflow.state;
 
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the open nested instances, and the room that they take. The counts do not depend on which
- * of them are on disk, so all replicas have the same. Confined to the apply thread, except for
- * {@link #bytes}.
+ * Counts the room that the nested instances take. It does not depend on which of them are on disk,
+ * so all replicas have the same. Confined to the apply thread, except for {@link #bytes}.
  */
 public final class NestedLoad {
 
@@ -19,7 +17,6 @@ public final class NestedLoad {
   /** A larger record of effects counts in full, because the outer instance gets it. */
   private static final long SMALL_RECORD_BYTES = 4 << 10;
 
-  private int[] countsByDepth = new int[4];
   private volatile long bytes;
 
   NestedLoad() {}
@@ -27,11 +24,6 @@ public final class NestedLoad {
   /** Returns the room that the nested instances take, in bytes. */
   public long bytes() {
     return bytes;
-  }
-
-  /** Returns whether an open instance has this number of instances around it. */
-  public boolean hasDepth(int depth) {
-    return depth < countsByDepth.length && countsByDepth[depth] > 0;
   }
 
   void replace(@Nullable InstanceState old, @Nullable InstanceState next) {
@@ -43,11 +35,6 @@ public final class NestedLoad {
     if (instance == null || instance.header.nesting == null) {
       return;
     }
-    int depth = instance.header.depth();
-    if (depth >= countsByDepth.length) {
-      countsByDepth = Arrays.copyOf(countsByDepth, 2 * depth);
-    }
-    countsByDepth[depth] += sign;
     long record = instance.effects == null ? 0 : instance.effects.bytes();
     long stored = (instance.bytes + instance.elementBytes()) / DISK_FACTOR;
     bytes += sign * (INSTANCE_BYTES + stored + (record > SMALL_RECORD_BYTES ? record : 0));

@@ -88,6 +88,8 @@ final class DeadLetterLimitTest {
           wait open: signal("never") while { fail no: "no" } | fail_step
           foreach each: n in [1] { task pay: t.pay } | error
           foreach each: n in [1] { task pay: fail } | error
+          fail no: "no" on failure { task pay: t.pay } | error
+          fail no: "no" on failure { task tell: t.tell } | fail_step
           """)
   void shouldFindTheStepFailInNestedInstances(String steps, String kind) {
     // given

@@ -121,6 +121,49 @@ final class GrowthTest {
   }
 
   @Test
+  void shouldFailNoInstanceBecauseOfOthersInTheSameEntry() {
+    // given
+    EngineRig rig = rig("task first: t.a\noutput { t: " + LARGE + " }");
+    rig.apply(room(1 << 20));
+    List<Command> reports = new ArrayList<>();
+    for (int i = 0; i < 8; i++) {
+      Assignment task =
+          EngineRig.only(
+              rig.apply(
+                  EngineRig.message("m" + i, "main", INPUT.replace('\'', '"'), Options.NONE)));
+      reports.add(new Command.CompleteTask(task.task(), task.attempt(), EngineRig.bytes("{}")));
+    }
+    List<Status> ends = new ArrayList<>();
+
+    // when: a worker repeats its reports until all are accepted
+    for (boolean refused = true; refused; ) {
+      Applied applied = rig.apply(reports.toArray(Command[]::new));
+      applied.finished().forEach(ended -> ends.add(ended.status()));
+      refused = applied.outcomes().contains(Growth.BUSY);
+    }
+
+    // then
+    assertEquals(Collections.nCopies(8, Status.COMPLETED), ends);
+  }
+
+  @Test
+  void shouldRunTheLoopsOfAnInstanceWhileAnotherOneFillsTheRoom() {
+    // given
+    EngineRig rig = rig(loops(10, "wait s: signal(\"go\")"));
+    rig.workflows.put(
+        "other", TestWorld.read("workflow other { " + loops(10, "task t: t.t") + " }").getFirst());
+    rig.apply(room(10_000));
+    rig.start("main", list(10));
+
+    // when
+    Applied applied = rig.apply(EngineRig.message("second", "other", list(2), Options.NONE));
+
+    // then
+    assertTrue(rig.engine.isRoomFull());
+    assertEquals("t", EngineRig.only(applied).step());
+  }
+
+  @Test
   void shouldFailAnInstanceThatCanNeverGetItsRoom() {
     // given
     StringBuilder steps = new StringBuilder();
@@ -205,8 +248,9 @@ final class GrowthTest {
     assertEquals(0, rig.engine.gauges().openInstances());
   }
 
-  @Test
-  void shouldUndoAllRoundsOfALoopWhoseRecordFillsTheRoom() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldUndoAllRoundsOfALoopWhoseRecordFillsItsFirstRoom(boolean shrinks) {
     // given
     EngineRig rig =
         rig(
@@ -221,6 +265,10 @@ final class GrowthTest {
     for (Applied last = rig.start("main", "{}"); !last.assignments().isEmpty(); ) {
       Assignment task = EngineRig.only(last);
       steps.add(task.step());
+      if (shrinks && steps.size() == 1) {
+        Room small = new Room(1 << 20, ValueBudget.BYTES_MIN);
+        rig.apply(small.after(Room.of(rig.engine.values()), rig.engine.gauges().now()).toCommand());
+      }
       last = rig.complete(task, task.step().equals("a") ? result : "{}");
       ended.addAll(last.finished());
       last = last.assignments().isEmpty() ? rig.advance(1000) : last;

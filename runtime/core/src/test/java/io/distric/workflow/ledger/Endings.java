@@ -4,6 +4,7 @@ import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.Status;
 import io.distric.workflow.EngineRig;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,9 @@ final class Endings {
   /** Whether an undo may be impossible: after a move, an upgrade or {@code cancel --now}. */
   boolean mayLackUndos;
 
+  /** Whether the engine level has risen during the story. */
+  boolean upgraded;
+
   private final Catalog catalog;
   private final Ledger ledger;
   private final Journal journal;
@@ -27,6 +31,12 @@ final class Endings {
 
   /** The version in which each wait has first ended. */
   private final Map<String, Integer> waitsEnded = new HashMap<>();
+
+  /**
+   * The effects that child workflows have not undone. After an upgrade, only the outer record can
+   * know of those from an earlier run. Then the outermost instance has to report them.
+   */
+  private final List<Effect> leftToOuter = new ArrayList<>();
 
   private boolean undoFailed;
   private boolean compensationFailed;
@@ -87,13 +97,22 @@ final class Endings {
     boolean cancelled = instance.status() == Status.CANCELLED && error.code().equals("cancelled");
     if (instance.status() == Status.COMPENSATED
         || (cancelled && compensates && !now && !namesEffects)) {
-      expectNone(Rule.LEFT_BY_COMPENSATION, ledger.left(place.text(), version));
+      List<Effect> left = ledger.left(place.text(), version);
+      if (instance.parent() != null && upgraded) {
+        leftToOuter.addAll(left);
+      } else {
+        expectNone(Rule.LEFT_BY_COMPENSATION, left);
+      }
     } else if (instance.status() == Status.COMPLETED) {
       expectNone(Rule.WENT_ON_FROM_UNDONE, ledger.missing(place));
     } else if (error.code().equals(COMPENSATION_FAILED) && !mayFail) {
       journal.broke(Rule.FAILED_WITHOUT_CAUSE, error.message());
     }
     if (instance.parent() == null) {
+      if (!error.code().equals(COMPENSATION_FAILED)) {
+        expectNone(Rule.LEFT_BY_COMPENSATION, leftToOuter.stream().filter(Effect::stands).toList());
+      }
+      leftToOuter.clear();
       if (compensationFailed && instance.status() == Status.COMPLETED) {
         journal.broke(Rule.WENT_ON_IN_COMPENSATION, "the instance has completed");
       }

@@ -133,7 +133,8 @@ final class Story {
 
   private void prepareRepair() {
     raiseLevel(lastLevel);
-    world.endings.mayLackUndos |= firstLevel < lastLevel;
+    world.endings.upgraded = firstLevel < lastLevel;
+    world.endings.mayLackUndos |= world.endings.upgraded;
   }
 
   private void goOn() {

@@ -31,7 +31,16 @@ final class StatePartTest {
           "hash");
 
   private static final Set<String> FROM_INSTANCES =
-      Set.of("instances", "openIndex", "labels", "timers", "keys", "ready", "sessions", "waiting");
+      Set.of(
+          "nested",
+          "instances",
+          "openIndex",
+          "labels",
+          "timers",
+          "keys",
+          "ready",
+          "sessions",
+          "waiting");
 
   private final FilledState filled = new FilledState(PartitionEngine.LEVEL_MAX);
 

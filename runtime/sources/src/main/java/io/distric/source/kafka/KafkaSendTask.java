@@ -67,7 +67,7 @@ final class KafkaSendTask implements SendingTask {
     } catch (IllegalArgumentException e) {
       return TaskOutcome.rejected("bad_input", String.valueOf(e.getMessage()));
     }
-    return send(record);
+    return send(record, context.atMostOnce());
   }
 
   private static boolean allows(String allowed, String topic) {
@@ -119,7 +119,8 @@ final class KafkaSendTask implements SendingTask {
   }
 
   /** Sends a record, and sends it again if another attempt closes its producer. */
-  private TaskOutcome send(ProducerRecord<byte[], byte[]> record) throws InterruptedException {
+  private TaskOutcome send(ProducerRecord<byte[], byte[]> record, boolean atMostOnce)
+      throws InterruptedException {
     boolean sent = false;
     for (int tries = 0; tries < TRIES_MAX && !producers.isClosed(); tries++) {
       if (Thread.interrupted()) {
@@ -129,6 +130,9 @@ final class KafkaSendTask implements SendingTask {
         return sendOnce(record);
       } catch (ProducerClosedException closed) {
         sent |= closed.hadRecord;
+        if (sent && atMostOnce) {
+          break;
+        }
       } catch (ExecutionException e) {
         Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
         return sent ? unconfirmed(cause) : failure(cause, record.topic(), true);

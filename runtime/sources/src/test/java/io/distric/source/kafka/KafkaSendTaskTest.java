@@ -1,5 +1,6 @@
 package io.distric.source.kafka;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,16 +15,18 @@ import java.util.Map;
 import java.util.concurrent.FutureTask;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("all")
 final class KafkaSendTaskTest {
 
   @TempDir private Path dir;
 
-  @Test
-  void shouldSendAgainWhenAnotherAttemptClosesTheProducer() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldSendAgainWhenAnotherAttemptClosesTheProducer(boolean atMostOnce) throws Exception {
     try (KafkaBroker kafka = new KafkaBroker(dir)) {
       // given: a record waits for the broker
       kafka.create("t", 1);
@@ -33,7 +36,8 @@ final class KafkaSendTaskTest {
       KafkaProducers producers = new KafkaProducers(KafkaSettings.of(config));
       KafkaSendTask task = new KafkaSendTask(config, producers);
       try {
-        Attempt attempt = new Attempt("t", "i", "s", 1, "k", Map.of("topic", "t", "value", "a"));
+        Attempt attempt =
+            new Attempt("t", "i", "s", 1, "k", atMostOnce, Map.of("topic", "t", "value", "a"));
         assertInstanceOf(TaskOutcome.Completed.class, task.execute(attempt));
         KafkaProducer<byte[], byte[]> shared = producers.take();
         producers.release(shared);
@@ -47,7 +51,8 @@ final class KafkaSendTaskTest {
         kafka.start();
 
         // then
-        assertInstanceOf(TaskOutcome.Completed.class, patient.get(), patient.get()::toString);
+        TaskOutcome outcome = patient.get();
+        assertEquals(!atMostOnce, outcome instanceof TaskOutcome.Completed, outcome::toString);
       } finally {
         task.close();
       }
@@ -71,6 +76,7 @@ final class KafkaSendTaskTest {
       String stepId,
       int attempt,
       String idempotencyKey,
+      boolean atMostOnce,
       Map<String, Object> input)
       implements TaskContext {
 

@@ -40,6 +40,11 @@ public interface TaskContext {
     return Optional.empty();
   }
 
+  /** Whether the step has the option {@code at_most_once}. The task must then repeat no request. */
+  default boolean atMostOnce() {
+    return false;
+  }
+
   /** Time at which the attempt times out. */
   Instant deadline();
 

@@ -93,7 +93,7 @@ record ClusterCommands(
         () -> {
           allow(node);
           return ("'%s' has not copied all data and cannot vote yet; check that the other"
-                      + " coordinators can reach its replica.advertise and replica.port")
+                  + " coordinators can reach its replica.advertise and replica.port")
               .formatted(node);
         });
   }

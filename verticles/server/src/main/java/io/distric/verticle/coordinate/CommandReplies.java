@@ -70,7 +70,7 @@ final class CommandReplies {
             again.add(messages.part(retries));
           }
         }
-        case Work.Reports reports -> replyIfComplete(slice, reports.request());
+        case Work.Reports reports -> replyToWorker(slice, reports.request(), outcomes);
         case Work.Operations operations ->
             replyToOperator(slice, operations.request(), outcomes, applied.index());
         case Work.LeaderCommands _ -> {}
@@ -80,8 +80,16 @@ final class CommandReplies {
     return again;
   }
 
-  /** Replies to a request when its last command has been applied. */
-  private static void replyIfComplete(CommandQueue.Slice slice, Message<?> request) {
+  /** Replies when the last report has been applied. After a failure, the worker repeats all. */
+  private static void replyToWorker(
+      CommandQueue.Slice slice, Message<?> request, List<Outcome> outcomes) {
+    for (Outcome outcome : outcomes) {
+      if (outcome instanceof Outcome.Rejection(var reason, String why)
+          && reason == Outcome.Reason.OVERLOADED) {
+        request.fail(ProblemCode.OVERLOADED.status(), why);
+        return;
+      }
+    }
     if (slice.to() == slice.work().size()) {
       request.reply(null);
     }

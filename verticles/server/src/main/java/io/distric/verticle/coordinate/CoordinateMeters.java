@@ -82,6 +82,7 @@ final class CoordinateMeters {
   void registerGauges(PartitionMachine machine, InstantSource clock) {
     gauge(Metrics.INSTANCES_BYTES, machine, it -> it.engine().memory().heapBytes());
     gauge(Metrics.INSTANCES_ON_DISK, machine, it -> it.engine().memory().instancesOnDisk());
+    gauge(Metrics.INSTANCES_ROOM_FULL, machine, it -> it.engine().isRoomFull() ? 1 : 0);
     gauge(Metrics.DEAD_LETTERS, machine, it -> it.gauges().deadLetters());
     gauge(Metrics.DEAD_LETTER_BYTES, machine, it -> it.gauges().deadLetterBytes());
     gauge(Metrics.PAUSES, machine, it -> it.engine().pauses().named().size());

@@ -337,7 +337,7 @@ final class PartitionLeader {
         state.deadLetterBytes(), settings.deadLetterBytesMax(state), settingsCheckedAt);
     settings.changes(state, engineLevel.getAsInt()).forEach(this::addOwn);
     int level = Math.max(state.level(), engineLevel.getAsInt());
-    room.changes(config, machine.engine(), level).forEach(this::addOwn);
+    room.changes(config, machine.engine(), state, level).forEach(this::addOwn);
     connectionLimits.changes(state.level()).forEach(this::addOwn);
     ownTypes.changes(state.level()).forEach(this::addOwn);
   }

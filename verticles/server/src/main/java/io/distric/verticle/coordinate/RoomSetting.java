@@ -7,6 +7,7 @@ import io.distric.config.NodeConfig;
 import io.distric.dsl.value.ValueBudget;
 import io.distric.verticle.refusal.StorageLimits;
 import io.distric.workflow.PartitionEngine;
+import io.distric.workflow.state.EngineGauges;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -28,7 +29,7 @@ final class RoomSetting {
    *
    * @param level engine level that the partition has, or is about to get
    */
-  List<Command> changes(NodeConfig config, PartitionEngine engine, int level) {
+  List<Command> changes(NodeConfig config, PartitionEngine engine, EngineGauges state, int level) {
     if (!EngineFeature.MEMORY_BUDGET.isIn(level)) {
       return List.of();
     }
@@ -36,7 +37,7 @@ final class RoomSetting {
         Math.max(config.ingest().messageBytesMax(), config.execute().resultBytesMax());
     Room room =
         new Room(StorageLimits.openBytesMax(config.coordinate()), ValueBudget.bytesMax(inputBytes));
-    if (engine.nestedBytes() >= room.nestedBytes(1) && System.nanoTime() - warnsAt >= 0) {
+    if (engine.isRoomFull() && System.nanoTime() - warnsAt >= 0) {
       warnsAt = System.nanoTime() + WARNING_NANOS;
       LOG.warn(
           "Loops and child workflows wait for room, because their open instances take {} of the {}"
@@ -45,6 +46,11 @@ final class RoomSetting {
           room.bytes(),
           config.coordinate().openBytesMax().scope().memoryHint());
     }
-    return room.equals(Room.of(engine.values())) ? List.of() : List.of(room.toCommand());
+    Room stored = Room.of(engine.values());
+    if (room.bytes() == stored.bytes() && room.valueBytesMax() == stored.valueBytesMax()) {
+      return List.of();
+    }
+    boolean hasInstances = state.openInstances() + state.deadLetters() > 0;
+    return List.of((hasInstances ? room.after(stored, state.now()) : room).toCommand());
   }
 }

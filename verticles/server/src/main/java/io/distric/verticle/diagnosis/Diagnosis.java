@@ -170,7 +170,7 @@ public final class Diagnosis {
                   NamespaceFindings.survives(report.cluster().getInteger("survives_failures"))),
           report.isOfDefault()
               ? "start them, or see their logs. Run 'distric cluster remove' for those that are"
-                    + " gone for good"
+                  + " gone for good"
               : "start them, or see their logs. To replace them, an admin of the cluster runs 'distric namespace place %s'"
                   .formatted(report.namespace()));
     }
@@ -377,6 +377,11 @@ public final class Diagnosis {
       addProblem(
           report.name() + " cannot write waiting instances to disk, so that they fill its memory",
           freeDisk);
+    }
+    if (metrics.sum("distric_instances_room_full") > 0) {
+      addHint(
+          "loops and child workflows on " + report.name() + " wait for room",
+          "cancel open instances, or raise coordinate.openBytesMax or the memory of the namespace");
     }
     for (Metrics.Sample sample : metrics.positive("distric_messages_shed_total").toList()) {
       String limit = sample.labels().getOrDefault("limit", "");

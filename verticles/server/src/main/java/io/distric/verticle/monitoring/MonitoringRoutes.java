@@ -80,8 +80,8 @@ public record MonitoringRoutes(
 
   void ready(Call call) {
     Health.Report report = health.report();
-    String wanted = call.request().getParam("namespaces", "false");
-    if (wanted.equals("false") || namespaces.haveOpened()) {
+    String wanted = call.request().getParam("namespaces");
+    if (wanted == null || wanted.equals("false") || namespaces.haveOpened()) {
       send(call, report);
       return;
     }

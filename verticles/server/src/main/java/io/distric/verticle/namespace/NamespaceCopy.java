@@ -4,6 +4,7 @@ import io.distric.access.NamespaceInfo;
 import io.distric.client.json.JsonMap;
 import io.distric.codec.JsonText;
 import io.distric.replica.SoleMember.LastEntry;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,6 +24,9 @@ record NamespaceCopy(
   private static final Comparator<LastEntry> AGE =
       Comparator.comparingLong(LastEntry::term).thenComparingLong(LastEntry::index);
 
+  /** A copy that has worked within this time is as new as a sudden loss of the others allows. */
+  private static final Duration RECENT = Duration.ofMinutes(10);
+
   NamespaceCopy {
     logs = List.copyOf(logs);
   }
@@ -32,7 +36,7 @@ record NamespaceCopy(
    *
    * @param all the copies of the coordinators that answer
    */
-  List<String> warnings(NamespaceInfo namespace, List<NamespaceCopy> all) {
+  List<String> warnings(NamespaceInfo namespace, List<NamespaceCopy> all, long now) {
     List<String> warnings = new ArrayList<>();
     if (!unusable.isEmpty()) {
       return warnings;
@@ -49,6 +53,10 @@ record NamespaceCopy(
           ("the namespace has not worked on %s since its start, so this copy lacks everything that"
                   + " happened while it was down")
               .formatted(coordinator));
+    } else if (now - workedAt > RECENT.toMillis() && !neededAlways) {
+      warnings.add(
+          "the namespace last worked on %s at %s, so this copy lacks what the others did after that"
+              .formatted(coordinator, Instant.ofEpochMilli(workedAt)));
     }
     for (NamespaceCopy other : all) {
       List<String> newer = other.logs.stream().filter(this::lacks).map(LastEntry::log).toList();

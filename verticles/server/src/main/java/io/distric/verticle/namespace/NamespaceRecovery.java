@@ -14,6 +14,7 @@ import io.distric.verticle.cluster.Coordinators;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.running.RunningNamespace;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -42,10 +43,14 @@ record NamespaceRecovery(RunningNamespace home) {
    */
   record Survey(NamespaceInfo namespace, List<NamespaceCopy> copies, List<String> silent) {
 
+    List<String> warnings(NamespaceCopy copy) {
+      return copy.warnings(namespace, copies, InstantSource.system().millis());
+    }
+
     JsonText json() {
       JsonText out = new JsonText(1024).object().name("copies").list();
       for (NamespaceCopy copy : copies) {
-        copy.writeTo(out.object()).name("warnings").texts(copy.warnings(namespace, copies));
+        copy.writeTo(out.object()).name("warnings").texts(warnings(copy));
         out.endObject();
       }
       return out.endList().name("unreachable").texts(silent).endObject();
@@ -129,7 +134,7 @@ record NamespaceRecovery(RunningNamespace home) {
     if (!copy.unusable().isEmpty()) {
       throw refused(name, node, copy.unusable() + ". " + choice);
     }
-    List<String> warnings = copy.warnings(survey.namespace(), survey.copies());
+    List<String> warnings = survey.warnings(copy);
     if (!warnings.isEmpty() && !acceptsOld) {
       throw refused(
           name,

@@ -209,8 +209,8 @@ class TrialRouteTest {
             .mapToObj("rule r%d { run w { text: text } }\n"::formatted)
             .collect(Collectors.joining()));
 
-    // when
-    Reply reply = trial("message", JsonObject.of("text", "x".repeat(200_000)));
+    // when: the inputs fit the budget for values, but not the answer
+    Reply reply = trial("message", JsonObject.of("text", "x".repeat(83_850)));
 
     // then
     assertTrue(reply.json().getBoolean("truncated"));

@@ -101,6 +101,18 @@ final class DiagnosisTest {
   }
 
   @Test
+  void shouldReportAFullRoom() {
+    // given
+    String metrics = HEALTHY + "distric_instances_room_full{partition=\"0\"} 1.0\n";
+
+    // when
+    List<String> found = findings(cluster("n1", "n1", "n2", "n3"), nodes("active"), metrics);
+
+    // then
+    assertEquals(List.of("hint: loops and child workflows on http://n1 wait for room"), found);
+  }
+
+  @Test
   void shouldReportTheShortestTimeAfterWhichIdsAreForgotten() {
     // given
     String metrics =

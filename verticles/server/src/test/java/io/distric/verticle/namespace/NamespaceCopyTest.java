@@ -26,10 +26,10 @@ final class NamespaceCopyTest {
     // then
     assertEquals(
         List.of("n2 has newer entries in facts, tasks-0"),
-        first.warnings(namespace, List.of(first, second)));
+        first.warnings(namespace, List.of(first, second), 1));
     assertEquals(
         List.of("n1 has newer entries in catalog"),
-        second.warnings(namespace, List.of(first, second)));
+        second.warnings(namespace, List.of(first, second), 1));
   }
 
   @Test
@@ -38,8 +38,19 @@ final class NamespaceCopyTest {
     NamespaceCopy restarted = copy("n1", 0, new LastEntry("catalog", 3, 5));
 
     // then
-    assertEquals(List.of(), restarted.warnings(on("n1", "n2"), List.of(restarted)));
-    assertEquals(1, restarted.warnings(on("n1", "n2", "n3"), List.of(restarted)).size());
+    assertEquals(List.of(), restarted.warnings(on("n1", "n2"), List.of(restarted), 1));
+    assertEquals(1, restarted.warnings(on("n1", "n2", "n3"), List.of(restarted), 1).size());
+  }
+
+  @Test
+  void shouldWarnOfACopyThatHasNotWorkedForALongTime() {
+    // given
+    NamespaceCopy closed = copy("n1", 1000, new LastEntry("catalog", 3, 5));
+    NamespaceInfo namespace = on("n1", "n2", "n3");
+
+    // then
+    assertEquals(List.of(), closed.warnings(namespace, List.of(closed), 60_000));
+    assertEquals(1, closed.warnings(namespace, List.of(closed), 3_600_000).size());
   }
 
   private static NamespaceCopy copy(String node, long workedAt, LastEntry... logs) {
