@@ -72,10 +72,10 @@ final class NamespaceLifeTest {
     cluster.start(2);
 
     // then
-    assertEquals(JsonArray.of("n0", "n1"), fraud.entry(0).getJsonArray("coordinators"));
+    assertEquals(JsonArray.of("n0", "n1", "n2"), fraud.entry(0).getJsonArray("coordinators"));
     fraud.awaitInstances(2, 0);
     assertEquals(1, old.size());
-    LocalCluster.await("n2 deletes the old data", () -> fraud.folders(2).isEmpty());
+    LocalCluster.await("n2 deletes the old data", () -> !fraud.folders(2).contains(old.getFirst()));
   }
 
   @Test

@@ -101,7 +101,7 @@ final class LowerLimitsTest {
           "both have their budgets",
           () ->
               run(node, "namespace list")
-                  .matches("(?s).*small .* 1 +5000\\s+team .* 40 +5000\\s*"));
+                  .matches("(?s).*small .* 1 +5000 +0\\s+team .* 40 +5000 +0\\s*"));
     }
   }
 
