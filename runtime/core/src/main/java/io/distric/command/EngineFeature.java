@@ -457,6 +457,9 @@ public enum EngineFeature {
    */
   MEMORY_BUDGET(8),
 
+  /** The values of a partition have the limits of its journal and of the history database. */
+  STORED_RETENTION(8),
+
   /** New instances keep a record of their effects, which undos, retries, moves and keys read. */
   EFFECT_RECORD(8);
 

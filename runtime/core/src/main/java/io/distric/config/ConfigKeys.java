@@ -30,7 +30,7 @@ final class ConfigKeys {
   /** Returns the components of {@link NodeConfig} that have keys. */
   static List<RecordComponent> sections() {
     return Stream.of(NodeConfig.class.getRecordComponents())
-        .filter(component -> component.getType() != Scope.class)
+        .filter(component -> component.getType().isRecord() && component.getType() != Scope.class)
         .toList();
   }
 

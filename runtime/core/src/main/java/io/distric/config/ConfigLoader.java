@@ -4,9 +4,11 @@ import io.distric.config.Constraints.ViolatedException;
 import io.distric.config.LoadedConfig.Setting;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,9 @@ public final class ConfigLoader {
 
   /** Values that a namespace gets from its node, by {@code section.key}. */
   private final Map<String, Object> given = new HashMap<>();
+
+  /** The retention settings that the operator has set, also for the node of a namespace. */
+  private final Set<RetentionSetting> retentionsSet = EnumSet.noneOf(RetentionSetting.class);
 
   private Scope scope = Scope.NODE;
 
@@ -92,13 +97,16 @@ public final class ConfigLoader {
   /**
    * Creates the configuration of a namespace.
    *
+   * @param node configuration of the node
    * @param given values by {@code section.key}; other keys have their defaults
    * @param file YAML file that overrides them, or null
    */
-  static NodeConfig derive(Map<String, Object> given, @Nullable Path file, Scope scope)
+  static NodeConfig derive(
+      NodeConfig node, Map<String, Object> given, @Nullable Path file, Scope scope)
       throws ConfigException {
     ConfigLoader loader = new ConfigLoader();
     loader.scope = scope;
+    loader.retentionsSet.addAll(node.retentionsSet());
     loader.given.putAll(given);
     given.forEach((key, value) -> loader.settings.set(key, value.toString(), Origin.DEFAULT));
     if (file != null) {
@@ -122,11 +130,15 @@ public final class ConfigLoader {
 
   private LoadedConfig finish() throws ConfigException {
     List<RecordComponent> sections = ConfigKeys.sections();
-    @Nullable Object[] records = new Object[sections.size() + 1];
+    @Nullable Object[] records = new Object[sections.size() + 2];
     for (int i = 0; i < sections.size(); i++) {
       records[i] = section(sections.get(i));
     }
+    Stream.of(RetentionSetting.values())
+        .filter(it -> settings.get(it.key()).origin().kind() != Origin.Kind.DEFAULT)
+        .forEach(retentionsSet::add);
     records[sections.size()] = scope;
+    records[sections.size() + 1] = retentionsSet;
     CrossSectionLimits.check(settings, values);
     if (!settings.faults().isEmpty()) {
       throw new ConfigException(settings.faults());

@@ -43,7 +43,7 @@ public final class NamespaceSettings {
     values.put("secrets.dir", child(node.secrets().dir(), name));
     values.put("catalog.dir", watchedFolder(node, name));
     try {
-      return ConfigLoader.derive(values, file(node.namespaces(), name), scope);
+      return ConfigLoader.derive(node, values, file(node.namespaces(), name), scope);
     } catch (ConfigException e) {
       throw new IOException(
           "cannot open the namespace '%s', because its %s".formatted(name, e.getMessage()), e);
@@ -58,7 +58,7 @@ public final class NamespaceSettings {
   public static NodeConfig withMemory(NodeConfig node, DoubleSupplier part) {
     Scope scope = new Scope(Scope.NODE.name(), "", part, MessageRate.NONE);
     try {
-      return ConfigLoader.derive(values(node, scope), null, scope);
+      return ConfigLoader.derive(node, values(node, scope), null, scope);
     } catch (ConfigException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }

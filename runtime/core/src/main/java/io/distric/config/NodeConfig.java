@@ -1,6 +1,7 @@
 package io.distric.config;
 
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The whole configuration of a node.
@@ -32,6 +33,7 @@ import java.util.Map;
  * @param tracing section {@code tracing}
  * @param namespaces section {@code namespaces}
  * @param scope the namespace to which the configuration applies
+ * @param retentionsSet the retention settings that the operator has set
  */
 public record NodeConfig(
     Identity node,
@@ -60,7 +62,12 @@ public record NodeConfig(
     TelemetryConfig telemetry,
     TracingConfig tracing,
     NamespacesConfig namespaces,
-    Scope scope) {
+    Scope scope,
+    Set<RetentionSetting> retentionsSet) {
+
+  public NodeConfig {
+    retentionsSet = Set.copyOf(retentionsSet);
+  }
 
   /** Returns the default configuration. */
   public static NodeConfig defaults() {
@@ -96,7 +103,8 @@ public record NodeConfig(
         telemetry,
         tracing,
         namespaces,
-        scope);
+        scope,
+        retentionsSet);
   }
 
   /**

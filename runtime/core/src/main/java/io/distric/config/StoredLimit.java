@@ -1,5 +1,8 @@
 package io.distric.config;
 
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
 /**
  * The limit that a leader applies to one kind of stored data. It is the setting with the share of
  * the namespace, but not less than the data that the leader has found, so that neither a default
@@ -10,12 +13,21 @@ public final class StoredLimit {
 
   private static final long UNKNOWN = -1;
 
+  /**
+   * How long a new leader still applies a lower share. A follower cannot tell from the data whether
+   * the leader has applied it, because the leader can have a larger heap.
+   */
+  private static final long SHRINK_NANOS = TimeUnit.MINUTES.toNanos(1);
+
   private final MemorySize setting;
   private final int logs;
+  private final LongSupplier nanos;
   private double part;
 
-  /** Whether the operator has lowered the share, and the data does not fit yet. */
+  /** Whether the operator has just lowered the share, and the data does not fit yet. */
   private boolean shrinks;
+
+  private long partChangedAt;
 
   /** The value of {@link #configured} for which {@link #limit} was chosen. */
   private long chosenFor = UNKNOWN;
@@ -28,6 +40,11 @@ public final class StoredLimit {
    * @param logs number of logs that share a percentage of the heap
    */
   public StoredLimit(MemorySize setting, int logs) {
+    this(setting, logs, System::nanoTime);
+  }
+
+  StoredLimit(MemorySize setting, int logs, LongSupplier nanos) {
+    this.nanos = nanos;
     this.setting = setting;
     this.logs = logs;
     this.part = setting.scope().memoryPart().getAsDouble();
@@ -45,7 +62,7 @@ public final class StoredLimit {
 
   /**
    * Returns the limit in bytes. Followers call this too, so that they know of a lower share if they
-   * become the leader.
+   * become the leader within a minute.
    *
    * @param bytes current size of the data
    */
@@ -57,8 +74,9 @@ public final class StoredLimit {
       // The share of default falls when other namespaces arrive.
       shrinks = newPart < part && !setting.scope().isDefault();
       part = newPart;
+      partChangedAt = nanos.getAsLong();
     }
-    shrinks &= bytes > configured;
+    shrinks = shrinks && bytes > configured && nanos.getAsLong() - partChangedAt < SHRINK_NANOS;
     if (shrinks || bytes <= configured) {
       limit = configured;
     } else if (configured != chosenFor) {

@@ -3,6 +3,7 @@ package io.distric.facts;
 import io.distric.command.EngineFeature;
 import io.distric.config.FactsConfig;
 import io.distric.config.NodeConfig;
+import io.distric.config.RetentionSetting;
 import io.distric.config.StoredLimit;
 import io.distric.telemetry.StoredMeters;
 import java.time.Duration;
@@ -64,8 +65,8 @@ public final class FactsSettings {
         ids.update(state.idBytes()),
         keepsMessages(config) ? kept.update(state.keptBytes()) : 0,
         late.plus(FactsLimits.DELAY_MAX).toMillis(),
-        config.coordinate().dedupWindow().toMillis(),
-        config.journal().retention().toMillis(),
+        RetentionSetting.ID_AGE.choose(config, state.limits().idMillis()),
+        RetentionSetting.JOURNAL_AGE.choose(config, state.limits().keptMillis()),
         tables.update(tableBytes(state, rows, reloads)),
         reloads);
   }

@@ -4,10 +4,12 @@ import io.distric.api.InstanceRecord;
 import io.distric.command.Command;
 import io.distric.command.Entry;
 import io.distric.command.EntryCodec;
+import io.distric.config.NodeConfig;
 import io.distric.protocol.Assignment;
 import io.distric.protocol.EventBatch;
 import io.distric.replica.LogMachine;
 import io.distric.storage.EventJournal;
+import io.distric.storage.StoredRetention;
 import io.distric.workflow.GraphStep;
 import io.distric.workflow.InstanceLists;
 import io.distric.workflow.PartitionEngine;
@@ -166,6 +168,27 @@ public final class PartitionMachine implements LogMachine {
     synchronized (this) {
       return engine.moveWaiting(now);
     }
+  }
+
+  /**
+   * Returns the limits of the journal and the history database on a node. Empty while the state is
+   * older than the journal, whose later events can have been stored under higher limits. Blocks, so
+   * that event loops must not call it.
+   */
+  public Optional<StoredRetention> knownRetention(NodeConfig config) {
+    if (restores) {
+      return Optional.empty();
+    }
+    synchronized (this) {
+      return engine.gauges().index() >= Math.max(1, journal.lastIndex())
+          ? Optional.of(retention(config))
+          : Optional.empty();
+    }
+  }
+
+  /** Returns the same limits for a leader, whose state is complete. Any thread; never blocks. */
+  public StoredRetention retention(NodeConfig config) {
+    return StoredRetention.choose(config, engine.values(), journal.found());
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.distric.storage;
 import io.distric.api.Event;
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
-import io.distric.config.HistoryConfig;
 import io.distric.job.Jobs;
 import io.distric.storage.FinishedInstances.Position;
 import io.distric.storage.HistoryBackend.Found;
@@ -15,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +43,8 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
   /**
    * Starts to copy finished instances to a database.
    *
-   * @param config section {@code history}
+   * @param name value of {@code history.store}
+   * @param limits returns the limit of the database; while it is empty, nothing is deleted
    * @param backend the database; this object closes it
    * @param journals the journal of each partition
    * @param listScanMax maximum number of instances to read from the journals for a page
@@ -51,20 +52,21 @@ public final class DatabaseHistory implements HistoryStore, AutoCloseable {
    * @param alone whether this node is the only coordinator
    */
   public DatabaseHistory(
-      HistoryConfig config,
+      String name,
+      Supplier<Optional<RetentionLimit>> limits,
       HistoryBackend backend,
       List<FileJournal> journals,
       int listScanMax,
       InstantSource clock,
       boolean alone,
       Jobs jobs) {
-    this.name = config.store();
+    this.name = name;
     this.backend = backend;
     this.journals = List.copyOf(journals);
     this.listScanMax = listScanMax;
     files = new FileHistory(journals, listScanMax);
     for (int p = 0; p < journals.size(); p++) {
-      followers.add(new HistoryFollower(p, journals.get(p), backend, config, clock, alone));
+      followers.add(new HistoryFollower(p, journals.get(p), backend, limits, clock, alone));
     }
     stops = followers.stream().map(follower -> follower.start(jobs)).toList();
   }

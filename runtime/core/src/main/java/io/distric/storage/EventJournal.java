@@ -42,6 +42,11 @@ public interface EventJournal extends AutoCloseable {
   /** Index of the last entry with events, or 0. */
   long lastIndex();
 
+  /** Returns a limit that keeps the events which the journal had when it was opened. */
+  default RetentionLimit found() {
+    return RetentionLimit.ZERO;
+  }
+
   /** First index that retention has not deleted, or 0 if the journal is empty. */
   long firstIndex();
 

@@ -48,6 +48,7 @@ public final class FileJournal implements EventJournal {
   private final SegmentFolder folder;
   private final SegmentMaintenance maintenance;
   private final RecordEncoder encoder;
+  private final RetentionLimit found;
 
   /** Held while the end of the journal is stored, see {@link SegmentFolder#mark}. */
   private final ReentrantLock marking = new ReentrantLock();
@@ -68,6 +69,8 @@ public final class FileJournal implements EventJournal {
   /** Events from this index on are not deleted because of their age. */
   private volatile long heldFrom;
 
+  private volatile RetentionLimit limit;
+
   private FileJournal(
       int partition, JournalConfig config, InstantSource clock, SegmentFolder folder, long heldFrom)
       throws IOException {
@@ -77,7 +80,9 @@ public final class FileJournal implements EventJournal {
     this.clock = clock;
     this.folder = folder;
     encoder = new RecordEncoder(config.messages());
+    limit = new RetentionLimit(config.retention(), config.retentionBytes());
     segments = List.copyOf(folder.open(Long.MAX_VALUE));
+    found = Retention.shownBy(segments.stream().map(this::forRetention).toList());
     lastIndex = active().extent().lastIndex();
     completeTo = completeOnDisk();
     channel = openForWriting(active());
@@ -266,17 +271,28 @@ public final class FileJournal implements EventJournal {
   /**
    * Deletes the oldest segments, by age and size. Any thread.
    *
-   * @param bytesMax maximum size of the journal, if this is less than the configured one
+   * @param bytesMax maximum size of the journal, if this is less than its limit
    */
   public synchronized void retain(long bytesMax) {
+    RetentionLimit current = limit;
     int surplus =
         Retention.surplus(
             segments.stream().map(this::forRetention).toList(),
-            Math.min(bytesMax, config.retentionBytes()),
-            clock.instant().minus(config.retention()));
+            Math.min(bytesMax, current.bytes()),
+            clock.instant().minus(current.age()));
     List<Segment> old = segments.subList(0, surplus);
     segments = List.copyOf(segments.subList(surplus, segments.size()));
     old.forEach(maintenance::delete);
+  }
+
+  /** Replaces the limit of the configuration, from the next {@link #retain} on. Any thread. */
+  public void limit(RetentionLimit other) {
+    limit = other;
+  }
+
+  @Override
+  public RetentionLimit found() {
+    return found;
   }
 
   private Part forRetention(Segment segment) {

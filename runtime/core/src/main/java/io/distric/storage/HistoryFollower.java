@@ -1,6 +1,5 @@
 package io.distric.storage;
 
-import io.distric.config.HistoryConfig;
 import io.distric.job.Job;
 import io.distric.job.Jobs;
 import io.distric.job.NextRound;
@@ -12,7 +11,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +47,7 @@ final class HistoryFollower {
   private final int partition;
   private final FileJournal journal;
   private final HistoryBackend backend;
-  private final HistoryConfig config;
+  private final Supplier<Optional<RetentionLimit>> limits;
   private final InstantSource clock;
   private final boolean alone;
 
@@ -74,13 +75,13 @@ final class HistoryFollower {
       int partition,
       FileJournal journal,
       HistoryBackend backend,
-      HistoryConfig config,
+      Supplier<Optional<RetentionLimit>> limits,
       InstantSource clock,
       boolean alone) {
     this.partition = partition;
     this.journal = journal;
     this.backend = backend;
-    this.config = config;
+    this.limits = limits;
     this.clock = clock;
     this.alone = alone;
   }
@@ -157,11 +158,13 @@ final class HistoryFollower {
     }
     NextRound idle = IDLE;
     // One follower deletes old instances for all partitions.
-    if (partition == 0 && began - retainedNanos >= RETAIN_NANOS) {
-      long endedBefore = clock.instant().minus(config.retention()).toEpochMilli();
+    boolean due = partition == 0 && began - retainedNanos >= RETAIN_NANOS;
+    RetentionLimit limit = due ? limits.get().orElse(null) : null;
+    if (limit != null) {
+      long endedBefore = clock.instant().minus(limit.age()).toEpochMilli();
       // Set before the call, so that the next steps store instances if it fails.
       retainedNanos = began;
-      if (backend.retain(endedBefore, config.retentionBytes())) {
+      if (backend.retain(endedBefore, limit.bytes())) {
         // There are more to delete, so the next step continues.
         retainedNanos = began - RETAIN_NANOS;
         idle = NextRound.after(IDLE.min());

@@ -1,10 +1,13 @@
 package io.distric.storage;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
 /** Decides how many of the oldest segments of a journal are deleted; never the last one. */
 final class Retention {
+
+  private static final long GIB = 1L << 30;
 
   private Retention() {}
 
@@ -31,6 +34,21 @@ final class Retention {
       bytes -= parts.get(surplus++).bytes();
     }
     return surplus;
+  }
+
+  /**
+   * Returns the limit under which segments were kept, as far as they show it: in whole days and
+   * GiB, and without the size of the last segment, which can exceed a limit.
+   *
+   * @param parts all segments, oldest first
+   */
+  static RetentionLimit shownBy(List<Part> parts) {
+    // A new segment has no time yet.
+    Instant last = parts.stream().map(Part::changed).max(Instant::compareTo).orElseThrow();
+    long millis = Duration.between(parts.getFirst().changed(), last).toMillis();
+    long bytes = parts.stream().mapToLong(Part::bytes).sum() - parts.getLast().bytes();
+    long days = Math.ceilDiv(millis, Duration.ofDays(1).toMillis());
+    return new RetentionLimit(Duration.ofDays(days), Math.ceilDiv(bytes, GIB) * GIB);
   }
 
   private static boolean isOld(Part part, Instant since) {

@@ -57,7 +57,7 @@ final class HeapBudgetTest {
   /** Returns the settings whose default is a share of the heap. */
   private static Map<String, String> settings() {
     Map<String, String> shares = new TreeMap<>();
-    for (RecordComponent section : NodeConfig.class.getRecordComponents()) {
+    for (RecordComponent section : ConfigKeys.sections()) {
       for (RecordComponent key : section.getType().getRecordComponents()) {
         if (key.getType() == MemorySize.class) {
           shares.put(

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -92,6 +93,21 @@ final class NamespaceSettingsTest {
     assertEquals(dir.toString(), fraud.node().data());
     assertEquals("id-1", fraud.node().clusterId());
     assertEquals(List.of("a:1", "b:2"), fraud.cluster().addresses());
+  }
+
+  @Test
+  void shouldKnowWhichRetentionsTheNodeOrTheFileHasSet() throws IOException {
+    // given
+    Files.writeString(dir.resolve("fraud.yaml"), "coordinate: {dedupWindow: 24h}");
+    Map<String, String> node =
+        Map.of("namespaces.configDir", dir.toString(), "journal.retention", "3d");
+
+    // when
+    NodeConfig fraud = derive(ConfigLoader.with(node));
+
+    // then
+    assertEquals(
+        Set.of(RetentionSetting.ID_AGE, RetentionSetting.JOURNAL_AGE), fraud.retentionsSet());
   }
 
   @Test

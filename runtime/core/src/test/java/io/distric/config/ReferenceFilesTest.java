@@ -8,10 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,10 +57,12 @@ class ReferenceFilesTest {
 
   @Test
   void shouldLoadTheReferenceAsTheDefaults() throws ConfigException {
-    // given: a limit of the memory knows whether it was set
+    // given: a limit of stored data knows whether it was set
+    List<String> retentions =
+        Stream.of(RetentionSetting.values()).map(RetentionSetting::key).toList();
     Map<String, String> limits =
         ConfigKeys.all().stream()
-            .filter(key -> key.type() == MemorySize.class)
+            .filter(key -> key.type() == MemorySize.class || retentions.contains(key.dotted()))
             .collect(Collectors.toMap(ConfigKey::dotted, ConfigKey::fallback));
 
     // when

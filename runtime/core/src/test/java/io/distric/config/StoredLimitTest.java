@@ -2,6 +2,7 @@ package io.distric.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 final class StoredLimitTest {
 
   private double part = 1;
+  private long nanos;
 
   @Test
   void shouldKeepTheFoundSizeUntilTheDataFitsTheDefault() {
@@ -67,6 +69,23 @@ final class StoredLimitTest {
   }
 
   @Test
+  void shouldForgetALowerShareOnAFollowerButNotOnTheLeader() {
+    // given: the data does not shrink, as with a leader that has a larger heap
+    StoredLimit limit = limit(false, "id");
+    assertEquals(1000, limit.update(800));
+    part = 0.25;
+    assertEquals(250, limit.update(800));
+
+    // when
+    nanos += Duration.ofMinutes(1).toNanos();
+
+    // then
+    assertEquals(250, limit.update(800));
+    limit.findAgain();
+    assertEquals(800, limit.update(800));
+  }
+
+  @Test
   void shouldKnowInEachNamespaceWhichLimitsAreSet() {
     NodeConfig node = ConfigLoader.with(Map.of("facts.windowBytesMax", HeapBudget.WINDOWS));
 
@@ -78,7 +97,7 @@ final class StoredLimitTest {
 
   private StoredLimit limit(boolean set, String namespaceId) {
     Scope scope = new Scope("name", namespaceId, () -> part, MessageRate.NONE);
-    return new StoredLimit(new MemorySize(2000, true, set, scope), 2);
+    return new StoredLimit(new MemorySize(2000, true, set, scope), 2, () -> nanos);
   }
 
   private static List<Long> update(StoredLimit limit, long... sizes) {

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.InstanceFilter;
 import io.distric.api.InstanceRecord;
-import io.distric.config.ConfigLoader;
-import io.distric.config.HistoryConfig;
 import io.distric.config.JournalConfig;
 import io.distric.job.Jobs;
 import io.distric.storage.EventJournal.Gap;
@@ -102,9 +100,9 @@ final class DatabaseHistoryTest {
   }
 
   private static DatabaseHistory history(FileJournal journal, HistoryBackend database) {
-    HistoryConfig config = ConfigLoader.with(Map.of("history.store", "slow")).history();
     return new DatabaseHistory(
-        config,
+        "slow",
+        () -> Optional.of(new RetentionLimit(Duration.ofDays(90), 1L << 40)),
         database,
         List.of(journal),
         LIST_SCAN_MAX,

@@ -15,11 +15,11 @@ enum Limit {
   KEPT_MESSAGES("facts.keptBytesMax", "distric_kept_bytes"),
 
   OPEN_INSTANCE_COUNT("coordinate.openInstancesMax", Kind.NEVER_LOWER, "2000000"),
-  ID_AGE("coordinate.dedupWindow", Kind.NEVER_LOWER, "24h"),
-  JOURNAL_AGE("journal.retention", Kind.NEVER_LOWER, "7d"),
-  JOURNAL_BYTES("journal.retentionBytes", Kind.NEVER_LOWER, "8Gi"),
-  HISTORY_AGE("history.retention", Kind.NEVER_LOWER, "90d"),
-  HISTORY_BYTES("history.retentionBytes", Kind.NEVER_LOWER, "100Gi"),
+  ID_AGE("coordinate.dedupWindow", Kind.RETENTION, "24h"),
+  JOURNAL_AGE("journal.retention", Kind.RETENTION, "7d"),
+  JOURNAL_BYTES("journal.retentionBytes", Kind.RETENTION, "8Gi"),
+  HISTORY_AGE("history.retention", Kind.RETENTION, "90d"),
+  HISTORY_BYTES("history.retentionBytes", Kind.RETENTION, "100Gi"),
   FREE_SPACE("replica.freeSpaceMin", Kind.NEVER_HIGHER, "256Mi"),
 
   CATALOG_UPLOADS("catalog.uploadBytesMax"),
@@ -35,6 +35,8 @@ enum Limit {
   enum Kind {
     /** Limits stored data. Its default depends on the release, the heap and the share. */
     SHARE_OF_HEAP,
+    /** Deletes old data. Its stored value replaces a lower default, which must not fall either. */
+    RETENTION,
     /** Limits stored data. Its default is the same with each heap and share, and must not fall. */
     NEVER_LOWER,
     /** A higher default would delete stored data. */
@@ -65,7 +67,7 @@ enum Limit {
     this.detail = detail;
   }
 
-  static List<Limit> of(Kind kind) {
-    return Stream.of(values()).filter(limit -> limit.kind == kind).toList();
+  static List<Limit> of(Kind... kinds) {
+    return Stream.of(values()).filter(limit -> List.of(kinds).contains(limit.kind)).toList();
   }
 }

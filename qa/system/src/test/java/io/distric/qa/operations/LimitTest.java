@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.config.ConfigLoader;
 import io.distric.config.LoadedConfig;
+import io.distric.config.RetentionSetting;
 import io.distric.config.ValueParser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,10 +42,17 @@ final class LimitTest {
   }
 
   @Test
+  void shouldStoreEachRetentionWithItsData() {
+    assertEquals(
+        Limit.of(Limit.Kind.RETENTION).stream().map(it -> it.setting).toList(),
+        Stream.of(RetentionSetting.values()).map(RetentionSetting::key).toList());
+  }
+
+  @Test
   void shouldKeepTheFixedDefaultsOfTheReleases() throws Exception {
     LoadedConfig defaults = ConfigLoader.load(null, Map.of(), Map.of());
 
-    for (Limit limit : Limit.of(Limit.Kind.NEVER_LOWER)) {
+    for (Limit limit : Limit.of(Limit.Kind.NEVER_LOWER, Limit.Kind.RETENTION)) {
       assertTrue(amount(defaults, limit) >= amount(limit.detail), limit.setting);
     }
     for (Limit limit : Limit.of(Limit.Kind.NEVER_HIGHER)) {

@@ -70,11 +70,15 @@ final class LimitedData {
     return stored.get(limit);
   }
 
-  /** Returns the keys of a node whose defaults are a multiple of the sizes of the data. */
+  /**
+   * Returns the keys of a node whose defaults are a multiple of the sizes of the data, and below
+   * the age of all ids and kept messages.
+   */
   String[] defaults(double factor) {
-    Map<String, Long> bytes = new HashMap<>();
-    stored.keySet().forEach(limit -> bytes.put(limit.setting, (long) (factor * bytes(limit))));
-    return OtherDefaults.keys(bytes);
+    Map<String, Long> all =
+        new HashMap<>(Map.of(Limit.ID_AGE.setting, 1L, Limit.JOURNAL_AGE.setting, 1L));
+    stored.keySet().forEach(limit -> all.put(limit.setting, (long) (factor * bytes(limit))));
+    return OtherDefaults.keys(all);
   }
 
   /** Instances are counted, because their bytes depend on whether they are on disk. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The ways in which stored data meets a lower limit. Each way checks all rows of {@link Limit} that
- * are shares of the heap.
+ * are shares of the heap, and the ages of ids and kept messages.
  */
 final class LowerLimitsTest {
 
@@ -145,6 +145,13 @@ final class LowerLimitsTest {
       data.assertWhole(smaller);
       String dryRun = run(cluster.node(2), "namespace limit team --memory 20 --dry-run");
       assertTrue(dryRun.contains("would delete the oldest keys of windows"), dryRun);
+      run(smaller, "namespace create wide --on n0,n1,n2");
+      await(
+          "the command says whose amounts it prints",
+          () -> {
+            run(smaller, "namespace limit wide --memory 1 --dry-run");
+            return console.err().contains("those of the coordinator that answered");
+          });
     }
   }
 
@@ -206,6 +213,22 @@ final class LowerLimitsTest {
       assertTrue(dryRun.contains("would delete " + loss), dryRun);
       assertTrue(console.err().contains("the lower share deletes " + loss), console.err());
       await("the keys are dropped", () -> data.gauge(node, Limit.WINDOWS.detail) <= 2000);
+    }
+  }
+
+  @Test
+  @Tag("all")
+  void shouldForgetIdsWithALowerWindowThatIsSet() throws Exception {
+    // given
+    LimitedData data = storeAndStop(RELEASED_LEVEL);
+
+    // when
+    try (LocalNode node = LocalNode.start(dir, NO_RULES, Limit.ID_AGE.setting, "1ms")) {
+      data.send(node, "bad", 1000, 1);
+
+      // then
+      long few = data.stored(Limit.ACCEPTED_IDS) / 10;
+      await("the ids are forgotten", () -> data.gauge(node, Limit.ACCEPTED_IDS.detail) < few);
     }
   }
 

@@ -13,6 +13,8 @@ import io.distric.storage.FileJournal;
 import io.distric.storage.HistoryPackage;
 import io.distric.storage.HistoryProvider;
 import io.distric.storage.HistoryStore;
+import io.distric.storage.RetentionLimit;
+import io.distric.storage.StoredRetention;
 import io.distric.workflow.InstanceQueries;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -63,7 +66,10 @@ public final class TestHistory implements AutoCloseable {
     return new TestHistory(
         journals,
         new DatabaseHistory(
-            config.history(),
+            config.history().store(),
+            () ->
+                Optional.of(
+                    StoredRetention.choose(config, Map.of(), RetentionLimit.ZERO).history()),
             HistoryPackage.open(config.history(), context),
             journals,
             config.journal().listScanMax(),

@@ -1,20 +1,30 @@
 package io.distric.verticle.coordinate;
 
 import io.distric.command.Command;
+import io.distric.command.EngineFeature;
 import io.distric.command.EngineLimits;
 import io.distric.config.CoordinateConfig;
 import io.distric.config.NodeConfig;
+import io.distric.config.RetentionSetting;
 import io.distric.config.StoredLimit;
+import io.distric.partition.PartitionMachine;
+import io.distric.storage.StoredRetention;
 import io.distric.workflow.state.EngineGauges;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Compares the settings in the replicated state with the configuration of the leader. Confined to
  * the partition's context.
  */
 final class EngineSettings {
+
+  private static final Logger LOG = LoggerFactory.getLogger(EngineSettings.class);
 
   /** How often a task can lose its worker. With one more loss, it has probably caused them. */
   private static final int REDELIVERIES_MAX = 2;
@@ -64,6 +74,40 @@ final class EngineSettings {
     return changes;
   }
 
+  /**
+   * Returns the command that stores the limits of the journal and the history database, if the
+   * state has others.
+   *
+   * @param level engine level that the partition has, or is about to get
+   */
+  Optional<Command> retention(PartitionMachine machine, int level) {
+    return EngineFeature.STORED_RETENTION.isIn(level)
+        ? machine.retention(config).change(machine.engine().values())
+        : Optional.empty();
+  }
+
+  /** Logs the stored retention settings that apply in place of their defaults. */
+  void logRetention(String log, PartitionMachine machine) {
+    StoredRetention kept = machine.retention(config);
+    Map<RetentionSetting, Long> values = new EnumMap<>(RetentionSetting.class);
+    values.put(RetentionSetting.ID_AGE, machine.gauges().limits().dedupWindowMillis());
+    values.put(RetentionSetting.JOURNAL_AGE, kept.journal().age().toMillis());
+    values.put(RetentionSetting.JOURNAL_BYTES, kept.journal().bytes());
+    values.put(RetentionSetting.HISTORY_AGE, kept.history().age().toMillis());
+    values.put(RetentionSetting.HISTORY_BYTES, kept.history().bytes());
+    values.forEach(
+        (setting, value) -> {
+          if (setting.choose(config, value) > setting.choose(config, 0)) {
+            LOG.info(
+                "Partition {} keeps {}: {}, because its data was stored with this value. To lower"
+                    + " it, set it in the configuration",
+                log,
+                setting.key(),
+                setting.key().endsWith("Bytes") ? value : value / 1000 + "s");
+          }
+        });
+  }
+
   /** Returns the command that removes dead letters, if some have to go. */
   Optional<Command> deadLetterLimit(EngineGauges state) {
     long bytesMax = deadLetterBytesMax(state);
@@ -89,7 +133,7 @@ final class EngineSettings {
         initial.attemptsMax(),
         REDELIVERIES_MAX,
         config.execute().resultBytesMax(),
-        config.coordinate().dedupWindow().toMillis(),
+        RetentionSetting.ID_AGE.choose(config, state.limits().dedupWindowMillis()),
         ids.update(state.dedupBytes()),
         initial.definitionsIdleMax(),
         initial.timersPerAdvance());

@@ -223,6 +223,7 @@ final class PartitionLeader {
     endSessions(workers.beginLeadership(state.runningSessions(), System.nanoTime()));
     var _ = ownTypes.withhold(state);
     settings.find(state, openBytes());
+    settings.logRetention(log.name(), machine);
     updateSettings();
     timer.schedule(state.nextTimer());
     outbox.publishReplayed(state.index());
@@ -338,6 +339,7 @@ final class PartitionLeader {
     settings.changes(state, engineLevel.getAsInt()).forEach(this::addOwn);
     int level = Math.max(state.level(), engineLevel.getAsInt());
     room.changes(config, machine.engine(), state, level).forEach(this::addOwn);
+    settings.retention(machine, level).ifPresent(this::addOwn);
     connectionLimits.changes(state.level()).forEach(this::addOwn);
     ownTypes.changes(state.level()).forEach(this::addOwn);
   }

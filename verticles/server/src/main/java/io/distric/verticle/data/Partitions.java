@@ -5,6 +5,7 @@ import io.distric.api.ClusterCursors;
 import io.distric.catalog.log.CatalogMachine;
 import io.distric.command.Hold;
 import io.distric.config.CoordinateConfig;
+import io.distric.config.JournalConfig;
 import io.distric.config.NodeConfig;
 import io.distric.facts.FactsGauges;
 import io.distric.facts.FactsMachine;
@@ -29,6 +30,7 @@ import io.distric.storage.HistoryBackend;
 import io.distric.storage.HistoryPackage;
 import io.distric.storage.HistoryProvider;
 import io.distric.storage.HistoryStore;
+import io.distric.storage.StoredRetention;
 import io.distric.telemetry.Health;
 import io.distric.telemetry.Metrics;
 import io.distric.verticle.link.ReplicaReport;
@@ -72,6 +74,7 @@ public final class Partitions implements AutoCloseable {
   private final FactsMachine facts = new FactsMachine();
   private final AtomicBoolean noting = new AtomicBoolean();
   private final DataFolder data;
+  private final NodeConfig config;
   private final Jobs jobs;
   private final int listScanMax;
   private final boolean isDefault;
@@ -81,6 +84,7 @@ public final class Partitions implements AutoCloseable {
   private Partitions(DataFolder data, NodeConfig config, Jobs jobs, int engineLevelMax) {
     this.jobs = jobs;
     this.data = data;
+    this.config = config;
     this.listScanMax = config.journal().listScanMax();
     this.isDefault = config.scope().isDefault();
     this.engineLevelMax = engineLevelMax;
@@ -102,6 +106,7 @@ public final class Partitions implements AutoCloseable {
       MeterRegistry registry)
       throws IOException {
     Partitions partitions = new Partitions(folder, config, jobs, engineLevelMax);
+    JournalConfig settings = StoredRetention.whileUnknown(config);
     for (int p = 0; p < config.coordinate().partitions(); p++) {
       InstanceDisk disk = partitions.waiting.open(folder.dir(), p, config.coordinate(), registry);
       PartitionEngine engine = new PartitionEngine(p, DefinitionReader::read, engineLevelMax, disk);
@@ -110,8 +115,8 @@ public final class Partitions implements AutoCloseable {
       // If there is a database, expired events are kept until they have been copied to it.
       FileJournal journal =
           config.history().enabled()
-              ? FileJournal.openHeld(folder.journal(p), p, config.journal(), clock)
-              : FileJournal.open(folder.journal(p), p, config.journal(), clock);
+              ? FileJournal.openHeld(folder.journal(p), p, settings, clock)
+              : FileJournal.open(folder.journal(p), p, settings, clock);
       partitions.journals.add(journal);
       partitions.machines.add(new PartitionMachine(p, engine, journal));
       health.register("journal-" + p, () -> health(journal));
@@ -134,7 +139,7 @@ public final class Partitions implements AutoCloseable {
       Path dir = folder.journal(p);
       if (Files.exists(dir)) {
         long bytesMax = bytesMax(floor(dir, true), partitions, bytes(dir), missing);
-        FileJournal.retain(dir, config.journal(), bytesMax);
+        FileJournal.retain(dir, StoredRetention.whileUnknown(config), bytesMax);
       }
     }
   }
@@ -163,7 +168,9 @@ public final class Partitions implements AutoCloseable {
   public void retain(DataFolder folder, long missing) throws IOException {
     machines.forEach(machine -> WaitingFiles.move(machine, InstantSource.system()));
     long floor = missing == 0 ? 0 : floor(folder.dir(), isDefault);
-    for (FileJournal journal : journals) {
+    for (int p = 0; p < size(); p++) {
+      FileJournal journal = journal(p);
+      machine(p).knownRetention(config).ifPresent(known -> journal.limit(known.journal()));
       journal.retain(bytesMax(floor, size(), journal.bytes(), missing));
     }
     noteLevel();
@@ -384,7 +391,8 @@ public final class Partitions implements AutoCloseable {
     InstantSource clock = () -> Instant.ofEpochMilli(machines.getFirst().gauges().now());
     DatabaseHistory opened =
         new DatabaseHistory(
-            config.history(),
+            config.history().store(),
+            () -> machine(0).knownRetention(config).map(StoredRetention::history),
             backend,
             journals,
             listScanMax,

@@ -262,7 +262,8 @@ public final class AdminServer implements AutoCloseable {
         plain.telemetry(),
         plain.tracing(),
         new NamespacesConfig("", ""),
-        Scope.NODE);
+        Scope.NODE,
+        plain.retentionsSet());
   }
 
   private ApiRouter api(NodeConfig config, List<Routes> others) {

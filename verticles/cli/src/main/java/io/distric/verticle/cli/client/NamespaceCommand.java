@@ -217,7 +217,7 @@ public final class NamespaceCommand implements CliCommand {
       throw CliException.usage("limit needs --memory or --rate, for example --rate 1000");
     }
     Integer percent = limits.memoryPercent();
-    List<String> losses = percent == null ? List.of() : losses(limited, percent);
+    List<String> losses = percent == null ? List.of() : losses(terminal, limited, percent);
     if (dryRun) {
       printDryRun(terminal, limited, losses);
       return;
@@ -227,7 +227,7 @@ public final class NamespaceCommand implements CliCommand {
   }
 
   /** Describes the data that a share would delete. */
-  private List<String> losses(String limited, int percent) throws CliException {
+  private List<String> losses(Terminal terminal, String limited, int percent) throws CliException {
     Namespace current =
         namespaces().list().stream()
             .filter(it -> it.name().equals(limited) && !limited.equals(NamespaceInfo.DEFAULT))
@@ -244,6 +244,11 @@ public final class NamespaceCommand implements CliCommand {
     try {
       Client inside = node.builder("http").namespace(limited).timeout(PROGRESS_TIMEOUT).build();
       Metrics metrics = Metrics.parse(inside.cluster().metrics());
+      if (current.coordinators().size() > 1) {
+        terminal.printError(
+            "note: the amounts are those of the coordinator that answered. The limits of the"
+                + " leaders decide: with a smaller heap or lower limits, they delete more");
+      }
       return StoredExcess.of(metrics, (double) percent / current.memoryPercent()).stream()
           .map(StoredExcess::loss)
           .toList();

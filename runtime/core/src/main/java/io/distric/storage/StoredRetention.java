@@ -1,0 +1,91 @@
+package io.distric.storage;
+
+import static io.distric.config.RetentionSetting.HISTORY_AGE;
+import static io.distric.config.RetentionSetting.HISTORY_BYTES;
+import static io.distric.config.RetentionSetting.JOURNAL_AGE;
+import static io.distric.config.RetentionSetting.JOURNAL_BYTES;
+
+import io.distric.command.Command;
+import io.distric.config.JournalConfig;
+import io.distric.config.NodeConfig;
+import io.distric.config.RetentionSetting;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The limits of the event journal and the history database of a partition. The leader stores them
+ * among the values of the partition, so that they reach backups and new coordinators; see {@link
+ * RetentionSetting}.
+ *
+ * @param journal limit of the event journal
+ * @param history limit of the history database
+ */
+public record StoredRetention(RetentionLimit journal, RetentionLimit history) {
+
+  private static final String KEY = "retention";
+  private static final int VALUE_BYTES = 4 * Long.BYTES;
+
+  /**
+   * Returns the limits that apply on a node.
+   *
+   * @param values the values of the partition
+   * @param found see {@link EventJournal#found}; applies if no leader has stored limits
+   */
+  public static StoredRetention choose(
+      NodeConfig config, Map<String, byte[]> values, RetentionLimit found) {
+    byte[] value = values.get(KEY);
+    StoredRetention stored =
+        value == null || value.length < VALUE_BYTES
+            ? new StoredRetention(found, RetentionLimit.ZERO)
+            : read(ByteBuffer.wrap(value));
+    return new StoredRetention(
+        limit(
+            JOURNAL_AGE.choose(config, stored.journal.age().toMillis()),
+            JOURNAL_BYTES.choose(config, stored.journal.bytes())),
+        limit(
+            HISTORY_AGE.choose(config, stored.history.age().toMillis()),
+            HISTORY_BYTES.choose(config, stored.history.bytes())));
+  }
+
+  /**
+   * Returns the section {@code journal} for the time in which the stored limits are unknown. Only
+   * the limits that the operator has set delete events.
+   */
+  public static JournalConfig whileUnknown(NodeConfig config) {
+    JournalConfig journal = config.journal();
+    return new JournalConfig(
+        journal.segmentBytes(),
+        JOURNAL_BYTES.choose(config, Long.MAX_VALUE),
+        Duration.ofMillis(
+            JOURNAL_AGE.choose(config, ChronoUnit.MILLENNIA.getDuration().toMillis())),
+        journal.messages(),
+        journal.listScanMax());
+  }
+
+  /** Returns the command that stores these limits, unless the values of a partition have them. */
+  public Optional<Command> change(Map<String, byte[]> values) {
+    byte[] value =
+        ByteBuffer.allocate(VALUE_BYTES)
+            .putLong(journal.age().toMillis())
+            .putLong(journal.bytes())
+            .putLong(history.age().toMillis())
+            .putLong(history.bytes())
+            .array();
+    return Arrays.equals(value, values.get(KEY))
+        ? Optional.empty()
+        : Optional.of(new Command.SetValue(KEY, value, null));
+  }
+
+  private static StoredRetention read(ByteBuffer in) {
+    return new StoredRetention(
+        limit(in.getLong(), in.getLong()), limit(in.getLong(), in.getLong()));
+  }
+
+  private static RetentionLimit limit(long millis, long bytes) {
+    return new RetentionLimit(Duration.ofMillis(millis), bytes);
+  }
+}
