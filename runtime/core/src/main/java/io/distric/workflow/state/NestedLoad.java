@@ -1,5 +1,6 @@
 package io.distric.workflow.state;
 
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,26 +18,28 @@ public final class NestedLoad {
   /** A larger record of effects counts in full, because the outer instance gets it. */
   private static final long SMALL_RECORD_BYTES = 4 << 10;
 
-  private volatile long bytes;
+  private final AtomicLong bytes = new AtomicLong();
 
   NestedLoad() {}
 
   /** Returns the room that the nested instances take, in bytes. */
   public long bytes() {
-    return bytes;
+    return bytes.get();
   }
 
   void replace(@Nullable InstanceState old, @Nullable InstanceState next) {
-    add(old, -1);
-    add(next, 1);
+    long change = bytesOf(next) - bytesOf(old);
+    if (change != 0) {
+      bytes.addAndGet(change);
+    }
   }
 
-  private void add(@Nullable InstanceState instance, int sign) {
+  private static long bytesOf(@Nullable InstanceState instance) {
     if (instance == null || instance.header.nesting == null) {
-      return;
+      return 0;
     }
     long record = instance.effects == null ? 0 : instance.effects.bytes();
     long stored = (instance.bytes + instance.elementBytes()) / DISK_FACTOR;
-    bytes += sign * (INSTANCE_BYTES + stored + (record > SMALL_RECORD_BYTES ? record : 0));
+    return INSTANCE_BYTES + stored + (record > SMALL_RECORD_BYTES ? record : 0);
   }
 }
