@@ -215,6 +215,7 @@ final class EntriesTest {
     await(
         () ->
             machine.gauges().level() == PartitionEngine.LEVEL_MAX
+                && meters.get(Metrics.COORDINATE_QUEUE).gauge().value() == 0
                 && meters.get(Metrics.ENTRIES_INFLIGHT).gauge().value() == 0);
   }
 
