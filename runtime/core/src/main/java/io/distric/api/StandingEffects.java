@@ -25,7 +25,8 @@ public record StandingEffects(List<Listed> listed, long more, boolean undoable) 
    * One effect.
    *
    * @param step the place of its task, such as {@code each[3].charge}
-   * @param key its idempotency key; empty if no request was sent, or if the entry stands for many
+   * @param key its idempotency key; empty if no request was sent, or if the entry represents
+   *     several effects
    * @param certain whether the task has a result. Otherwise the effect is only possible
    * @param undo id of its undo task; empty if it has none
    * @param undoError why the undo has failed; empty if it has not

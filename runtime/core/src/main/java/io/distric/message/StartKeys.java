@@ -59,7 +59,7 @@ public final class StartKeys {
     return key(text);
   }
 
-  /** Returns the key of an instance that stands for two starts, in this order. */
+  /** Combines the keys of two starts that share one instance. Their order matters. */
   public static String joined(String first, String second) {
     WireWriter both = new WireWriter(NAMES_BYTES);
     both.u8(0);

@@ -122,7 +122,7 @@ final class Growth {
     return keptBytes <= bytesMax(room.bytes()) / 2;
   }
 
-  /** Begins a command or timer. What the entry has computed before cannot make it fail. */
+  /** Begins a command or timer. The values of earlier commands do not count for it. */
   void nextCause() {
     keptBefore = keptBytes;
   }

@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 
 /**
  * Gives each expression of a workflow, and each set of parameters, a {@link ValueBudget} of its
- * own. The result then does not depend on what the engine has computed before it. A plan outlives a
- * change of the engine level, so the caller's thread has the size of the budget.
+ * own. So earlier computations cannot change its result. A plan outlives a change of the engine
+ * level, so the caller's thread has the size of the budget.
  */
 public final class StepBudget {
 

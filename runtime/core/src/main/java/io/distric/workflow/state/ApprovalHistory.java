@@ -55,8 +55,8 @@ public record ApprovalHistory(
   }
 
   /**
-   * Returns a guard whose wait in a loop or child has the place at which a sender has answered it.
-   * Returns the same guard if this is not its only answer.
+   * Returns the guard with the place, in a loop or child, where its wait was answered. Returns the
+   * same guard if this is not its only answer.
    */
   public Protection asAnsweredBy(String sender, Protection guard) {
     List<Answer> given =

@@ -4,7 +4,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request of a task in an {@link EffectRecord}, and what has become of it. Immutable.
+ * One request of a task in an {@link EffectRecord}, with its outcome and its undo. Immutable.
  *
  * @param step id of the task
  * @param since position in the record of the first attempt

@@ -11,9 +11,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the tasks of an instance have done to the outside world. Undos, retries, moves and
- * idempotency keys read this record, and not the steps of the current version. A nested instance
- * hands its record to the outer one when it ends, and gets it back if its place runs again.
+ * The effects of an instance's tasks on other systems. Undos, retries, moves and idempotency keys
+ * read this record, and not the steps of the current version. A nested instance hands its record to
+ * the outer one when it ends, and gets it back if its place runs again.
  *
  * <p>Immutable: fields are only set while {@link #change} creates a copy.
  */
@@ -148,7 +148,7 @@ public final class EffectRecord {
     return last;
   }
 
-  /** Returns the first record of a nested instance, with what its keys have to know. */
+  /** Returns the first record of a nested instance. It has the counts that affect its keys. */
   public EffectRecord newInside(RunPlace nested) {
     String prefix = nested.step() + CountedEffects.INSIDE;
     SortedMap<String, CountedEffects> known = new TreeMap<>();

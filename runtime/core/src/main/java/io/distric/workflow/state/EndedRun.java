@@ -28,7 +28,7 @@ public record EndedRun(
     return new EndedRun(other, order, since, steps, input);
   }
 
-  /** Returns what it adds to the counts of the outer instance. */
+  /** Returns its part of the counts of the outer instance. */
   public EffectCounts counts() {
     return record.counts().at(place());
   }

@@ -1,7 +1,7 @@
 package io.distric.workflow.state;
 
 /**
- * What the attempts of a task have sent with one idempotency key. Immutable.
+ * The request that the attempts of a task have sent with one idempotency key. Immutable.
  *
  * @param suffix the end of a default key, which tells the request from others of the same step
  * @param body a hash of the parameters

@@ -15,7 +15,7 @@ public record StandingEffect(JsonMap json) implements View {
     return json.text("step");
   }
 
-  /** The key of the request; empty if none was sent, or if the entry stands for many. */
+  /** The key of the request; empty if none was sent, or if the entry represents several effects. */
   public Optional<String> idempotencyKey() {
     return json.findText("idempotency_key");
   }
