@@ -8,6 +8,7 @@ import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.value.ValueBudget;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -29,13 +30,24 @@ record ElementLoop(Builtin function, ElementCode.Part list, ElementCode.Part bod
     if (function == Builtin.COUNT || function == Builtin.FILTER) {
       return selected(run, elements);
     }
+    Value mapped = mapped(run, elements);
+    return function == Builtin.MAP ? mapped : function.apply(MISSING, new Value[] {mapped});
+  }
+
+  private Value mapped(ListRun run, List<Value> elements) {
     Value[] values = new Value[elements.size()];
     run.spend(values.length);
     for (int i = 0; i < values.length; i++) {
-      values[i] = run.paid(valueFor(run, elements.get(i)));
+      values[i] = valueFor(run, elements.get(i));
+      try {
+        run.paid(values[i]);
+      } catch (ListRun.Exhausted exhausted) {
+        // A list beyond the budget for values is a failure, and must not be missing instead.
+        var _ = Functions.list(Arrays.copyOf(values, i + 1));
+        throw exhausted;
+      }
     }
-    Value mapped = Functions.list(values);
-    return function == Builtin.MAP ? mapped : function.apply(MISSING, new Value[] {mapped});
+    return Functions.list(values);
   }
 
   /** Joins the conditions like {@code or} or {@code and}, and stops at the one that decides. */

@@ -16,7 +16,7 @@ import java.util.Locale;
  */
 public final class TextFunctions {
 
-  /** Maximum number of characters in a text that a function makes longer. */
+  /** Maximum length of a text that a function makes longer, if there is no {@link ValueBudget}. */
   public static final int RESULT_CHARS_MAX = 1 << 20;
 
   /** Maximum length of a text to search for, which limits the work for each searched character. */
@@ -65,9 +65,14 @@ public final class TextFunctions {
       return MISSING;
     }
     long length = text.length() + (long) occurrences(text, part) * (other.length() - part.length());
-    return length > Math.max(RESULT_CHARS_MAX, text.length())
+    return length > text.length() && isTooLong(length)
         ? MISSING
         : new Text(text.replace(part, other));
+  }
+
+  /** Returns whether a result is missing. Within a budget it never is: the evaluation fails. */
+  private static boolean isTooLong(long length) {
+    return length > RESULT_CHARS_MAX && !ValueBudget.require(length);
   }
 
   static Value split(Value whole, Value separator) {
@@ -108,7 +113,7 @@ public final class TextFunctions {
       if (!(Functions.text(elements.get(i)) instanceof Text(var text))) {
         return MISSING;
       }
-      if (joined.append(i == 0 ? "" : between).append(text).length() > RESULT_CHARS_MAX) {
+      if (isTooLong(joined.append(i == 0 ? "" : between).append(text).length())) {
         return MISSING;
       }
     }
@@ -133,7 +138,7 @@ public final class TextFunctions {
           }
         }
       }
-      if (plain.length() > Math.max(RESULT_CHARS_MAX, text.length())) {
+      if (plain.length() > text.length() && isTooLong(plain.length())) {
         return MISSING;
       }
     }

@@ -177,11 +177,15 @@ public final class ValueBudget {
     require(bytes);
   }
 
-  /** Fails before an operation builds a value that alone exceeds the budget. */
-  static void require(long size) {
+  /**
+   * Fails before an operation builds a value that alone exceeds the budget. Returns whether a
+   * budget applies to it.
+   */
+  static boolean require(long size) {
     long max = size < SMALL_BYTES ? 0 : ofThread().bytesMax;
     if (max > 0 && size > max) {
       throw new ValueTooLargeException(max);
     }
+    return max > 0;
   }
 }

@@ -184,10 +184,9 @@ final class ExpressionFilesTest {
   @ValueSource(
       strings = {
         "count(l, a => any(l, b => a + b < 0)) >= 0",
-        "length(map(l, a => l)) > 0",
-        "length(map(l, a => t + text(a))) > 0"
+        "length(map(l, a => length(t + text(a)))) > 0"
       })
-  void shouldLimitTheWorkAndTheMemoryOfAListExpression(String condition) throws Exception {
+  void shouldLimitTheWorkOfAListExpression(String condition) throws Exception {
     // given
     Model model = checked("rule r { when " + condition + " emit \"e\" }");
     String message =
@@ -205,7 +204,7 @@ final class ExpressionFilesTest {
     Model model =
         checked(
             """
-            rule r { emit "e" { a: replace(t, "x", t), b: split(t, "x"), c: join([1, 2, 3, 4, 5, 6, 7, 8], t), d: split(t, t) } }\
+            rule r { emit "e" { b: split(t, "x"), d: split(t, t) } }\
             """);
 
     // then

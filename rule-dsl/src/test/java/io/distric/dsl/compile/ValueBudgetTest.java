@@ -46,6 +46,10 @@ final class ValueBudgetTest {
         "rule r { emit \"t\" { v: text([" + times(100, "c, ") + "n]) } }",
         "rule r { set v = [" + times(100, "c, ") + "n] }",
         "rule r { " + times(60, "set n = [n, n] ") + "}",
+        "rule r { emit \"t\" { v: map(l, i => s) } }",
+        "rule r { when length(map(l, a => l)) > 0  emit \"t\" {} }",
+        "rule r { emit \"t\" { v: join(l, s) } }",
+        "rule r { emit \"t\" { v: replace(s, \"x\", c) } }",
         "rule r { " + times(30, "emit \"t\" { v: s } ") + "}",
         "rule r { " + times(30, "signal w.go with { key: s } ") + "}",
         "const C = \""
@@ -75,6 +79,7 @@ final class ValueBudgetTest {
   static Stream<String> ordinary() {
     return Stream.of(
         "rule r { emit \"t\" { v: s" + times(100, " + \"#\" + lower(text(n))") + " } }",
+        "rule r { when length(replace(s, \"x\", \"xyz\")) == 1500000  emit \"t\" {} }",
         "rule r { emit \"t\" { v: " + times(30, "trim(") + "s" + times(30, ")") + " } }",
         "rule r { emit \"t\" { v: " + times(30, "{a: ") + "s" + times(30, "}") + " } }",
         "rule r { when "
