@@ -12,7 +12,9 @@ import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.Connections;
 import io.distric.dsl.expand.Expansion;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.expand.WrongResult;
 import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.task.TaskDescription;
 import java.util.ArrayList;
@@ -77,12 +79,23 @@ public final class Checker {
             .check(workflow);
       }
     }
+    // These errors come last, because a node can accept them. They must not hide others.
+    WrongResult.in(model).forEach(checker::refuse);
     return List.copyOf(checker.diagnostics);
   }
 
   private boolean hasNoErrorAfter(int count) {
     return diagnostics.subList(count, diagnostics.size()).stream()
         .noneMatch(found -> found.severity() == Severity.ERROR);
+  }
+
+  /** An item that is already in the catalog must not block changes of others. */
+  private void refuse(WrongResult wrong) {
+    Sources.Part part = Sources.Part.of(wrong.kind());
+    if (sources.file(part, wrong.name()).isPresent()) {
+      diagnosticsOf(part, wrong.name())
+          .error(DiagnosticCode.WRONG_RESULTS, wrong.span(), wrong.message(), wrong.hint());
+    }
   }
 
   private void check(Model model, ChangedRules fresh) {

@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.RulesById;
 import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
 import io.distric.dsl.task.TaskDescription;
 import java.util.List;
@@ -64,7 +65,7 @@ public final class RepeatedChecker {
     ChangedRules fresh =
         before == null ? ChangedRules.all(model) : since(before, model.rules(), rulesInFiles);
     List<Diagnostic> found = Checker.check(model, fresh, sources, dialects, tasks);
-    if (found.stream().noneMatch(fault -> fault.severity() == Severity.ERROR)) {
+    if (found.stream().noneMatch(RepeatedChecker::stopsTheCheck)) {
       boolean all = fresh.rules().size() == model.rules().size();
       boolean othersQuiet = all || before != null && before.withoutWarnings;
       // Warnings are only reported for rules in files, so rules without a file may have some.
@@ -74,6 +75,11 @@ public final class RepeatedChecker {
       known = new Known(model, fresh.setters(), othersQuiet && quiet);
     }
     return found;
+  }
+
+  private static boolean stopsTheCheck(Diagnostic fault) {
+    return fault.severity() == Severity.ERROR
+        && !fault.code().equals(DiagnosticCode.WRONG_RESULTS.code());
   }
 
   private static ChangedRules since(Known before, List<Rule> rules, Set<String> rulesInFiles) {

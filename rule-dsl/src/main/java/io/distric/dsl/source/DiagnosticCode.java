@@ -65,6 +65,7 @@ public enum DiagnosticCode {
   TABLE_NEEDS_LOAD("R284", "after a change, a live table does not find its rows"),
   MODEL_FILE("R289", "the file of a model cannot be used"),
   MODEL_INPUTS("R290", "the inputs of a model do not fit its file"),
+  WRONG_RESULTS("R291", "a model or DMN file can give wrong results"),
 
   DUPLICATE_ID("R301", "two declarations have the same id"),
   UNKNOWN_WORKFLOW("R302", "unknown workflow"),

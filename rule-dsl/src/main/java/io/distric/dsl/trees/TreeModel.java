@@ -78,6 +78,11 @@ public final class TreeModel {
     return inputs.count();
   }
 
+  /** The reasons why the scores can differ from those of the library; usually none. */
+  public List<Doubt> doubts() {
+    return List.of();
+  }
+
   /** Returns the kind of the result. */
   public Output output() {
     return output;

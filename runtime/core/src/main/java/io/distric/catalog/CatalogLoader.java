@@ -16,6 +16,7 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.RuleDifference;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.check.WorkflowCalls;
+import io.distric.dsl.expand.WrongResult;
 import io.distric.dsl.match.Matcher;
 import io.distric.message.ProtobufTypes;
 import io.distric.telemetry.Health;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +44,8 @@ final class CatalogLoader {
 
   /** Maximum number of attempts to catch up with edits before holding the lock. */
   private static final int ROUNDS_MAX = 8;
+
+  private static final int WRONG_RESULTS_SHOWN_MAX = 20;
 
   private final CatalogMachine machine;
   private final CatalogLanguage language;
@@ -96,7 +100,7 @@ final class CatalogLoader {
         activate(view);
       }
       reference.setLoaded();
-      health = Health.Result.ok("version " + reference.get().version());
+      health = Health.Result.ok(detail(reference.get()));
     } catch (RuntimeException | LinkageError | OutOfMemoryError e) {
       LOG.error(
           "Catalog version {} cannot be activated on this node, which continues to use version {}."
@@ -111,6 +115,16 @@ final class CatalogLoader {
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Returns the version, and a line for each of the first files that can give wrong results. */
+  private static String detail(ActiveCatalog active) {
+    return "version "
+        + active.version()
+        + WrongResult.in(active.model()).stream()
+            .limit(WRONG_RESULTS_SHOWN_MAX)
+            .map(wrong -> "\n  " + wrong.message() + "; " + wrong.hint())
+            .collect(Collectors.joining());
   }
 
   /** Compiles a version. Reuses unchanged rules of the active catalog. */

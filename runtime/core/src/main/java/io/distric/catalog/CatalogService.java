@@ -19,6 +19,7 @@ import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.expand.WrongResult;
 import io.distric.job.QueueThreads;
 import io.distric.replica.ReplicaGroup;
 import io.distric.telemetry.Health;
@@ -44,6 +45,9 @@ import org.slf4j.LoggerFactory;
  * to date. Thread-safe. It has three queues with a thread each, for writing, loading and merging.
  */
 public final class CatalogService implements AutoCloseable {
+
+  /** Name of the health check. */
+  public static final String CHECK = "catalog";
 
   private static final Logger LOG = LoggerFactory.getLogger(CatalogService.class);
 
@@ -152,6 +156,8 @@ public final class CatalogService implements AutoCloseable {
     registry.gauge(Metrics.CATALOG_AWAITED, reference, it -> it.awaitsRules() ? 1 : 0);
     registry.gauge(Metrics.CATALOG_WORKFLOWS, reference, it -> it.get().workflows().size());
     registry.gauge(Metrics.CATALOG_KEY_LIMITS, reference, it -> KeyLimits.count(it.get().model()));
+    registry.gauge(
+        Metrics.CATALOG_WRONG_RESULTS, reference, it -> WrongResult.in(it.get().model()).size());
     registry.gauge(Metrics.CATALOG_LAYERS, reference, it -> language.layers(it.get().matcher()));
     registry.gauge(Metrics.CATALOG_QUEUE, writing, it -> it.getQueue().size());
   }
@@ -178,7 +184,7 @@ public final class CatalogService implements AutoCloseable {
 
   /** Registers the health check of the catalog. */
   public void register(Health health) {
-    health.register("catalog", loader::health);
+    health.register(CHECK, loader::health);
   }
 
   /**

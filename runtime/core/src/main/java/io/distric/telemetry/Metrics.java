@@ -234,6 +234,9 @@ public final class Metrics {
   /** Gauge: 1 while this node refuses messages because it waits for its first rules, else 0. */
   public static final String CATALOG_AWAITED = "distric.catalog.awaited";
 
+  /** Gauge: reasons why the active models and DMN files can give wrong results. */
+  public static final String CATALOG_WRONG_RESULTS = "distric.catalog.wrong.results";
+
   /** Gauge: 1 while the watched folder is rejected or cannot be read, else 0. */
   public static final String CATALOG_FOLDER_REJECTED = "distric.catalog.folder.rejected";
 

@@ -80,7 +80,7 @@ public final class ChangePlanner {
   public ChangePlan plan(CatalogChange change) throws RefusedException {
     add(change);
     RefusedException.ifErrors(diagnostics);
-    Model model = edits.isEmpty() ? baseModel : checked();
+    Model model = edits.isEmpty() ? baseModel : checked(change);
     if (!edits.isEmpty()) {
       checkWindows(change, model);
     }
@@ -378,10 +378,17 @@ public final class ChangePlanner {
   }
 
   /** Checks all items of the new catalog together. */
-  private Model checked() throws RefusedException {
+  private Model checked(CatalogChange change) throws RefusedException {
     // Unchanged items are replaced too, because their positions in the files may have changed.
     Model model = patched(declared.declarations());
-    List<Diagnostic> found = language.check(model, files, types.described());
+    List<Diagnostic> found = new ArrayList<>();
+    for (Diagnostic fault : language.check(model, files, types.described())) {
+      if (!CatalogFault.isWrongResult(fault)) {
+        found.add(fault);
+      } else {
+        diagnostics.add(isUpload(change) ? fault : CatalogFault.asWarning(fault));
+      }
+    }
     diagnostics.addAll(CatalogFault.anyError(found) ? withoutOldErrors(found) : found);
     declared
         .declarations()
@@ -397,6 +404,13 @@ public final class ChangePlanner {
             });
     RefusedException.ifErrors(diagnostics);
     return model;
+  }
+
+  /** Other changes bring files that an earlier release may have accepted, and must still load. */
+  private static boolean isUpload(CatalogChange change) {
+    return change instanceof CatalogChange.Emergency emergency
+        ? isUpload(emergency.change())
+        : change instanceof CatalogChange.Put || change instanceof CatalogChange.Bundle;
   }
 
   private void checkWindows(CatalogChange change, Model model) throws RefusedException {
@@ -448,6 +462,7 @@ public final class ChangePlanner {
     places.keySet().retainAll(edited.keySet());
     List<Diagnostic> fresh = new ArrayList<>(language.check(patched(edited), places));
     fresh.removeAll(old);
+    fresh.removeIf(CatalogFault::isWrongResult);
     boolean refused = CatalogFault.anyError(fresh);
     return found.stream()
         .map(fault -> refused && !old.contains(fault) ? fault : CatalogFault.asWarning(fault))

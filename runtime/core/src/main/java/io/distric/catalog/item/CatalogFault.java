@@ -49,6 +49,11 @@ public enum CatalogFault {
     return diagnostics.stream().anyMatch(found -> found.severity() == Severity.ERROR);
   }
 
+  /** Whether a diagnostic is about a model or DMN file that can give wrong results. */
+  public static boolean isWrongResult(Diagnostic found) {
+    return found.code().equals(DiagnosticCode.WRONG_RESULTS.code());
+  }
+
   public static Diagnostic asWarning(Diagnostic found) {
     return new Diagnostic(
         found.code(),

@@ -1,5 +1,6 @@
 package io.distric.verticle.diagnosis;
 
+import io.distric.catalog.CatalogService;
 import io.distric.catalog.folder.CatalogFolder;
 import io.distric.verticle.diagnosis.Diagnosis.Report;
 import io.vertx.core.json.JsonArray;
@@ -7,7 +8,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds rules that a coordinator should have, but does not use. */
+/** Finds rules that a coordinator should have but does not use, and doubtful files that it uses. */
 final class CatalogFindings {
 
   private static final String FOLDER_ADVICE =
@@ -19,7 +20,7 @@ final class CatalogFindings {
   static List<Finding> of(Report report) {
     List<Finding> findings = new ArrayList<>();
     Metrics metrics = report.metrics();
-    JsonObject folder = folderCheck(report.health());
+    JsonObject folder = check(report.health(), CatalogFolder.CHECK);
     String detail = folder.getString("detail", "");
     if (!folder.getString("status", "up").equals("up")) {
       findings.add(
@@ -47,6 +48,16 @@ final class CatalogFindings {
               report.name() + " has no rules yet, and answers messages with status 503",
               "add rules with 'distric apply -f DIR', or with a watched folder"));
     }
+    if (metrics.sum("distric_catalog_wrong_results") > 0) {
+      findings.add(
+          new Finding(
+              true,
+              "%s uses models or DMN files that 'distric check' refuses, in catalog %s"
+                  .formatted(
+                      report.name(),
+                      check(report.health(), CatalogService.CHECK).getString("detail", "")),
+              "correct these files, and apply them"));
+    }
     return findings;
   }
 
@@ -54,10 +65,10 @@ final class CatalogFindings {
     return CatalogFolder.CHECK.equals(check.getString("name"));
   }
 
-  private static JsonObject folderCheck(JsonObject health) {
+  private static JsonObject check(JsonObject health, String name) {
     return health.getJsonArray("checks", new JsonArray()).stream()
         .map(JsonObject.class::cast)
-        .filter(CatalogFindings::isFolderCheck)
+        .filter(check -> name.equals(check.getString("name")))
         .findFirst()
         .orElseGet(JsonObject::new);
   }
