@@ -146,6 +146,11 @@ function State({ instance, steps }: { instance: Instance; steps: readonly Step[]
           Input {pointer}: {reason}
         </p>
       ))}
+      {instance.condition_faults?.map(({ task_definition_id: step, message }) => (
+        <p key={`${step} ${message}`} class="callout warn">
+          Condition of {step}: {message}
+        </p>
+      ))}
     </>
   );
 }

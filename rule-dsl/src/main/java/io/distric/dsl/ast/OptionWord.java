@@ -57,6 +57,11 @@ public enum OptionWord {
       "In `defaults`. `true`: an instance fails at once if an input is missing or has another"
           + " type.",
       Place.WORKFLOW),
+  STRICT_VALUES(
+      Form.BOOLEAN,
+      "In `defaults`. `true`: a step fails if its condition reads a missing value, or compares"
+          + " values of different types.",
+      Place.WORKFLOW),
 
   KEY(Form.VALUE, "Business key of the instance, such as `order.id`.", Place.RUN),
   ON_RUNNING(

@@ -50,6 +50,9 @@ public record Options(
   /** Name of the option with which an instance fails at once if its input is invalid. */
   public static final String STRICT_INPUT = "strict_input";
 
+  /** Name of the option with which a step fails if its condition reads a missing value. */
+  public static final String STRICT_VALUES = "strict_values";
+
   public Options {
     more = List.copyOf(more);
   }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class ElementCode {
 
   /** The steps for each character of a pattern that is compiled for a single test. */
-  private static final int PATTERN_STEPS = 100;
+  static final int PATTERN_STEPS = 100;
 
   private final Function<Expr, @Nullable ElementSet> sets;
   private final List<Expr> inputs = new ArrayList<>();

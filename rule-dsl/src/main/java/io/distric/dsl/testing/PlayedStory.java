@@ -76,7 +76,7 @@ record PlayedStory(TestScript script, TestExpressions expressions, WorkflowTrial
                 + ". To expect this, add refused: true");
   }
 
-  /** Returns a sentence for each signal that no instance has got. */
+  /** Returns a sentence for each signal that no instance has got, and each fault of a condition. */
   List<String> notes() {
     return story.notes().stream().distinct().limit(SHOWN_MAX).toList();
   }

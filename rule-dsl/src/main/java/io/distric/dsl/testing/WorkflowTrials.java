@@ -80,7 +80,7 @@ public interface WorkflowTrials {
    * The results of the messages of a test.
    *
    * @param runs the instances, in the order of their starts
-   * @param notes a sentence for each signal that no instance has got
+   * @param notes a sentence for each signal that no instance has got, and each fault of a condition
    * @param refusals the starts and signals that had no effect
    */
   record Story(List<Run> runs, List<String> notes, List<Refusal> refusals) {

@@ -100,6 +100,7 @@ public final class InstanceJson {
     more.accept(out);
     out.name("input").raw(instance.input());
     ReceiptJson.violations(out, ViolationText.all(instance.fields()), List.of());
+    faults(out, ConditionFault.of(instance));
     out.name("output").raw(instance.output());
     failure(out, instance.error());
     out.name("created_at").timeOrNothing(instance.createdAt());
@@ -113,6 +114,18 @@ public final class InstanceJson {
     out.endList();
     AttemptJson.past(out, instance, logs);
     out.endObject();
+  }
+
+  private static void faults(JsonText out, List<ConditionFault> faults) {
+    if (faults.isEmpty()) {
+      return;
+    }
+    out.name("condition_faults").list();
+    for (ConditionFault fault : faults) {
+      out.object().name("task_definition_id").text(fault.step());
+      out.name("kind").text(fault.kind()).name("message").text(fault.message()).endObject();
+    }
+    out.endList();
   }
 
   private static void effects(JsonText out, @Nullable StandingEffects effects) {

@@ -340,6 +340,12 @@ public enum EngineFeature {
   /** With the option {@code strict_input}, an instance with an invalid input fails at once. */
   STRICT_INPUT(7),
 
+  /**
+   * Instances record the missing values and wrong types that their conditions read. With the option
+   * {@code strict_values}, these fail the step.
+   */
+  CONDITION_FAULTS(8),
+
   /** Runs can have {@code batch}, {@code cooldown} and {@code on_running: "postpone"}. */
   COMBINED_STARTS(7),
 

@@ -68,6 +68,8 @@ public final class TaggedFields {
     ATTEMPT_LOGS(91),
     /** The details of the errors of tasks in a stored instance, see {@code StoredDetails}. */
     TASK_ERRORS(92),
+    /** The faults of the conditions of an instance, see {@code ConditionFault}. */
+    CONDITION_FAULTS(93),
     /** Number of tasks {@code message.send} that have led to a message. */
     CHAIN_DEPTH(62),
     /** The message of a compensated or cancelled instance as JSON, for its retry. */

@@ -159,6 +159,12 @@ public final class Metrics {
   /** Counter: starts and retries of instances whose input violates its declaration. */
   public static final String INSTANCES_INVALID = "distric.instances.invalid";
 
+  /**
+   * Counter: missing values and wrong types that conditions of steps have read, by tags {@code
+   * workflow} and {@code kind}.
+   */
+  public static final String CONDITION_FAULTS = "distric.condition.faults";
+
   /** Timer: duration of workflow instances. */
   public static final String INSTANCE_DURATION = "distric.instance.duration";
 

@@ -152,6 +152,11 @@ public record Construct(
               "the option 'strict_input'",
               Workflow.class,
               workflow -> workflow.defaults().find(Options.STRICT_INPUT).isPresent()),
+          item(
+              EngineFeature.CONDITION_FAULTS,
+              "the option 'strict_values'",
+              Workflow.class,
+              workflow -> workflow.defaults().find(Options.STRICT_VALUES).isPresent()),
           item(EngineFeature.LABELS, "labels", Workflow.class, it -> !it.labels().isEmpty()),
           item(EngineFeature.GUARDS, "allow", Workflow.class, it -> it.allow().restricts()),
           step(

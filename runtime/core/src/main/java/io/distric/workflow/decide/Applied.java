@@ -1,5 +1,6 @@
 package io.distric.workflow.decide;
 
+import io.distric.api.ConditionFault;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.protocol.Assignment;
@@ -17,6 +18,7 @@ import java.util.UUID;
  * @param cancellations tasks whose running attempt the workers must interrupt. Send them before the
  *     assignments, which can contain the next attempt of the same task.
  * @param finished instances that have ended
+ * @param conditionFaults the missing values and wrong types that conditions have read
  * @param slotsUsed number of slots that tasks have taken, for each reservation of worker slots in
  *     the entry
  */
@@ -27,4 +29,9 @@ public record Applied(
     List<Assignment> assignments,
     List<UUID> cancellations,
     List<InstanceRecord> finished,
-    int[] slotsUsed) {}
+    List<Fault> conditionFaults,
+    int[] slotsUsed) {
+
+  /** The fault of a condition in a workflow. */
+  public record Fault(String workflow, ConditionFault fault) {}
+}

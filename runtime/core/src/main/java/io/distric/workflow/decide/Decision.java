@@ -33,6 +33,8 @@ final class Decision {
   /** Changes of other instances that follow from this decision, in order. */
   final List<FollowUp> followUps = new ArrayList<>(0);
 
+  final List<Applied.Fault> conditionFaults = new ArrayList<>(0);
+
   /** The current state of all instances. */
   final InstanceTable instances;
 

@@ -24,6 +24,7 @@ final class DecisionApplier {
   private final List<Assignment> assignments = new ArrayList<>();
   private final List<UUID> cancellations = new ArrayList<>();
   private final List<InstanceRecord> finished = new ArrayList<>();
+  private final List<Applied.Fault> faults = new ArrayList<>(0);
 
   DecisionApplier(EngineState state, EntryBudget budget) {
     this.state = state;
@@ -42,6 +43,7 @@ final class DecisionApplier {
   void apply(Decision decision) {
     events.addAll(decision.events);
     cancellations.addAll(decision.cancellations);
+    faults.addAll(decision.conditionFaults);
     decision.changes.forEach(Decision.Change::apply);
     if (decision.assignment != null) {
       assignments.add(decision.assignment);
@@ -52,7 +54,7 @@ final class DecisionApplier {
 
   Applied result(long index, int[] slotsUsed) {
     events.addAll(state.unusedSignals.takeEvents());
-    return new Applied(index, outcomes, events, assignments, cancellations, finished, slotsUsed);
+    return new Applied(index, outcomes, events, assignments, cancellations, finished, faults, slotsUsed);
   }
 
   private void apply(InstanceDraft draft) {

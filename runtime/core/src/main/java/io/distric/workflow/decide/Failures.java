@@ -18,6 +18,8 @@ final class Failures {
 
   /** Starts the step. It fails in a follow-up, when the other steps of this moment have started. */
   static void start(InstanceDraft instance, PlanNode node, PlanNode.Fail work) {
+    // The step fails anyway, and keeps its own code.
+    var _ = ConditionChecks.refusal(instance, work.probe());
     String code =
         work.code().evaluate(instance.scope()) instanceof Value.Text(String text)
                 && Step.Fail.isCode(text)
@@ -33,6 +35,12 @@ final class Failures {
 
   /** Fails a step of any kind that is about to start, in a follow-up. */
   static void atStart(InstanceDraft instance, PlanNode node, Event.Failure cause) {
+    beforeStart(instance, node, cause);
+    instance.emit(node.ordinal(), Status.PENDING, null, null);
+  }
+
+  /** Does the same without the event of its start. */
+  static void beforeStart(InstanceDraft instance, PlanNode node, Event.Failure cause) {
     TaskState before = instance.tasks[node.ordinal()];
     TaskState paused = TaskState.paused(instance.context.now(), Long.MAX_VALUE);
     // Workers ignore an attempt with a number that they have run before.
@@ -40,7 +48,6 @@ final class Failures {
         before != null && node.work() instanceof PlanNode.RunTask
             ? paused.withAttempts(before.attempt())
             : paused;
-    instance.emit(node.ordinal(), Status.PENDING, null, null);
     instance.decision.followUps.add(new FollowUp.Fail(instance.id(), node.ordinal(), cause));
   }
 

@@ -8,6 +8,7 @@ import io.distric.dsl.value.ValueTooLargeException;
 import io.distric.workflow.plan.Binding;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.PlanNode.Part;
+import io.distric.workflow.plan.Probe;
 import io.distric.workflow.plan.StepBudget;
 import io.distric.workflow.state.InstanceState.Phase;
 import io.distric.workflow.state.TaskState;
@@ -278,7 +279,12 @@ final class Flow {
   private static void startIfWanted(
       InstanceDraft instance, PlanNode node, ArrayDeque<Integer> ended) {
     Event.Failure cause = failureBefore(instance, node);
-    if (cause != null || !shouldRun(instance, node)) {
+    PlanNode.Guard guard = node.guard();
+    boolean reached = cause == null && (guard == null || isChosen(instance, guard));
+    if (reached && failsByValue(instance, node, node.probe())) {
+      return;
+    }
+    if (!reached || (node.condition() != null && !instance.isTrue(node.condition()))) {
       instance.skip(
           node.ordinal(),
           instance.context.has(EngineFeature.SKIP_AFTER_FAILED_STEP) ? cause : null);
@@ -292,10 +298,21 @@ final class Flow {
       case PlanNode.Wait work -> Waits.start(instance, node, work);
       case PlanNode.Fail work -> Failures.start(instance, node, work);
       case PlanNode.Choose choice -> {
-        choose(instance, node, choice);
-        ended.add(node.ordinal());
+        if (!failsByValue(instance, node, choice.probe())) {
+          choose(instance, node, choice);
+          ended.add(node.ordinal());
+        }
       }
     }
+  }
+
+  private static boolean failsByValue(
+      InstanceDraft instance, PlanNode node, @Nullable Probe probe) {
+    Event.Failure cause = ConditionChecks.refusal(instance, probe);
+    if (cause != null) {
+      Failures.beforeStart(instance, node, cause);
+    }
+    return cause != null;
   }
 
   /**
@@ -328,14 +345,6 @@ final class Flow {
     return choice.stage() == TaskState.Stage.COMPLETED && choice.branch() == guard.branch();
   }
 
-  private static boolean shouldRun(InstanceDraft instance, PlanNode node) {
-    PlanNode.Guard guard = node.guard();
-    if (guard != null && !isChosen(instance, guard)) {
-      return false;
-    }
-    return node.condition() == null || instance.isTrue(node.condition());
-  }
-
   /** Chooses the first matching branch, or {@code else}, whose number follows the last branch. */
   private static void choose(InstanceDraft instance, PlanNode node, PlanNode.Choose choice) {
     int branch = 0;
@@ -364,7 +373,7 @@ final class Flow {
     if (part == Part.MAIN) {
       if (instance.ended == instance.plan.mainNodes) {
         if (instance.plan.body != null) {
-          instance.finish(Status.COMPLETED, LoopResults.ofBody(instance));
+          finishBody(instance, instance.plan.body.probe());
         } else {
           finishWithOutput(instance);
         }
@@ -377,6 +386,15 @@ final class Flow {
       }
     }
     finishAfterFailure(instance);
+  }
+
+  private static void finishBody(InstanceDraft instance, @Nullable Probe until) {
+    Event.Failure cause = ConditionChecks.refusal(instance, until);
+    if (cause == null) {
+      instance.finish(Status.COMPLETED, LoopResults.ofBody(instance));
+    } else {
+      failInstance(instance, -1, cause);
+    }
   }
 
   private static void finishWithOutput(InstanceDraft instance) {

@@ -1,5 +1,6 @@
 package io.distric.workflow.decide;
 
+import io.distric.api.ConditionFault;
 import io.distric.api.Event;
 import io.distric.api.Status;
 import io.distric.command.PauseMark;
@@ -50,6 +51,7 @@ sealed interface FollowUp {
    *     null
    * @param error its failure, or null
    * @param stopped the state that its step keeps, or null
+   * @param faults the faults of its conditions, unless it is a child workflow
    */
   record Ended(
       UUID instance,
@@ -61,7 +63,8 @@ sealed interface FollowUp {
       boolean last,
       byte @Nullable [] steps,
       Event.@Nullable Failure error,
-      @Nullable StoppedRun stopped) {}
+      @Nullable StoppedRun stopped,
+      List<ConditionFault> faults) {}
 
   /** Tells the outer instance that a nested one has ended, and gives it its record. */
   record HandOver(Ended end, EndedRun run) implements FollowUp {

@@ -63,12 +63,14 @@ final class FollowUps {
       case FollowUp.Reopen reopen -> Undos.open(instance, reopen, new NestedStarts(state));
       case FollowUp.HandOver report -> {
         decision.currentTask = report.end().ordinal();
+        instance.keep(report.end().faults());
         NestedEnds.ended(instance, report, pauses);
       }
       case FollowUp.RepeatUndo undo ->
           LegacyEnds.repeatUndo(instance, undo, new NestedStarts(state));
       case FollowUp.LegacyEnded report -> {
         decision.currentTask = report.end().ordinal();
+        instance.keep(report.end().faults());
         LegacyEnds.ended(instance, report, pauses);
       }
       case FollowUp.Cancel cancel -> {

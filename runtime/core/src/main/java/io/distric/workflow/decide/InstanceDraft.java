@@ -1,6 +1,7 @@
 package io.distric.workflow.decide;
 
 import io.distric.api.AttemptLogs;
+import io.distric.api.ConditionFault;
 import io.distric.api.Event;
 import io.distric.api.InstanceRecord;
 import io.distric.api.SentInputs;
@@ -256,6 +257,11 @@ final class InstanceDraft {
     attempts = inputs.isEmpty() && attempts.inputs().isEmpty() ? attempts : attempts.with(inputs);
   }
 
+  /** Adds faults of conditions, see {@link ConditionChecks}. */
+  void keep(List<ConditionFault> faults) {
+    attempts = faults.isEmpty() ? attempts : attempts.withFaults(faults);
+  }
+
   SentInputs sentInputs() {
     return attempts.inputs();
   }
@@ -355,7 +361,8 @@ final class InstanceDraft {
         until != null && isTrue(until),
         until == null && !readable ? null : LastRound.steps(this),
         status == Status.COMPLETED ? null : error,
-        stopped);
+        stopped,
+        body == null ? List.of() : attempts.faults());
   }
 
   /** Returns the state of its steps, in the form in which an outer instance keeps it. */

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,11 +142,13 @@ public final class PlanBuilder {
   }
 
   /** Creates the plan of a loop's body. Its options are those of the workflow. */
-  private WorkflowPlan buildBody(List<Step> steps, String item, Optional<Expr> until) {
+  private WorkflowPlan buildBody(List<Step> steps, String item, Optional<Step.Repeat> loop) {
+    Optional<Expr> until = loop.map(Step.Repeat::until);
     steps.forEach(step -> add(step, Part.MAIN, null));
     addUndos();
     until.ifPresent(ownNames::add);
     Optional<Supplier<CompiledExpression>> condition = expressions.add(until);
+    Probe probe = loop.map(it -> probe(it, it.until(), true)).orElse(null);
     expressions.compile(types, around);
     loops.add(ownNames);
     return new WorkflowPlan(
@@ -160,7 +163,7 @@ public final class PlanBuilder {
         null,
         fixed,
         types,
-        new WorkflowPlan.Body(item, condition.map(Supplier::get).orElse(null)),
+        new WorkflowPlan.Body(item, condition.map(Supplier::get).orElse(null), probe),
         "");
   }
 
@@ -192,7 +195,7 @@ public final class PlanBuilder {
     requireAllSteps(loop, "repeat");
     PlanDraft draft = draft(loop, part, guard);
     PlanBuilder inner = new PlanBuilder(this, loop);
-    WorkflowPlan body = inner.buildBody(loop.steps(), "", Optional.of(loop.until()));
+    WorkflowPlan body = inner.buildBody(loop.steps(), "", Optional.of(loop));
     addReads(draft, inner, "");
     draft.names.add(loop.until());
     long every = loop.every().toMillis();
@@ -273,7 +276,9 @@ public final class PlanBuilder {
     PlanDraft draft = draft(failure, part, guard);
     Supplier<CompiledExpression> code = compile(draft, failure.code());
     @Nullable Supplier<CompiledExpression> message = compile(draft, failure.message());
-    draft.work = () -> new PlanNode.Fail(code.get(), message == null ? null : message.get());
+    List<Expr> values = Stream.concat(Stream.of(failure.code()), failure.message().stream()).toList();
+    Probe probe = probe(failure, new Expr.ListOf(values, Span.NONE), false);
+    draft.work = () -> new PlanNode.Fail(code.get(), message == null ? null : message.get(), probe);
   }
 
   private void addChild(Step.Child child, Part part, @Nullable Guard guard) {
@@ -365,12 +370,17 @@ public final class PlanBuilder {
           branch.is().stream().map(value -> compile(draft, equal(choice.on(), value))).toList());
     }
     Supplier<CompiledExpression> on = compile(draft, choice.on());
+    List<Expr> cases = choice.cases().stream().flatMap(it -> it.is().stream()).toList();
+    Expr known =
+        new Expr.Binary(
+            Expr.BinaryOperator.IN, choice.on(), new Expr.ListOf(cases, Span.NONE), Span.NONE);
+    Probe probe = probe(choice, known, true);
     draft.choice = true;
     draft.work =
         () ->
             new PlanNode.Choose(
                 on.get(),
-                branches.stream().map(is -> is.stream().map(Supplier::get).toList()).toList());
+                branches.stream().map(is -> is.stream().map(Supplier::get).toList()).toList(), probe);
     for (int i = 0; i < choice.cases().size(); i++) {
       Guard inside = new Guard(draft.ordinal, i);
       choice.cases().get(i).steps().forEach(step -> add(step, part, inside));
@@ -402,7 +412,13 @@ public final class PlanBuilder {
     PlanDraft draft = draft(step.id(), part, step.after(), guard);
     draft.optional = step.optional();
     draft.condition = compile(draft, condition(step));
+    draft.probe = step.condition().map(it -> probe(step, it, true)).orElse(null);
     return draft;
+  }
+
+  private Probe probe(Step step, Expr source, boolean isCondition) {
+    boolean isStrict = workflow.defaults().isSet(Options.STRICT_VALUES);
+    return new Probe(step.id(), isStrict, source, isCondition, types, around);
   }
 
   /** An approval is skipped only by a false condition, so that bad input cannot avoid it. */

@@ -34,6 +34,7 @@ final class PlanDraft {
   final ExprNames names = new ExprNames();
 
   @Nullable Supplier<CompiledExpression> condition;
+  @Nullable Probe probe;
 
   /** Creates the work of the node. All expressions must be compiled. */
   @Nullable Supplier<PlanNode.Work> work;
@@ -77,6 +78,7 @@ final class PlanDraft {
         followers.stream().mapToInt(Integer::intValue).toArray(),
         guard,
         compiled == null ? null : compiled.get(),
+        probe,
         optional,
         Objects.requireNonNull(work, "each step has work").get());
   }

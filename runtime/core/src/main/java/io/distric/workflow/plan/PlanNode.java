@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param after ordinals of the nodes that wait for this one
  * @param guard the switch branch that contains the node, or null
  * @param condition the node runs only if this is true; null: always
+ * @param probe finds the faults of the condition; null if there is none
  * @param optional whether the workflow goes on if the step fails, from engine level 5 on
  * @param work what the node does
  */
@@ -30,6 +31,7 @@ public record PlanNode(
     int[] after,
     @Nullable Guard guard,
     @Nullable CompiledExpression condition,
+    @Nullable Probe probe,
     boolean optional,
     Work work) {
 
@@ -43,10 +45,12 @@ public record PlanNode(
 
   /**
    * Returns whether the workflow goes on after a failure of the step. For a wait with a signal,
-   * {@code optional} does not cover a limit that cannot be computed.
+   * {@code optional} does not cover a limit that cannot be computed. It never covers the
+   * condition of the step.
    */
   public boolean tolerates(Event.@Nullable Failure cause) {
     return optional
+        && !(probe != null && cause != null && probe.hasCaused(cause))
         && !(work instanceof Wait wait
             && !wait.signals().isEmpty()
             && cause != null
@@ -131,8 +135,9 @@ public record PlanNode(
    * @param on the compared value, which becomes the result of the step
    * @param branches conditions of each branch, one of which must be true. If no branch matches, the
    *     {@code else} branch is chosen, whose number follows the last one.
+   * @param probe finds the faults of the value, and of its comparison with the cases
    */
-  public record Choose(CompiledExpression on, List<List<CompiledExpression>> branches)
+  public record Choose(CompiledExpression on, List<List<CompiledExpression>> branches, Probe probe)
       implements Work {}
 
   /**
@@ -174,8 +179,9 @@ public record PlanNode(
    * Fails the workflow. The engine does this without a worker.
    *
    * @param message null: the message names the step
+   * @param probe finds the faults of the code and the message
    */
-  public record Fail(CompiledExpression code, @Nullable CompiledExpression message)
+  public record Fail(CompiledExpression code, @Nullable CompiledExpression message, Probe probe)
       implements Work {}
 
   /** Runs nested instances. */

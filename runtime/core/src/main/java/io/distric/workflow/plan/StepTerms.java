@@ -97,7 +97,9 @@ public final class StepTerms {
 
   /** Returns a hash of the expressions that decide whether a step runs. */
   public long condition(String id) {
-    return hash("", conditions.getOrDefault(id, List.of()));
+    List<Expr> own = conditions(id);
+    boolean isStrict = !own.isEmpty() && workflow.defaults().isSet(Options.STRICT_VALUES);
+    return hash(isStrict ? Options.STRICT_VALUES : "", own);
   }
 
   /** Returns the expressions that decide whether a step runs, without the loops around it. */

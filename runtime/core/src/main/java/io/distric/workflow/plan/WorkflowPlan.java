@@ -164,8 +164,9 @@ public final class WorkflowPlan {
    *
    * @param item name of the current element; empty except for {@code foreach}
    * @param until condition that ends {@code repeat}, or null
+   * @param probe finds the faults of this condition
    */
-  public record Body(String item, @Nullable CompiledExpression until) {}
+  public record Body(String item, @Nullable CompiledExpression until, @Nullable Probe probe) {}
 
   /**
    * The options of a rule action and the resulting task policies.

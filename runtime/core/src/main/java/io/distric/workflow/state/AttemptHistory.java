@@ -1,41 +1,47 @@
 package io.distric.workflow.state;
 
 import io.distric.api.AttemptLogs;
+import io.distric.api.ConditionFault;
 import io.distric.api.Event;
 import io.distric.api.SentInputs;
 import java.util.List;
 
 /**
- * The data that an instance keeps about its attempts and answers, also through retries and moves.
+ * The data that an instance keeps about its attempts, answers and conditions, also through retries and moves.
  * Immutable.
  *
  * @param past earlier attempts of the tasks, the oldest first
  * @param logs lines that the last and the earlier attempts have logged
  * @param approvals empty unless the instance is an outermost one
  * @param inputs the inputs of tasks that the instance cannot compute again
+ * @param faults the first different faults of its conditions, and of those in its loops
  */
 public record AttemptHistory(
-    List<PastAttempt> past, AttemptLogs logs, ApprovalHistory approvals, SentInputs inputs) {
+    List<PastAttempt> past, AttemptLogs logs, ApprovalHistory approvals, SentInputs inputs, List<ConditionFault> faults) {
 
   public static final AttemptHistory NONE =
-      new AttemptHistory(List.of(), AttemptLogs.NONE, ApprovalHistory.NONE, SentInputs.NONE);
+      new AttemptHistory(List.of(), AttemptLogs.NONE, ApprovalHistory.NONE, SentInputs.NONE, List.of());
 
   /** Adds the last attempt of a task, see {@link PastAttempt#add}. */
   public AttemptHistory withPast(String step, TaskState task, long now, Event.Failure error) {
     return new AttemptHistory(
-        PastAttempt.add(past, step, task, now, error), logs, approvals, inputs);
+        PastAttempt.add(past, step, task, now, error), logs, approvals, inputs, faults);
   }
 
   public AttemptHistory withLog(AttemptLogs.Entry log) {
-    return new AttemptHistory(past, logs.with(log).limited(this::isPast), approvals, inputs);
+    return new AttemptHistory(past, logs.with(log).limited(this::isPast), approvals, inputs, faults);
   }
 
   public AttemptHistory with(ApprovalHistory changed) {
-    return new AttemptHistory(past, logs, changed, inputs);
+    return new AttemptHistory(past, logs, changed, inputs, faults);
   }
 
   public AttemptHistory with(SentInputs changed) {
-    return new AttemptHistory(past, logs, approvals, changed);
+    return new AttemptHistory(past, logs, approvals, changed, faults);
+  }
+
+  public AttemptHistory withFaults(List<ConditionFault> more) {
+    return new AttemptHistory(past, logs, approvals, inputs, ConditionFault.joined(faults, more));
   }
 
   private boolean isPast(AttemptLogs.Entry log) {
@@ -48,6 +54,9 @@ public record AttemptHistory(
     long bytes = logs.bytes() + approvals.bytes() + inputs.bytes();
     for (PastAttempt attempt : past) {
       bytes += attempt.bytes();
+    }
+    for (ConditionFault fault : faults) {
+      bytes += fault.bytes();
     }
     return bytes;
   }

@@ -1,5 +1,6 @@
 package io.distric.workflow.state;
 
+import io.distric.api.ConditionFault;
 import io.distric.api.InstanceRecord;
 import io.distric.api.InstanceRecord.TaskRecord;
 import io.distric.api.Status;
@@ -61,6 +62,7 @@ public final class InstanceRecords {
       @Nullable LimitReasons limits) {
     InstanceState state = lineage.instance();
     InstanceHeader header = state.header;
+    TaggedFields fields = ConditionFault.addTo(fields(header), state.attempts.faults());
     return new InstanceRecord(
         header.id(),
         header.plan.workflow,
@@ -77,10 +79,7 @@ public final class InstanceRecords {
         state
             .attempts
             .logs()
-            .addTo(
-                completedAt == 0
-                    ? fields(header)
-                    : fields(header).without(TaggedFields.Field.PAUSE))
+            .addTo(completedAt == 0 ? fields : fields.without(TaggedFields.Field.PAUSE))
             .with(TaggedFields.Field.MESSAGE, messageForRetry(header, status))
             .with(TaggedFields.Field.PAST_ATTEMPTS, PastAttempt.toText(state))
             .with(TaggedFields.Field.AWAITED_SIGNALS, AwaitedSignals.toText(lineage))

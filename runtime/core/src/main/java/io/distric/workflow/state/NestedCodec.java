@@ -1,6 +1,7 @@
 package io.distric.workflow.state;
 
 import io.distric.api.AttemptLogs;
+import io.distric.api.ConditionFault;
 import io.distric.api.Event;
 import io.distric.api.SentInputs;
 import io.distric.codec.WireReader;
@@ -31,6 +32,9 @@ final class NestedCodec {
 
   /** Added to the number of past attempts if {@link SentInputs} follow. */
   private static final int INPUTS = 2 * APPROVALS;
+
+  /** Added to the number of past attempts if the faults of conditions follow. */
+  private static final int FAULTS = 2 * INPUTS;
 
   /** Flag of a step for {@link NestedRuns#isReduced}. */
   private static final int REDUCED = 1;
@@ -95,8 +99,9 @@ final class NestedCodec {
             || attempts.past().stream().anyMatch(past -> !past.error().details().isEmpty());
     boolean approvals = !attempts.approvals().isEmpty();
     int inputs = attempts.inputs().isEmpty() ? 0 : INPUTS;
-    out.varint(
-        attempts.past().size() + (extended ? EXTENDED : 0) + (approvals ? APPROVALS : 0) + inputs);
+    int faults = attempts.faults().isEmpty() ? 0 : FAULTS;
+    int parts = (extended ? EXTENDED : 0) + (approvals ? APPROVALS : 0) + inputs + faults;
+    out.varint(attempts.past().size() + parts);
     for (PastAttempt past : attempts.past()) {
       out.text(past.step());
       out.varint(past.attempt());
@@ -118,10 +123,13 @@ final class NestedCodec {
     if (inputs > 0) {
       attempts.inputs().writeTo(out);
     }
+    if (faults > 0) {
+      ConditionFault.write(out, attempts.faults());
+    }
   }
 
   static AttemptHistory readAttempts(WireReader in) {
-    int head = in.varintIn(0, INPUTS + APPROVALS + EXTENDED + PastAttempt.KEPT_MAX);
+    int head = in.varintIn(0, FAULTS + INPUTS + APPROVALS + EXTENDED + PastAttempt.KEPT_MAX);
     int count = head % APPROVALS;
     List<PastAttempt> past = new ArrayList<>();
     for (int left = count % EXTENDED; left > 0; left--) {
@@ -137,10 +145,11 @@ final class NestedCodec {
     AttemptLogs logs = count < EXTENDED ? AttemptLogs.NONE : AttemptLogs.readFrom(in);
     ApprovalHistory approvals =
         head % INPUTS < APPROVALS ? ApprovalHistory.NONE : ApprovalHistory.readFrom(in);
-    SentInputs inputs = head < INPUTS ? SentInputs.NONE : SentInputs.readFrom(in);
+    SentInputs inputs = head % FAULTS < INPUTS ? SentInputs.NONE : SentInputs.readFrom(in);
+    List<ConditionFault> faults = head < FAULTS ? List.of() : ConditionFault.read(in);
     return head == 0
         ? AttemptHistory.NONE
-        : new AttemptHistory(List.copyOf(past), logs, approvals, inputs);
+        : new AttemptHistory(List.copyOf(past), logs, approvals, inputs, faults);
   }
 
   /**

@@ -37,6 +37,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -86,6 +87,7 @@ final class EngineTrial {
   private final Set<UUID> instances = new HashSet<>();
   private final Map<UUID, TrialRun> runsByTask = new HashMap<>();
   private final List<String> notes = new ArrayList<>();
+  private final Set<String> faults = new LinkedHashSet<>();
   private final List<Refusal> refusals = new ArrayList<>();
   private long numbers;
   private long now;
@@ -130,6 +132,7 @@ final class EngineTrial {
                       "it seems to run without end; check its loops and the retries of its tasks",
                       now));
     }
+    notes.addAll(faults);
     return new WorkflowTrials.Story(
         runs.values().stream().flatMap(run -> run.results().stream()).toList(), notes, refusals);
   }
@@ -349,6 +352,11 @@ final class EngineTrial {
       } else if (event instanceof Event.SignalChanged signal) {
         note(signal);
       }
+    }
+    for (Applied.Fault read : applied.conditionFaults()) {
+      faults.add(
+          "in the condition of '%s.%s', %s"
+              .formatted(read.workflow(), read.fault().step(), read.fault().message()));
     }
     for (Assignment assignment : applied.assignments()) {
       TrialRun run = Objects.requireNonNull(runsByTask.get(assignment.task()));

@@ -13,6 +13,7 @@ import io.distric.telemetry.Metrics;
 import io.distric.telemetry.StoredMeters;
 import io.distric.tracing.LogIds;
 import io.distric.tracing.Tracing;
+import io.distric.workflow.decide.Applied;
 import io.distric.workflow.state.FailureKind;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
@@ -189,6 +190,15 @@ final class CoordinateMeters {
           && ViolationText.isIn(changed.fields())) {
         invalid.increment();
       }
+    }
+  }
+
+  /** Counts the missing values and wrong types that conditions have read. */
+  void read(List<Applied.Fault> faults) {
+    for (Applied.Fault it : faults) {
+      registry
+          .counter(Metrics.CONDITION_FAULTS, "workflow", it.workflow(), "kind", it.fault().kind())
+          .increment();
     }
   }
 

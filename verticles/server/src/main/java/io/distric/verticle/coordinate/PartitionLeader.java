@@ -239,6 +239,7 @@ final class PartitionLeader {
       // Before the replies, so that a client that has its result also finds it in the metrics.
       meters.ended(applied.finished(), clock::toWall);
       meters.published(applied.events());
+      meters.read(applied.conditionFaults());
     }
     boolean gainedSlots = leads && ownTypes.withhold(state);
     if (leads && queue.isEmpty() && TaskOwners.isUndecided(machine.engine().values())) {

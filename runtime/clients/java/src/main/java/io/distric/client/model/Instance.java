@@ -108,6 +108,11 @@ public record Instance(JsonMap json) implements View {
     return json.objects("violations", Violation::new);
   }
 
+  /** The first 20 different missing values and wrong types that its conditions have read. */
+  public List<ConditionFault> conditionFaults() {
+    return json.objects("condition_faults", ConditionFault::new);
+  }
+
   public @Nullable Object output() {
     return json.get("output");
   }

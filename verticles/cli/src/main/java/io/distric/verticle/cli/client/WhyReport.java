@@ -10,13 +10,16 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** Prints what an instance or one of its tasks waits for, and its attempts. */
+/** Prints what an instance or one of its tasks waits for, its faults and its attempts. */
 record WhyReport(Terminal terminal, OutputOption output, Client client) {
 
   private static final String STEP = "task_definition_id";
+  private static final String FAULTS = "condition_faults";
 
   /** Includes the tasks of loops and child workflows. */
   void printInstance(JsonObject instance) {
@@ -25,7 +28,7 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
     tasks.addAll(nested.tasks("tasks"));
     List<JsonObject> past = objects(instance, "past_attempts");
     past.addAll(nested.tasks("past_attempts"));
-    print(instance, instance, tasks, past);
+    print(instance, instance, tasks, past, faults(instance, nested));
     if (!output.json() && !nested.instances().isEmpty()) {
       terminal.print("");
       new ItemList("path", "status", "workflow_instance_id")
@@ -34,16 +37,32 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
     nested.incomplete().forEach(command -> terminal.err().println("for more, run " + command));
   }
 
+  /** An instance has the faults of the elements and rounds that have ended, without their paths. */
+  private static List<JsonObject> faults(JsonObject instance, NestedInstances nested) {
+    List<JsonObject> faults = objects(instance, FAULTS);
+    Set<JsonObject> known = new HashSet<>(faults);
+    for (JsonObject inner : nested.instances()) {
+      for (JsonObject fault : objects(inner, FAULTS)) {
+        if (known.add(fault)) {
+          faults.add(fault.copy().put(STEP, inner.getString("path") + "/" + fault.getString(STEP)));
+        }
+      }
+    }
+    return faults;
+  }
+
   void printTask(JsonObject task) {
     JsonObject instance =
         AnswerJson.of(client.instance(task.getString("workflow_instance_id")).get());
     List<JsonObject> past = objects(instance, "past_attempts");
     past.removeIf(attempt -> !task.getString(STEP).equals(attempt.getString(STEP)));
-    print(task, instance, List.of(task.copy()), past);
+    List<JsonObject> faults = objects(instance, FAULTS);
+    faults.removeIf(fault -> !task.getString(STEP).equals(fault.getString(STEP)));
+    print(task, instance, List.of(task.copy()), past, faults);
   }
 
   private void print(
-      JsonObject item, JsonObject instance, List<JsonObject> tasks, List<JsonObject> past) {
+      JsonObject item, JsonObject instance, List<JsonObject> tasks, List<JsonObject> past, List<JsonObject> faults) {
     JsonArray attempts =
         new JsonArray(
             Stream.concat(past.stream(), tasks.stream())
@@ -51,6 +70,9 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
                 .sorted(Comparator.comparing(it -> String.valueOf(it.getString("started_at"))))
                 .toList());
     if (output.json()) {
+      if (!faults.isEmpty()) {
+        item.put(FAULTS, new JsonArray(faults));
+      }
       terminal.print(VisibleText.of(item.put("attempts", attempts).encode()));
       return;
     }
@@ -63,6 +85,10 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
       terminal.print("it waits for " + instance.getString("waiting_for"));
     }
     printWaiting(terminal, new JsonArray(tasks));
+    for (JsonObject fault : faults) {
+      terminal.print(
+          "in the condition of '%s', %s".formatted(fault.getString(STEP), fault.getString("message")));
+    }
     terminal.print("");
     new ItemList(STEP, "attempt", "assigned_worker", "started_at", "completed_at", "error")
         .print(terminal, output, attempts);

@@ -1,0 +1,74 @@
+package io.distric.workflow.plan;
+
+import io.distric.api.Event;
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.expand.Inspection;
+import io.distric.dsl.print.ExpressionPrinter;
+import io.distric.dsl.value.Scope;
+import io.distric.dsl.value.ValueBudget;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/**
+ * Confined to the apply thread because of a cache. Finds the missing values and wrong types in an
+ * expression that decides how a workflow goes on.
+ */
+public final class Probe {
+
+  /** The code of the failure of a strict step. */
+  public static final String INVALID = "value_invalid";
+
+  /** Id of the step that has the expression. */
+  public final String step;
+
+  /** Whether a fault fails the step. */
+  public final boolean isStrict;
+
+  private final Expr source;
+  private final boolean isCondition;
+  private final PlanTypes types;
+  private final List<VariableTypes.Loop> loops;
+  private final LinkedHashMap<VariableTypes, Inspection> variants = new LinkedHashMap<>();
+
+  Probe(
+      String step,
+      boolean isStrict,
+      Expr source,
+      boolean isCondition,
+      PlanTypes types,
+      List<VariableTypes.Loop> loops) {
+    this.step = step;
+    this.isStrict = isStrict;
+    this.source = source;
+    this.isCondition = isCondition;
+    this.types = types;
+    this.loops = loops;
+  }
+
+  public List<Inspection.Fault> faults(Scope scope) {
+    Inspection inspection = variants.computeIfAbsent(types.in(scope), this::prepare);
+    if (variants.size() > PlanTypes.VARIANTS_MAX) {
+      variants.pollFirstEntry();
+    }
+    return ValueBudget.call(StepBudget.bytesMax(), () -> inspection.evaluate(scope)).faults();
+  }
+
+  private Inspection prepare(VariableTypes variables) {
+    Expr rewritten = variables.rewriter(loops).rewritten(source);
+    return new Inspection(rewritten, isCondition, ExpressionPrinter::print);
+  }
+
+  /** Returns the failure of a strict step. */
+  public Event.Failure failure(String fault) {
+    return new Event.Failure(INVALID, beginning() + fault);
+  }
+
+  /** Returns whether a failure comes from this expression, and not from inside its step. */
+  boolean hasCaused(Event.Failure cause) {
+    return isStrict && cause.code().equals(INVALID) && cause.message().startsWith(beginning());
+  }
+
+  private String beginning() {
+    return "the condition of '" + step + "' cannot be decided: ";
+  }
+}
