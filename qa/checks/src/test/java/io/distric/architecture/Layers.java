@@ -48,7 +48,7 @@ record Layers(String parent, List<Set<String>> layers) {
             Set.of("running"),
             Set.of("entrance", "login"),
             Set.of("authoring", "cluster", "diagnosis", "gateway", "route"),
-            Set.of("majority"),
+            Set.of("majority", "rows"),
             Set.of("data", "http"),
             Set.of("coordinate", "evaluate", "execute", "gossip", "link"),
             Set.of("process"),

@@ -32,6 +32,8 @@ record StoryChecker(
   /** The parts of a request to which its connection adds nothing. */
   private static final List<String> CONTENTS = List.of("body", "form");
 
+  private static final String REMOVE = "correct the name, or remove the expectation";
+
   void check(Test.Given given) {
     Span span = given.span();
     if (given.endpoint().isPresent() && !given.roles().isEmpty()) {
@@ -208,7 +210,14 @@ record StoryChecker(
             model.schedules().stream()
                 .filter(it -> it.workflow().equals(run.workflow()))
                 .map(Schedule::params);
-        checkSent(run.params(), Stream.concat(ofRules, ofSchedules), Function.identity());
+        List<List<Expr.Entry>> starts = Stream.concat(ofRules, ofSchedules).toList();
+        if (starts.isEmpty()) {
+          alwaysMet(
+              span,
+              "no rule or schedule starts workflow '" + run.workflow() + "'",
+              "for a child workflow or a direct start, write expect no workflow " + run.workflow());
+        }
+        checkSent(run.params(), starts.stream(), Function.identity());
       }
       case Expectation.Emit emit
           when isKnown(
@@ -222,21 +231,36 @@ record StoryChecker(
               Effect.Emit::data);
       case Expectation.Signal signal when checkSignal(signal.workflow(), signal.name(), span) -> {
         checkLabels(signal.workflow(), signal.labels());
-        checkSent(
-            signal.payload(),
-            effects(Effect.Signal.class)
-                .filter(
-                    it ->
-                        it.workflow().equals(signal.workflow()) && it.name().equals(signal.name())),
-            Effect.Signal::payload);
+        checkNever(signal, span);
       }
-      case Expectation.Cancel cancel when workflow(cancel.workflow(), span).isPresent() ->
-          checkLabels(cancel.workflow(), cancel.labels());
+      case Expectation.Cancel cancel when workflow(cancel.workflow(), span).isPresent() -> {
+        checkLabels(cancel.workflow(), cancel.labels());
+        if (effects(Effect.Cancel.class).noneMatch(it -> it.workflow().equals(cancel.workflow()))) {
+          alwaysMet(span, "no rule cancels workflow '" + cancel.workflow() + "'", REMOVE);
+        }
+      }
       default -> {
         return false;
       }
     }
     return true;
+  }
+
+  private void checkNever(Expectation.Signal signal, Span span) {
+    List<Effect.Signal> sent =
+        effects(Effect.Signal.class)
+            .filter(it -> it.workflow().equals(signal.workflow()) && it.name().equals(signal.name()))
+            .toList();
+    if (sent.isEmpty()) {
+      String name = signal.workflow() + "." + signal.name();
+      alwaysMet(span, "no rule sends the signal '" + name + "'", REMOVE);
+    }
+    checkSent(signal.payload(), sent.stream(), Effect.Signal::payload);
+  }
+
+  private void alwaysMet(Span span, String reason, String hint) {
+    diagnostics.warning(
+        DiagnosticCode.UNKNOWN_IN_STORY, span, "this always passes, because " + reason, hint);
   }
 
   private void checkLabels(String id, List<Expr.Entry> labels) {

@@ -52,6 +52,11 @@ record TestChecker(
       }
     }
     checkMocks(test);
+    for (Test.Expectation expectation : test.expectations()) {
+      if (expectation instanceof Test.Expectation.Holds holds) {
+        new AbsenceChecker(model, declared, diagnostics).check(holds.condition(), test);
+      }
+    }
     checkExpectations(test.expectations(), scope, expressions);
   }
 

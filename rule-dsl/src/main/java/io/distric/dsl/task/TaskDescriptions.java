@@ -28,6 +28,12 @@ public final class TaskDescriptions {
   /** Type of the task that passes a message to the rules. */
   public static final String MESSAGE_SEND = "message.send";
 
+  /** The task that adds or replaces a row of a live table. */
+  public static final String TABLE_PUT = "table.put";
+
+  /** The task that deletes a row of a live table. */
+  public static final String TABLE_DELETE = "table.delete";
+
   /** Type of the task that evaluates a decision. */
   public static final String DECISION_EVALUATE = "decision.evaluate";
 

@@ -85,12 +85,19 @@ final class ExpectationChecker {
           story.script().evaluated().stream()
               .flatMap(one -> reasons.why(rule, one).stream())
               .toList();
-      fail(span, "expected rule '" + rule + "' to match; " + matched(), details);
+      failAbsent(span, "expected rule '" + rule + "' to match; " + matched(), details);
     }
   }
 
   private void fail(Span span, String sentence, List<String> details) {
     failures.add(new Failure(span, sentence, details));
+  }
+
+  /** Reports something that has not happened, and names a workflow that could have caused it. */
+  private void failAbsent(Span span, String sentence, List<String> details) {
+    List<String> all = new ArrayList<>(details);
+    story.incompleteForRules(span).map(Failure::sentence).ifPresent(all::add);
+    fail(span, sentence, all);
   }
 
   private void checkNoMatch(List<String> rules, Span span) {
@@ -103,6 +110,7 @@ final class ExpectationChecker {
         }
       }
     }
+    story.incompleteForRules(span).ifPresent(failures::add);
   }
 
   private String matched() {
@@ -232,7 +240,7 @@ final class ExpectationChecker {
             ? matched()
             : "found only: "
                 + others.stream().distinct().limit(SHOWN_MAX).collect(Collectors.joining(", "));
-    fail(span, sentence + "; " + found, List.of());
+    failAbsent(span, sentence + "; " + found, List.of());
   }
 
   /** Describes each key whose values differ. */

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The messages of a test, and what its workflows have done. */
 record PlayedStory(TestScript script, TestExpressions expressions, WorkflowTrials.Story story) {
@@ -86,8 +87,17 @@ record PlayedStory(TestScript script, TestExpressions expressions, WorkflowTrial
    * else would have happened, so nothing can be counted.
    */
   Optional<Failure> incomplete(Span span, long until) {
+    return incomplete(span, run -> run.until() <= until && script.canAffectTest(run));
+  }
+
+  /** Returns a failure if a workflow could not go on that might have made other rules match. */
+  Optional<Failure> incompleteForRules(Span span) {
+    return incomplete(span, script::canAffectRules);
+  }
+
+  private Optional<Failure> incomplete(Span span, Predicate<Run> counts) {
     for (Run run : runs()) {
-      if (run.trial() instanceof Trial.Refused(String why) && run.until() <= until) {
+      if (run.trial() instanceof Trial.Refused(String why) && counts.test(run)) {
         return Optional.of(couldNotRun(span, run, why));
       }
     }

@@ -16,11 +16,13 @@ import io.distric.dsl.value.Value;
 import io.distric.dsl.window.Facts;
 import io.distric.dsl.window.FixedRows;
 import io.distric.dsl.window.LiveRows;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /** Confined to one thread. Evaluates the messages of one test, with its windows and rows. */
 final class TestMessages {
@@ -32,17 +34,27 @@ final class TestMessages {
   private final Matcher matcher;
   private final TestExpressions expressions;
   private final LocalWindows windows = new LocalWindows();
-  private final LiveRows liveRows;
+  private final Map<String, Value.Fields> tables = new HashMap<>();
+  private LongFunction<LiveRows> liveRows;
 
   TestMessages(Model model, Matcher matcher, Test test, TestExpressions expressions) {
     this.model = model;
     this.matcher = matcher;
     this.expressions = expressions;
-    Map<String, Value.Fields> tables = new HashMap<>();
     for (Table table : model.tables().stream().filter(Table::live).toList()) {
       tables.put(table.name(), TableRows.byKey(table.withRows(test.rowsOf(table.name()))));
     }
-    this.liveRows = new FixedRows(tables);
+    LiveRows first = new FixedRows(tables);
+    this.liveRows = _ -> first;
+  }
+
+  /** Returns the rows with which a live table begins. */
+  Collection<Value> rows(String table) {
+    return tables.getOrDefault(table, TestExpressions.EMPTY).fields().values();
+  }
+
+  void setRows(LongFunction<LiveRows> rows) {
+    liveRows = rows;
   }
 
   /** Counts a message once, and evaluates the rules for it. */
@@ -58,7 +70,7 @@ final class TestMessages {
           .fields()
           .forEach((name, counted) -> values.merge(name, counted, TestMessages::joined));
     }
-    Facts facts = new Facts(new Value.Fields(values), liveRows);
+    Facts facts = new Facts(new Value.Fields(values), liveRows.apply(now));
     Matches matches = matcher.newMatches();
     Observation seen = Observation.of(matcher, message, type, sender, now, facts, matches);
     windows.uncount(matches.uncounts());
@@ -75,7 +87,7 @@ final class TestMessages {
   /** Evaluates a request that passes no rule of the model, but the given ones. */
   Observation direct(List<Rule> rules, byte[] data, Sender sender, long now)
       throws MalformedMessage {
-    Facts facts = new Facts(new Value.Fields(new LinkedHashMap<>()), liveRows);
+    Facts facts = new Facts(new Value.Fields(new LinkedHashMap<>()), liveRows.apply(now));
     return Observation.of(expressions.compile(rules), data, Optional.empty(), sender, now, facts);
   }
 

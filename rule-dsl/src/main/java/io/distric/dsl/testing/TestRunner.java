@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * Runs the tests of a model, with the same compiled rules as on a node. The clock is set to the
- * time of each test. Workflows only run if the test needs them. Confined to one thread.
+ * time of each test. Workflows only run if they can change its result. Confined to one thread.
  */
 public final class TestRunner {
 

@@ -16,14 +16,17 @@ import io.distric.dsl.value.CronTimes;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.value.ValueTooLargeException;
+import io.distric.dsl.window.LiveRows;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -190,6 +193,31 @@ final class TestScript implements WorkflowTrials.Script {
         starts,
         signals,
         one.cancels());
+  }
+
+  @Override
+  public Collection<Value> rows(String table) {
+    return messages.rows(table);
+  }
+
+  @Override
+  public void setRows(LongFunction<LiveRows> rows) {
+    messages.setRows(rows);
+  }
+
+  /** Returns whether an instance could have sent messages, or changed a row for a later message. */
+  boolean canAffectRules(WorkflowTrials.Run run) {
+    return tested.sendsMessages(run.workflow())
+        || (tested.changesRows(run.workflow()) && hasMessageAfter(run));
+  }
+
+  private boolean hasMessageAfter(WorkflowTrials.Run run) {
+    return seen.size() > run.message() + 1 && seen.getLast().now() >= run.until();
+  }
+
+  /** Returns whether an instance could have changed what the test finds. */
+  boolean canAffectTest(WorkflowTrials.Run run) {
+    return tested.isNamed(run.workflow()) || canAffectRules(run);
   }
 
   @Override

@@ -9,22 +9,25 @@ import io.distric.dsl.check.WorkflowCalls;
 import io.distric.dsl.task.TaskDescriptions;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Chooses the workflows that run in a test. The others need no mocks. */
 final class TestedWorkflows {
 
-  private final Test test;
   private final Map<String, Workflow> workflows = new HashMap<>();
   private final Set<String> named = new HashSet<>();
-  private final Map<String, Boolean> decided = new HashMap<>();
+  private final Set<String> mocked = new HashSet<>();
+  private final Map<String, List<Workflow>> families = new HashMap<>();
+  private final Map<String, Set<String>> types = new HashMap<>();
   private boolean all;
 
   TestedWorkflows(Model model, Test test) {
-    this.test = test;
+    test.mocks().forEach(mock -> mocked.add(mock.task()));
     model.workflows().forEach(workflow -> workflows.put(workflow.id(), workflow));
     for (Test.Given given : test.givens()) {
       // Only the engine can tell whether it refuses a start or a signal.
@@ -49,49 +52,63 @@ final class TestedWorkflows {
     }
   }
 
-  /** Returns whether the test is only about rules. */
+  /** Returns whether the test needs no workflow. */
   boolean isEmpty() {
-    return !all && named.isEmpty();
+    return !all && named.isEmpty() && workflows.keySet().stream().noneMatch(this::contains);
   }
 
-  /** A workflow runs if the test names it, or if it can lead to one that the test names. */
+  /** A workflow runs if the test names it, or if it can change what the rules do. */
   boolean contains(String id) {
-    return all
-        || named.contains(id)
-        || (!named.isEmpty() && decided.computeIfAbsent(id, this::canLeadToNamed));
+    return isNamed(id) || sendsMessages(id) || changesRows(id);
   }
 
-  private boolean canLeadToNamed(String id) {
-    Workflow workflow = workflows.get(id);
-    if (workflow == null) {
-      return false;
-    }
-    Set<String> children = WorkflowCalls.reachable(workflow, this::find);
-    return children.stream().anyMatch(named::contains)
-        || Stream.concat(Stream.of(id), children.stream())
-            .flatMap(each -> find(each).stream())
-            .anyMatch(this::sendsMessages);
+  /** Returns whether the test names a workflow, or one of its children. */
+  boolean isNamed(String id) {
+    return all || named.contains(id) || family(id).stream().anyMatch(it -> named.contains(it.id()));
+  }
+
+  boolean sendsMessages(String id) {
+    return realTypes(id).contains(TaskDescriptions.MESSAGE_SEND);
+  }
+
+  boolean changesRows(String id) {
+    return realTypes(id).contains(TaskDescriptions.TABLE_PUT)
+        || realTypes(id).contains(TaskDescriptions.TABLE_DELETE);
+  }
+
+  /** Returns a workflow and all that it can start as children. */
+  private List<Workflow> family(String id) {
+    return families.computeIfAbsent(
+        id,
+        _ ->
+            find(id).stream()
+                .flatMap(
+                    it ->
+                        Stream.concat(
+                            Stream.of(id), WorkflowCalls.reachable(it, this::find).stream()))
+                .flatMap(each -> find(each).stream())
+                .toList());
   }
 
   private Optional<Workflow> find(String id) {
     return Optional.ofNullable(workflows.get(id));
   }
 
-  private boolean sendsMessages(Workflow workflow) {
-    for (Step step : workflow.allSteps()) {
-      if (step instanceof Step.Task task
-          && (sends(workflow, task.id(), task.type())
-              || task.undo().filter(undo -> sends(workflow, undo.id(), undo.type())).isPresent())) {
-        return true;
-      }
-    }
-    return false;
+  /** Returns the types of the tasks without a mock, in a workflow and its children. */
+  private Set<String> realTypes(String id) {
+    return types.computeIfAbsent(
+        id, _ -> family(id).stream().flatMap(this::ownRealTypes).collect(Collectors.toSet()));
   }
 
-  private boolean sends(Workflow workflow, String step, String type) {
-    return type.equals(TaskDescriptions.MESSAGE_SEND)
-        && test.mocks().stream()
-            .map(Test.Mock::task)
-            .noneMatch(name -> name.equals(type) || name.equals(workflow.id() + "." + step));
+  private Stream<String> ownRealTypes(Workflow workflow) {
+    Map<String, String> byStep = new HashMap<>();
+    for (Step step : workflow.allSteps()) {
+      if (step instanceof Step.Task task) {
+        byStep.put(task.id(), task.type());
+        task.undo().ifPresent(undo -> byStep.put(undo.id(), undo.type()));
+      }
+    }
+    byStep.keySet().removeIf(step -> mocked.contains(workflow.id() + "." + step));
+    return byStep.values().stream().filter(type -> !mocked.contains(type));
   }
 }

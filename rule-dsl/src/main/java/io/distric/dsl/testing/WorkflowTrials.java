@@ -6,8 +6,11 @@ import io.distric.dsl.ast.Test;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matches;
 import io.distric.dsl.value.Value;
+import io.distric.dsl.window.LiveRows;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /**
  * Runs workflows for tests, in virtual time and with mocked tasks. An interface, because this
@@ -39,6 +42,12 @@ public interface WorkflowTrials {
      * @param type its schema, if the task names one
      */
     Arrival sent(long now, byte[] message, Optional<String> type) throws MalformedMessage;
+
+    /** Returns the rows with which a live table begins. */
+    Collection<Value> rows(String table);
+
+    /** Replaces the rows of all live tables. The function gets the time of a message. */
+    void setRows(LongFunction<LiveRows> rows);
 
     /** Returns whether a step may wait for a signal that neither a mock nor a rule sends. */
     boolean mayWaitFor(String signal);

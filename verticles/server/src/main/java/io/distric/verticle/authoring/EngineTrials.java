@@ -4,6 +4,7 @@ import io.distric.catalog.ActiveConnections;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.DecisionEvaluator;
 import io.distric.dsl.expand.WorkflowConstants;
@@ -39,7 +40,7 @@ public final class EngineTrials implements WorkflowTrials {
         new TaskRunner(TaskRegistry.load(execute), execute.resultBytesMax(), Tracing.OFF);
     this.catalog =
         new TrialCatalog(
-            workflows, ActiveConnections.of(model), signals, core, new DecisionEvaluator(model, 0));
+            workflows, ActiveConnections.of(model), signals, core, new DecisionEvaluator(model, 0), model.tables().stream().filter(Table::live).toList());
   }
 
   @Override

@@ -1,9 +1,11 @@
 package io.distric.verticle.authoring;
 
+import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.compile.DecisionEvaluator;
 import io.distric.protocol.TaskReferences;
 import io.distric.task.run.TaskRunner;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -18,4 +20,5 @@ record TrialCatalog(
     Map<String, TaskReferences.Connection> connections,
     Set<String> ruleSignals,
     TaskRunner core,
-    DecisionEvaluator decisions) {}
+    DecisionEvaluator decisions,
+    List<Table> liveTables) {}

@@ -62,7 +62,7 @@ final class TrialRun {
   }
 
   /** All workflow runs of one test share these objects. */
-  record Context(TrialCatalog catalog, WorkflowTrials.Script script, TrialMessages messages) {}
+  record Context(TrialCatalog catalog, WorkflowTrials.Script script, TrialMessages messages, TrialTables tables) {}
 
   /**
    * Creates a run.
@@ -224,6 +224,10 @@ final class TrialRun {
     if (assignment.type().equals(TaskDescriptions.MESSAGE_SEND)) {
       // The message causes log entries, which must not begin before this one has been followed.
       return new Report(now, () -> context.messages.send(assignment, depth, now));
+    }
+    if (assignment.type().equals(TaskDescriptions.TABLE_PUT)
+        || assignment.type().equals(TaskDescriptions.TABLE_DELETE)) {
+      return new Report(now, results.noted(context.tables.run(assignment, now)));
     }
     if (assignment.type().equals(TaskDescriptions.DECISION_EVALUATE)) {
       return new Report(now, results.noted(decide(assignment, now)));

@@ -2,9 +2,8 @@ package io.distric.verticle.facts;
 
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
-import io.distric.dsl.value.Functions;
+import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.value.Json;
-import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Value;
 import io.distric.facts.RowCondition;
 import io.distric.task.HideableTask;
@@ -12,17 +11,14 @@ import io.distric.task.PlainJson;
 import io.distric.task.api.TaskContext;
 import io.distric.task.api.TaskOutcome;
 import io.distric.verticle.refusal.RefusedException;
-import java.time.Duration;
-import java.util.LinkedHashMap;
+import io.distric.verticle.rows.RowParameters;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** The tasks {@code table.put} and {@code table.delete}. They run on coordinators. Thread-safe. */
 final class TableTask implements HideableTask {
 
-  private static final String PUT = "table.put";
   private static final long RETRY_MILLIS = 250;
 
   private final String name;
@@ -34,7 +30,7 @@ final class TableTask implements HideableTask {
   }
 
   static List<HideableTask> all(Tables tables) {
-    return List.of(new TableTask(PUT, tables), new TableTask("table.delete", tables));
+    return List.of(new TableTask(TaskDescriptions.TABLE_PUT, tables), new TableTask(TaskDescriptions.TABLE_DELETE, tables));
   }
 
   @Override
@@ -48,7 +44,7 @@ final class TableTask implements HideableTask {
     // The time limit of the task ends this loop with an interrupt.
     while (true) {
       try {
-        change(input);
+        change(new RowParameters(input));
         return TaskOutcome.completed(Map.of());
       } catch (RefusedException refused) {
         Problem problem = refused.problem();
@@ -61,31 +57,11 @@ final class TableTask implements HideableTask {
     }
   }
 
-  private void change(Value input) throws InterruptedException {
-    if (!(Paths.field(input, "table") instanceof Value.Text(String table))) {
-      throw RefusedException.badParameter("table must be the name of a live table", "table");
-    }
-    Value key = Paths.field(input, "key");
-    if (name.equals(PUT)) {
-      var _ = tables.put(table, key, cells(input), ttl(input), RowCondition.NONE);
+  private void change(RowParameters given) throws InterruptedException {
+    if (name.equals(TaskDescriptions.TABLE_PUT)) {
+      var _ = tables.put(given.table(), given.key(), given.cells(), given.ttl(), RowCondition.NONE);
     } else {
-      var _ = tables.delete(table, key, RowCondition.NONE);
+      var _ = tables.delete(given.table(), given.key(), RowCondition.NONE);
     }
-  }
-
-  private static Value.Fields cells(Value input) {
-    return switch (Paths.field(input, "row")) {
-      case Value.Fields cells -> cells;
-      case Value.Missing _ -> new Value.Fields(new LinkedHashMap<>());
-      default -> throw RefusedException.badParameter("row must be a map", "row");
-    };
-  }
-
-  private static Optional<Duration> ttl(Value input) {
-    return switch (Functions.durationOrSame(Paths.field(input, "ttl"))) {
-      case Value.Length(Duration ttl) -> Optional.of(ttl);
-      case Value.Missing _ -> Optional.empty();
-      default -> throw RefusedException.badParameter("ttl must be a duration, such as 24h", "ttl");
-    };
   }
 }

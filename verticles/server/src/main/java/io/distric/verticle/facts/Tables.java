@@ -10,7 +10,6 @@ import io.distric.dsl.source.Suggestion;
 import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.RangeKeys;
-import io.distric.dsl.window.StoredKeys;
 import io.distric.facts.FactsLog;
 import io.distric.facts.FactsOutcome;
 import io.distric.facts.FactsOutcome.OpenLoad;
@@ -22,6 +21,7 @@ import io.distric.facts.TableCommand;
 import io.distric.facts.TableCommand.RowChange;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.refusal.StorageLimits;
+import io.distric.verticle.rows.RowFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -53,7 +53,6 @@ final class Tables {
   private static final Pattern ROUNDED =
       Pattern.compile("(?:^|\")[0-9][.,][0-9]+E\\+[0-9]{2}(?:$|\")");
 
-  private static final Duration TTL_MAX = Duration.ofDays(3650);
   private static final Duration LEADER_WAIT = Duration.ofSeconds(10);
   private static final long RETRY_MILLIS = 20;
   private static final InstantSource CLOCK = InstantSource.system();
@@ -193,14 +192,8 @@ final class Tables {
   LiveRow put(
       String table, Value key, Value.Fields cells, Optional<Duration> ttl, RowCondition condition)
       throws InterruptedException {
-    if (cells.fields().containsKey(LiveRow.EXPIRY_FIELD)) {
-      throw RefusedException.badParameter(
-          "only a load reads %s as an expiry, and no cell can have this name; remove it from the row, and give a ttl"
-              .formatted(LiveRow.EXPIRY_FIELD),
-          LiveRow.EXPIRY_FIELD);
-    }
     RowFormat format = format(table);
-    LiveRow row = format.row(key, cells, expiry(ttl));
+    LiveRow row = format.row(key, cells, RowFormat.expiry(ttl, CLOCK.millis()));
     requireOverlapCheck(format);
     requireDiskSpace();
     var _ = changeIf(condition, new TableCommand.Put(table, row));
@@ -222,7 +215,7 @@ final class Tables {
   int loadPart(String table, String load, List<Value> rows, Optional<Duration> ttl)
       throws InterruptedException {
     RowFormat format = format(table);
-    long expiresAt = expiry(ttl);
+    long expiresAt = RowFormat.expiry(ttl, CLOCK.millis());
     List<LiveRow> part = new ArrayList<>(rows.size());
     rows.forEach(row -> part.add(loaded(format, row, expiresAt, "row " + (part.size() + 1))));
     part.forEach(row -> refuseRounded(row.key()));
@@ -237,7 +230,7 @@ final class Tables {
       return format.row(row, expiresAt, what);
     }
     LinkedHashMap<String, Value> cells = new LinkedHashMap<>(all.fields());
-    Instant latest = CLOCK.instant().plus(TTL_MAX);
+    Instant latest = CLOCK.instant().plus(RowFormat.TTL_MAX);
     Optional<Instant> own =
         cells.remove(LiveRow.EXPIRY_FIELD) instanceof Value.Text(String text)
             ? Times.instant(text).filter(it -> it.toEpochMilli() > 0 && !it.isAfter(latest))
@@ -265,13 +258,6 @@ final class Tables {
   /** Replaces the rows of a table by those of a load, if it has the expected number of them. */
   int finishLoad(String table, String load, int rows) throws InterruptedException {
     return submit(new TableCommand.FinishLoad(format(table).table(), load, rows));
-  }
-
-  private static long expiry(Optional<Duration> ttl) {
-    if (ttl.filter(it -> it.toSeconds() < 1 || it.compareTo(TTL_MAX) > 0).isPresent()) {
-      throw RefusedException.badParameter("ttl must be from 1s to 3650d", "ttl");
-    }
-    return ttl.map(it -> CLOCK.millis() + it.toMillis()).orElse(LiveRow.NEVER);
   }
 
   private void requireKnown(String table, LiveTables tables) {
@@ -328,14 +314,7 @@ final class Tables {
               ProblemCode.ROW_CHANGED.problem(
                   "table '%s' %s, so nothing was changed; read the row again, and repeat the change"
                       .formatted(command.table(), state)));
-      case FactsOutcome.Overlap(String key, String other) ->
-          throw new RefusedException(
-              ProblemCode.RANGES_OVERLAP.problem(
-                  "table '%s' is unchanged, because %s"
-                      .formatted(
-                          command.table(),
-                          RangeKeys.overlap(StoredKeys.written(other), StoredKeys.written(key))
-                              .sentence())));
+      case FactsOutcome.Overlap overlap -> throw RowFormat.refusal(command.table(), overlap);
       case FactsOutcome.Rows(int rows) -> rows;
       case FactsOutcome.LoadDiffers(int rows) ->
           throw new RefusedException(

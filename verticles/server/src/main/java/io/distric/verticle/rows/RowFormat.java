@@ -1,5 +1,6 @@
-package io.distric.verticle.facts;
+package io.distric.verticle.rows;
 
+import io.distric.api.ProblemCode;
 import io.distric.dsl.ast.KeyMatch;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.JsonWriter;
@@ -8,13 +9,17 @@ import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.TextFunctions;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.window.BadKeyException;
+import io.distric.dsl.window.RangeKeys;
 import io.distric.dsl.window.StoredKeys;
+import io.distric.facts.FactsOutcome;
 import io.distric.facts.LiveRow;
 import io.distric.verticle.refusal.RefusedException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Checks the keys and rows that users send for a live table, and converts them to the stored form.
@@ -22,7 +27,9 @@ import java.util.List;
  *
  * @param columns the key columns of the table
  */
-record RowFormat(String table, List<String> columns, KeyMatch by) {
+public record RowFormat(String table, List<String> columns, KeyMatch by) {
+
+  public static final Duration TTL_MAX = Duration.ofDays(3650);
 
   private static final int KEY_CHARS_MAX = 512;
   private static final int ROW_BYTES_MAX = 16 << 10;
@@ -32,12 +39,18 @@ record RowFormat(String table, List<String> columns, KeyMatch by) {
    *
    * @param key a text or a number; for several columns a list of them, or this list as JSON text
    */
-  String key(Value key) {
+  public String key(Value key) {
     return joined(parts(key), "the key");
   }
 
   /** Returns a row with a key. Adds the cells of the key that it lacks. */
-  LiveRow row(Value key, Value.Fields cells, long expiresAt) {
+  public LiveRow row(Value key, Value.Fields cells, long expiresAt) {
+    if (cells.fields().containsKey(LiveRow.EXPIRY_FIELD)) {
+      throw RefusedException.badParameter(
+          "only a load reads %s as an expiry, and no cell can have this name; remove it from the row, and give a ttl"
+              .formatted(LiveRow.EXPIRY_FIELD),
+          LiveRow.EXPIRY_FIELD);
+    }
     List<Value> parts = parts(key);
     LinkedHashMap<String, Value> all = new LinkedHashMap<>();
     for (int i = 0; i < parts.size(); i++) {
@@ -60,7 +73,7 @@ record RowFormat(String table, List<String> columns, KeyMatch by) {
    *
    * @param what names the row in errors
    */
-  LiveRow row(Value row, long expiresAt, String what) {
+  public LiveRow row(Value row, long expiresAt, String what) {
     List<Value> parts = new ArrayList<>(columns.size());
     for (String column : columns) {
       parts.add(Paths.field(row, column));
@@ -73,6 +86,23 @@ record RowFormat(String table, List<String> columns, KeyMatch by) {
           "rows");
     }
     return new LiveRow(key, json, expiresAt);
+  }
+
+  /** Returns when a row expires that is written at a time, in milliseconds since the epoch. */
+  public static long expiry(Optional<Duration> ttl, long now) {
+    if (ttl.filter(it -> it.toSeconds() < 1 || it.compareTo(TTL_MAX) > 0).isPresent()) {
+      throw RefusedException.badParameter("ttl must be from 1s to 3650d", "ttl");
+    }
+    return ttl.map(it -> now + it.toMillis()).orElse(LiveRow.NEVER);
+  }
+
+  /** Returns the refusal of a range that overlaps another one. */
+  public static RefusedException refusal(String table, FactsOutcome.Overlap overlap) {
+    String why =
+        RangeKeys.overlap(StoredKeys.written(overlap.other()), StoredKeys.written(overlap.key()))
+            .sentence();
+    return new RefusedException(
+        ProblemCode.RANGES_OVERLAP.problem("table '" + table + "' is unchanged, because " + why));
   }
 
   private List<Value> parts(Value key) {
