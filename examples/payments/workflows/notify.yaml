@@ -1,6 +1,7 @@
 workflows:
   - id: notify
     title: Send a message to a channel
+    defaults: {strict_values: true}
     tasks:
       - id: post
         task: notify.webhook

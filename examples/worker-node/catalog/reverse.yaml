@@ -8,6 +8,7 @@ rules:
         params: {text: {ref: text}}
 workflows:
   - id: reverse
+    defaults: {strict_values: true}
     tasks:
       - {id: reverse, task: text.reverse, params: {text: {ref: input.text}}}
     output: {text: {ref: reverse.result.text}}

@@ -43,12 +43,15 @@ record AbsenceChecker(Model model, DeclaredNames declared, ItemDiagnostics diagn
 
   private static boolean mayHave(Expr value, List<Expr.Segment> field) {
     if (field.isEmpty()
-        || !(value instanceof Expr.MapOf map && field.getFirst() instanceof Expr.Segment.Name first)) {
+        || !(value instanceof Expr.MapOf map
+            && field.getFirst() instanceof Expr.Segment.Name first)) {
       return true;
     }
     return map.entries().stream()
         .anyMatch(
-            it -> it.key().equals(first.name()) && mayHave(it.value(), field.subList(1, field.size())));
+            it ->
+                it.key().equals(first.name())
+                    && mayHave(it.value(), field.subList(1, field.size())));
   }
 
   private boolean names(Rule rule, List<Expr.Segment> field) {

@@ -249,7 +249,8 @@ record StoryChecker(
   private void checkNever(Expectation.Signal signal, Span span) {
     List<Effect.Signal> sent =
         effects(Effect.Signal.class)
-            .filter(it -> it.workflow().equals(signal.workflow()) && it.name().equals(signal.name()))
+            .filter(
+                it -> it.workflow().equals(signal.workflow()) && it.name().equals(signal.name()))
             .toList();
     if (sent.isEmpty()) {
       String name = signal.workflow() + "." + signal.name();

@@ -24,8 +24,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Converts the expression of an {@link Inspection} to a tree of functions. The part in which a value
- * first is absent reports it; the parts around it do not. Used once.
+ * Converts the expression of an {@link Inspection} to a tree of functions. The part in which a
+ * value first is absent reports it; the parts around it do not. Used once.
  */
 final class InspectionCode {
 
@@ -213,7 +213,8 @@ final class InspectionCode {
     }
     Builtin function = Builtin.named(call.function()).orElse(null);
     return applied(
-        call, (run, values) -> function == null ? MISSING : function.apply(run.scope.now(), values));
+        call,
+        (run, values) -> function == null ? MISSING : function.apply(run.scope.now(), values));
   }
 
   private Part loop(Expr.Call call) {
@@ -353,7 +354,8 @@ final class InspectionCode {
     if (kind == ElementTest.IN && isInvariant(right) && !isMany(right)) {
       int position = invariants++;
       return (run, one, other) ->
-          (one instanceof Value.Text || one instanceof Value.Num) && other instanceof Value.Items list
+          (one instanceof Value.Text || one instanceof Value.Num)
+                  && other instanceof Value.Items list
               ? run.set(position, list).contains(run.paid(one))
               : kind.of(run.paid(one), run.paid(other));
     }

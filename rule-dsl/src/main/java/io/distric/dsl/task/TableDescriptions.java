@@ -16,13 +16,16 @@ final class TableDescriptions {
 
   static List<TaskDescription> all() {
     return List.of(
-        TaskDescription.of(TaskDescriptions.TABLE_PUT, COORDINATOR, "Adds or replaces a row of a live table.")
+        TaskDescription.of(
+                TaskDescriptions.TABLE_PUT, COORDINATOR, "Adds or replaces a row of a live table.")
             .required("table", TEXT, "name of the table")
             .required("key", ANY, KEY)
             .optional("row", MAP, "none", "the other cells of the row")
             .optional("ttl", ANY, "none", "the row expires after this time, such as `30d`"),
         TaskDescription.of(
-                TaskDescriptions.TABLE_DELETE, COORDINATOR, "Deletes a row of a live table, if it exists.")
+                TaskDescriptions.TABLE_DELETE,
+                COORDINATOR,
+                "Deletes a row of a live table, if it exists.")
             .required("table", TEXT, "name of the table")
             .required("key", ANY, KEY));
   }

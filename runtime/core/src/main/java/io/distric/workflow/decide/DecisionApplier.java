@@ -54,7 +54,8 @@ final class DecisionApplier {
 
   Applied result(long index, int[] slotsUsed) {
     events.addAll(state.unusedSignals.takeEvents());
-    return new Applied(index, outcomes, events, assignments, cancellations, finished, faults, slotsUsed);
+    return new Applied(
+        index, outcomes, events, assignments, cancellations, finished, faults, slotsUsed);
   }
 
   private void apply(InstanceDraft draft) {

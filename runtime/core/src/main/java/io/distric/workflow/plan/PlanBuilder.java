@@ -276,7 +276,8 @@ public final class PlanBuilder {
     PlanDraft draft = draft(failure, part, guard);
     Supplier<CompiledExpression> code = compile(draft, failure.code());
     @Nullable Supplier<CompiledExpression> message = compile(draft, failure.message());
-    List<Expr> values = Stream.concat(Stream.of(failure.code()), failure.message().stream()).toList();
+    List<Expr> values =
+        Stream.concat(Stream.of(failure.code()), failure.message().stream()).toList();
     Probe probe = probe(failure, new Expr.ListOf(values, Span.NONE), false);
     draft.work = () -> new PlanNode.Fail(code.get(), message == null ? null : message.get(), probe);
   }
@@ -380,7 +381,8 @@ public final class PlanBuilder {
         () ->
             new PlanNode.Choose(
                 on.get(),
-                branches.stream().map(is -> is.stream().map(Supplier::get).toList()).toList(), probe);
+                branches.stream().map(is -> is.stream().map(Supplier::get).toList()).toList(),
+                probe);
     for (int i = 0; i < choice.cases().size(); i++) {
       Guard inside = new Guard(draft.ordinal, i);
       choice.cases().get(i).steps().forEach(step -> add(step, part, inside));

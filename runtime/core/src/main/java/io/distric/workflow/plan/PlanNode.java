@@ -45,8 +45,8 @@ public record PlanNode(
 
   /**
    * Returns whether the workflow goes on after a failure of the step. For a wait with a signal,
-   * {@code optional} does not cover a limit that cannot be computed. It never covers the
-   * condition of the step.
+   * {@code optional} does not cover a limit that cannot be computed. It never covers the condition
+   * of the step.
    */
   public boolean tolerates(Event.@Nullable Failure cause) {
     return optional

@@ -7,8 +7,8 @@ import io.distric.api.SentInputs;
 import java.util.List;
 
 /**
- * The data that an instance keeps about its attempts, answers and conditions, also through retries and moves.
- * Immutable.
+ * The data that an instance keeps about its attempts, answers and conditions, also through retries
+ * and moves. Immutable.
  *
  * @param past earlier attempts of the tasks, the oldest first
  * @param logs lines that the last and the earlier attempts have logged
@@ -17,10 +17,15 @@ import java.util.List;
  * @param faults the first different faults of its conditions, and of those in its loops
  */
 public record AttemptHistory(
-    List<PastAttempt> past, AttemptLogs logs, ApprovalHistory approvals, SentInputs inputs, List<ConditionFault> faults) {
+    List<PastAttempt> past,
+    AttemptLogs logs,
+    ApprovalHistory approvals,
+    SentInputs inputs,
+    List<ConditionFault> faults) {
 
   public static final AttemptHistory NONE =
-      new AttemptHistory(List.of(), AttemptLogs.NONE, ApprovalHistory.NONE, SentInputs.NONE, List.of());
+      new AttemptHistory(
+          List.of(), AttemptLogs.NONE, ApprovalHistory.NONE, SentInputs.NONE, List.of());
 
   /** Adds the last attempt of a task, see {@link PastAttempt#add}. */
   public AttemptHistory withPast(String step, TaskState task, long now, Event.Failure error) {
@@ -29,7 +34,8 @@ public record AttemptHistory(
   }
 
   public AttemptHistory withLog(AttemptLogs.Entry log) {
-    return new AttemptHistory(past, logs.with(log).limited(this::isPast), approvals, inputs, faults);
+    return new AttemptHistory(
+        past, logs.with(log).limited(this::isPast), approvals, inputs, faults);
   }
 
   public AttemptHistory with(ApprovalHistory changed) {

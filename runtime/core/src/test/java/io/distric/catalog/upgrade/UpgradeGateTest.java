@@ -267,6 +267,22 @@ final class UpgradeGateTest {
   }
 
   @Test
+  void shouldRefuseStrictValuesUntilTheUpgradeIsFinished() {
+    // given
+    String strict =
+        "workflows: [{id: w, defaults: {strict_values: true}, tasks: [{id: t, task: core.noop}]}]";
+    harness.level = EngineFeature.CONDITION_FAULTS.level() - 1;
+
+    // when
+    Problem problem = harness.refused(bundle(strict));
+    harness.level = EngineFeature.CONDITION_FAULTS.level();
+    harness.done(bundle(strict));
+
+    // then
+    assertTrue(problem.detail().contains("uses the option 'strict_values'"), problem.detail());
+  }
+
+  @Test
   void shouldKnowTheVersionsOfChildWorkflows() {
     // when
     harness.done(bundle(PARENT + ", " + CHILD + "]"));

@@ -99,7 +99,12 @@ final class EngineTrial {
   EngineTrial(TrialCatalog catalog, Script script) {
     this.catalog = catalog;
     this.script = script;
-    this.context = new TrialRun.Context(catalog, script, new TrialMessages(script, this::send), new TrialTables(catalog.liveTables(), script));
+    this.context =
+        new TrialRun.Context(
+            catalog,
+            script,
+            new TrialMessages(script, this::send),
+            new TrialTables(catalog.liveTables(), script));
     this.now = script.nextTime() == Long.MAX_VALUE ? 0 : script.nextTime();
   }
 

@@ -40,7 +40,12 @@ public final class EngineTrials implements WorkflowTrials {
         new TaskRunner(TaskRegistry.load(execute), execute.resultBytesMax(), Tracing.OFF);
     this.catalog =
         new TrialCatalog(
-            workflows, ActiveConnections.of(model), signals, core, new DecisionEvaluator(model, 0), model.tables().stream().filter(Table::live).toList());
+            workflows,
+            ActiveConnections.of(model),
+            signals,
+            core,
+            new DecisionEvaluator(model, 0),
+            model.tables().stream().filter(Table::live).toList());
   }
 
   @Override

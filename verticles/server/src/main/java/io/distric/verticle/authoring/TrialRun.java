@@ -62,7 +62,11 @@ final class TrialRun {
   }
 
   /** All workflow runs of one test share these objects. */
-  record Context(TrialCatalog catalog, WorkflowTrials.Script script, TrialMessages messages, TrialTables tables) {}
+  record Context(
+      TrialCatalog catalog,
+      WorkflowTrials.Script script,
+      TrialMessages messages,
+      TrialTables tables) {}
 
   /**
    * Creates a run.

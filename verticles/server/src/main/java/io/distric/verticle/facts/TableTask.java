@@ -30,7 +30,9 @@ final class TableTask implements HideableTask {
   }
 
   static List<HideableTask> all(Tables tables) {
-    return List.of(new TableTask(TaskDescriptions.TABLE_PUT, tables), new TableTask(TaskDescriptions.TABLE_DELETE, tables));
+    return List.of(
+        new TableTask(TaskDescriptions.TABLE_PUT, tables),
+        new TableTask(TaskDescriptions.TABLE_DELETE, tables));
   }
 
   @Override

@@ -62,7 +62,11 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
   }
 
   private void print(
-      JsonObject item, JsonObject instance, List<JsonObject> tasks, List<JsonObject> past, List<JsonObject> faults) {
+      JsonObject item,
+      JsonObject instance,
+      List<JsonObject> tasks,
+      List<JsonObject> past,
+      List<JsonObject> faults) {
     JsonArray attempts =
         new JsonArray(
             Stream.concat(past.stream(), tasks.stream())
@@ -87,7 +91,8 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
     printWaiting(terminal, new JsonArray(tasks));
     for (JsonObject fault : faults) {
       terminal.print(
-          "in the condition of '%s', %s".formatted(fault.getString(STEP), fault.getString("message")));
+          "in the condition of '%s', %s"
+              .formatted(fault.getString(STEP), fault.getString("message")));
     }
     terminal.print("");
     new ItemList(STEP, "attempt", "assigned_worker", "started_at", "completed_at", "error")
