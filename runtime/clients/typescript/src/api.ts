@@ -2231,6 +2231,14 @@ export interface components {
             output: unknown;
             error: components["schemas"]["Failure"] | null;
         };
+        /** @description A missing value or a wrong type that the condition of a step has read. */
+        ConditionFault: {
+            task_definition_id: string;
+            /** @enum {string} */
+            kind: "missing_value" | "wrong_type";
+            /** @description names the expression and the types, but no values */
+            message: string;
+        };
         /** @description Why an instance or task failed. */
         Failure: {
             code: string;
@@ -2734,6 +2742,8 @@ export interface components {
                 pointer: string;
                 reason: string;
             }[];
+            /** @description the first 20 different faults of its conditions, also of those in loops; absent if there are none */
+            condition_faults?: components["schemas"]["ConditionFault"][];
             /** @description IP address of the client that sent the message */
             sender?: string | null;
             /** @description key by which related tasks prefer one worker */

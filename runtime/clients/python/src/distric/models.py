@@ -100,6 +100,12 @@ class ChangeCounts(TypedDict):
     unchanged: NotRequired[int]
 
 
+class ConditionFault(TypedDict):
+    task_definition_id: str
+    kind: Literal['missing_value', 'wrong_type']
+    message: str
+
+
 class DeadLetter(TypedDict):
     workflow_instance_id: str
     workflow_id: str
@@ -169,6 +175,7 @@ class Instance(TypedDict):
     parent_instance_id: NotRequired[str]
     parent_task: NotRequired[str]
     violations: NotRequired[list[InstanceViolationsItem]]
+    condition_faults: NotRequired[list[ConditionFault]]
     sender: NotRequired[str | None]
     affinity: NotRequired[str | None]
     business_key: NotRequired[str]

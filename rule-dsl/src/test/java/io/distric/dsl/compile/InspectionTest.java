@@ -72,6 +72,7 @@ final class InspectionTest {
           n                                   | n is a number, and not true or false
           any(m, i => i > 1)                  | m is a map, and not a list
           n > 9                               | ''
+          xs[-2].q > 1 and xs[n - 4].q > 1    | ''
           (x ?? 0) > 1                        | ''
           (nul ?? 0) > 1                      | ''
           (x > 1) ?? true                     | ''
