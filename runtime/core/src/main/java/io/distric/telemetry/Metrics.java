@@ -159,10 +159,7 @@ public final class Metrics {
   /** Counter: starts and retries of instances whose input violates its declaration. */
   public static final String INSTANCES_INVALID = "distric.instances.invalid";
 
-  /**
-   * Counter: missing values and wrong types that conditions of steps have read, by tags {@code
-   * workflow} and {@code kind}.
-   */
+  /** Counter: missing values and wrong types in the conditions of steps, by workflow and kind. */
   public static final String CONDITION_FAULTS = "distric.condition.faults";
 
   /** Timer: duration of workflow instances. */
