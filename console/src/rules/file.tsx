@@ -12,7 +12,9 @@ const TEXT = String.raw`(?:"[^"\\\n]*(?:\\.[^"\\\n]*)*"|'[^'\n]*')`;
 const HEAD = new RegExp(String.raw`^((model|decision) +\S+ +(?:${TEXT} +)?from +)(${TEXT})`, 'gm');
 // A declaration ends in its first line, or with the first line that begins with a closing brace.
 const BLOCK = /^\s*\{(?:[^\n]*|(?:\n(?!\})|[^\n])*\n)\}$/;
-const MODEL_CONTENT = /\bwith\s*\{\s*content:\s*\[[^\]]*\]\s*\}\s*$/;
+const VERIFY = new RegExp(String.raw`^\s*verify +${TEXT}`);
+const MODEL_WITH = /(?<=\}\s*)with\s*\{([^]*)\}\s*$/;
+const MODEL_CONTENT = /\bcontent:\s*\[[^\]]*\]\s*,?\s*/;
 const DMN_CONTENT = new RegExp(String.raw`^[ \t]*content +${TEXT}[ \t]*\n`, 'm');
 
 const literal = (text: string) => JSON.stringify(text).replaceAll('${', '\\${');
@@ -33,12 +35,20 @@ async function packed(file: File): Promise<string[]> {
   return base64.match(/.{1,960}/g) ?? [];
 }
 
-async function bodyWith(file: File, isModel: boolean, body: string): Promise<string | undefined> {
-  const block = body.replace(isModel ? MODEL_CONTENT : DMN_CONTENT, '').trim() || '{}';
+async function decisionWith(file: File, body: string): Promise<string | undefined> {
+  const block = body.replace(DMN_CONTENT, '').trim() || '{}';
   if (!BLOCK.test(block)) return undefined;
-  if (!isModel) return ` ${block.slice(0, -1).trimEnd()}\n  content ${literal(await file.text())}\n}\n`;
+  return ` ${block.slice(0, -1).trimEnd()}\n  content ${literal(await file.text())}\n}\n`;
+}
+
+/** Keeps the scores and the settings of the model. */
+async function modelWith(file: File, body: string): Promise<string | undefined> {
+  const verify = VERIFY.exec(body)?.[0] ?? '';
+  const block = body.slice(verify.length).replace(MODEL_WITH, '').trim() || '{}';
+  const settings = (MODEL_WITH.exec(body)?.[1] ?? '').replace(MODEL_CONTENT, '').trim();
+  if (!BLOCK.test(block)) return undefined;
   const pieces = (await packed(file)).map((piece) => `  "${piece}"`);
-  return ` ${block}\nwith { content: [\n${pieces.join(',\n')}\n] }\n`;
+  return `${verify} ${block}\nwith { content: [\n${pieces.join(',\n')}\n]${settings ? `,\n  ${settings}\n` : ' '}}\n`;
 }
 
 async function textWith(file: File, currentText: () => string): Promise<string> {
@@ -46,7 +56,7 @@ async function textWith(file: File, currentText: () => string): Promise<string> 
   if (file.size > FILE_BYTES_MAX) throw new Error(tooLarge);
   const before = currentText();
   const found = declarationIn(before);
-  const body = found && (await bodyWith(file, found.isModel, found.body));
+  const body = found && (await (found.isModel ? modelWith : decisionWith)(file, found.body));
   if (!found || !body) throw new Error('The declaration must be complete and the last one in the text.');
   if (before !== currentText()) throw new Error('The text has changed while the file was read. Choose the file again.');
   const text = found.start + literal(file.name) + body;
@@ -71,7 +81,7 @@ export function FileChoice({ text, onChange }: { text: string; onChange: (text: 
     <>
       <div class="card-head">
         <span class="muted">The node uses only a copy of the file in this text.</span>
-        <input ref={input} type="file" hidden accept={found.isModel ? '.json,.txt' : '.dmn'} onChange={chosen} />
+        <input ref={input} type="file" hidden accept={found.isModel ? '.json,.ubj,.txt' : '.dmn'} onChange={chosen} />
         <Button disabled={read.busy} onClick={() => input.current?.click()}>
           Choose a file
         </Button>

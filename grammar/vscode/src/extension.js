@@ -26,7 +26,7 @@ function documents() {
 async function start() {
   client = new LanguageClient("distric", "DistriC", serverOptions(), {
     documentSelector: documents(),
-    synchronize: { fileEvents: workspace.createFileSystemWatcher("**/*.{distric,yaml,yml,json,txt,csv,xlsx,dmn}") },
+    synchronize: { fileEvents: workspace.createFileSystemWatcher("**/*.{distric,yaml,yml,json,ubj,txt,csv,xlsx,dmn}") },
   });
   try {
     await client.start();

@@ -37,8 +37,11 @@ declaration
   | TEST plainText LEFT_BRACE testClause* RIGHT_BRACE                       # test_
   | (ENDPOINT | CONNECTION | WINDOW) id plainText? LEFT_BRACE setting* RIGHT_BRACE # configured
   | DECISION id plainText? (FROM origin=plainText)? LEFT_BRACE decisionClause* RIGHT_BRACE # decisionTable
-  | MODEL id title=plainText? FROM origin=plainText LEFT_BRACE modelInput* RIGHT_BRACE with? # trainedModel
+  | MODEL id title=plainText? FROM origin=plainText modelScores? LEFT_BRACE modelInput* RIGHT_BRACE with? # trainedModel
   ;
+
+/** The word "verify" and a file. The reader checks the word, so that it is no keyword. */
+modelScores: NAME plainText;
 
 modelInput: fieldName COLON expr COMMA?;
 

@@ -1,6 +1,7 @@
 package io.distric.dsl.ast;
 
 import io.distric.dsl.source.Span;
+import io.distric.dsl.trees.ModelSettings;
 import io.distric.dsl.trees.TreeModel;
 import java.util.List;
 import java.util.Locale;
@@ -13,7 +14,8 @@ import java.util.Optional;
  * @param title for people, may be empty
  * @param from the file that the library has saved, relative to the source
  * @param inputs the value of each input, in the order of the source
- * @param content empty until the file has been read
+ * @param content the file and the settings; empty if there are no settings, until the file has been
+ *     read
  */
 public record TrainedModel(
     String name,
@@ -39,6 +41,11 @@ public record TrainedModel(
 
   public TrainedModel withContent(Optional<ModelFile> other) {
     return new TrainedModel(name, title, from, inputs, other, comments, span);
+  }
+
+  /** Returns the settings, including the name of the file that verifies the model. */
+  public ModelSettings settings() {
+    return content.map(ModelFile::settings).orElse(ModelSettings.NONE);
   }
 
   /** Empty if the file is missing or cannot be used. */

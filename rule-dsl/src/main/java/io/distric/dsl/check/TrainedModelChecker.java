@@ -23,7 +23,7 @@ record TrainedModelChecker(
 
   private static final int NAMES_SHOWN_MAX = 20;
   private static final String SAVE =
-      "save it with save_model: from XGBoost as NAME.json, from LightGBM as NAME.txt";
+      "save it with save_model: from XGBoost as NAME.json or NAME.ubj, from LightGBM as NAME.txt";
 
   void check(DecisionReads reads) {
     if (model.name().equals(RuleScope.MESSAGE)) {
@@ -58,9 +58,9 @@ record TrainedModelChecker(
     String file = model.from().toLowerCase(Locale.ROOT);
     String problem = model.content().map(ModelFile::problem).orElse("");
     String hint = "";
-    if (model.content().isEmpty()) {
-      boolean readable = file.endsWith(".json") || file.endsWith(".txt");
-      problem = readable ? "it was not found" : "its name does not end with .json or .txt";
+    if (model.content().filter(ModelFile::isRead).isEmpty()) {
+      boolean readable = file.endsWith(".json") || file.endsWith(".ubj") || file.endsWith(".txt");
+      problem = readable ? "it was not found" : "its name does not end with .json, .ubj or .txt";
       hint =
           readable
               ? "put it into the folder of the rule file, and send both with distric apply"
@@ -78,6 +78,10 @@ record TrainedModelChecker(
 
   private void checkNames(TreeModel trees) {
     if (hasAllInputs(trees)) {
+      // An item of the catalog was verified when it was applied.
+      if (diagnostics.showsWarnings()) {
+        new ModelVerifier(model, model.content().orElseThrow(), trees, diagnostics).check();
+      }
       return;
     }
     List<String> lacking = new ArrayList<>(trees.inputs());
@@ -134,7 +138,8 @@ record TrainedModelChecker(
             reader == null ? input.value().span() : reader,
             "cannot take %s as its input '%s'".formatted(kind.words(), input.key()),
             kind == Kind.TEXT
-                ? "the file has no names of categories for it; look the number up in a table"
+                ? "the file has no names of categories for it; list them in with { categories: ..."
+                    + " }, or look the number up in a table"
                 : "compute the number with which the model was trained");
       }
     }

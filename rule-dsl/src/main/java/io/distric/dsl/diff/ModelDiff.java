@@ -8,6 +8,7 @@ import io.distric.dsl.ast.Declared;
 import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.ModelFile;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.print.ExpressionPrinter;
@@ -19,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -143,8 +143,16 @@ public final class ModelDiff {
   }
 
   private static Map<String, String> model(TrainedModel model) {
-    Map<String, String> clauses = printed(model.withContent(Optional.empty()));
-    model.content().ifPresent(file -> clauses.put("content", file.fingerprint()));
+    Map<String, String> clauses =
+        printed(model.withContent(ModelFile.of(List.of(), model.settings(), List.of())));
+    model
+        .content()
+        .filter(ModelFile::isRead)
+        .ifPresent(file -> clauses.put("content", file.fingerprint()));
+    model
+        .content()
+        .filter(ModelFile::hasScores)
+        .ifPresent(file -> clauses.put("verify_content", file.scoreFingerprint()));
     if (model.trees().filter(trees -> trees.inputs().isEmpty()).isPresent()) {
       // The file has no names, so its inputs count by position.
       clauses.put(

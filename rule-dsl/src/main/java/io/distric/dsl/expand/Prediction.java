@@ -37,11 +37,7 @@ public final class Prediction {
 
   /** Returns the value that rules read. */
   public Value of(Value[] inputs) {
-    double[] numbers = new double[positions.length];
-    for (int input = 0; input < positions.length; input++) {
-      numbers[positions[input]] = number(input, inputs[input]);
-    }
-    double predicted = trees.predict(numbers);
+    double predicted = score(inputs);
     LinkedHashMap<String, Value> fields = LinkedHashMap.newLinkedHashMap(1);
     if (Double.isFinite(predicted)) {
       fields.put(result, new Value.Num(BigDecimal.valueOf(predicted)));
@@ -49,21 +45,35 @@ public final class Prediction {
     return new Value.Fields(fields);
   }
 
-  /** Whether the file has the names of the categories of an input. */
+  /** Returns the result as the trees compute it. */
+  public double score(Value[] inputs) {
+    double[] numbers = new double[positions.length];
+    for (int input = 0; input < positions.length; input++) {
+      numbers[positions[input]] = number(input, inputs[input]);
+    }
+    return trees.predict(numbers);
+  }
+
+  /** Whether a value is the number that the training has used for missing values. */
+  public boolean standsForMissing(int input, Value value) {
+    return trees.standsForMissing(number(input, value));
+  }
+
+  /** Whether the model has the names of the categories of an input. */
   public boolean takesText(int input) {
     return trees.hasCategoryNames(positions[input]);
   }
 
   /** Returns a value as the trees take it; NaN if it counts as missing. */
   public double number(int input, Value value) {
-    boolean named = takesText(input);
+    boolean named = !trees.takesNumbers(positions[input]);
     return switch (value) {
       case Value.Num(var number) when !named -> number.doubleValue();
       case Value.Num(var number) when Math.abs(number.scale()) > CATEGORY_SCALE_MAX -> Double.NaN;
       case Value.Num(var number) -> category(input, number.toPlainString());
       case Value.Bool(var truth) when named -> category(input, String.valueOf(truth));
       case Value.Bool(var truth) -> truth ? 1 : 0;
-      case Value.Text(var text) -> named ? category(input, text) : Double.NaN;
+      case Value.Text(var text) -> category(input, text);
       case Value.Missing _, Value.Null _, Value.Time _, Value.Length _ -> Double.NaN;
       case Value.Items _, Value.Fields _ -> Double.NaN;
     };

@@ -1,11 +1,17 @@
 package io.distric.dsl.expand;
 
 import io.distric.dsl.ast.DeclarationKind;
+import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.source.Span;
+import io.distric.dsl.trees.Doubt;
+import io.distric.dsl.trees.TreeModel;
+import io.distric.dsl.value.Json;
+import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A reason why the file of a model or DMN decision can give other results than the program that
@@ -23,19 +29,50 @@ public record WrongResult(
   public static List<WrongResult> in(Model model) {
     List<WrongResult> found = new ArrayList<>();
     for (TrainedModel trained : model.models()) {
-      found.addAll(of(trained));
+      trained.trees().ifPresent(trees -> addDoubts(model, trained, trees, found));
     }
     return found;
   }
 
-  private static List<WrongResult> of(TrainedModel model) {
-    return model.trees().stream()
-        .flatMap(trees -> trees.doubts().stream())
-        .map(
-            it ->
-                new WrongResult(
-                    DeclarationKind.MODEL, model.name(), model.span(), it.reason(), it.hint()))
-        .toList();
+  private static void addDoubts(
+      Model all, TrainedModel model, TreeModel trees, List<WrongResult> found) {
+    for (Doubt doubt : trees.doubts()) {
+      Expr.Entry input = declared(model, trees, doubt.input());
+      if (input != null && !(doubt.needsCodes() && looksUp(input.value(), all))) {
+        found.add(
+            new WrongResult(
+                DeclarationKind.MODEL,
+                model.name(),
+                model.span(),
+                "its input '%s' %s".formatted(input.key(), doubt.reason()),
+                doubt.hint().replace("NAME", key(input.key()))));
+      }
+    }
+  }
+
+  /** Returns null if the declaration lacks the input, which is another error. */
+  private static Expr.@Nullable Entry declared(TrainedModel model, TreeModel trees, int position) {
+    if (trees.inputs().isEmpty()) {
+      return position < model.inputs().size() ? model.inputs().get(position) : null;
+    }
+    String name = trees.inputs().get(position);
+    return model.inputs().stream().filter(it -> it.key().equals(name)).findFirst().orElse(null);
+  }
+
+  /**
+   * Whether an expression reads a table or decision. That shows that its author knows the codes.
+   */
+  private static boolean looksUp(Expr expr, Model all) {
+    if (expr instanceof Expr.Path path
+        && path.segments().getFirst() instanceof Expr.Segment.Name(String root)) {
+      return all.tables().stream().anyMatch(it -> it.name().equals(root))
+          || all.decisions().stream().anyMatch(it -> it.name().equals(root));
+    }
+    return SubExpressions.of(expr).stream().anyMatch(part -> looksUp(part, all));
+  }
+
+  private static String key(String name) {
+    return name.matches("[A-Za-z_]\\w*") ? name : Json.text(new Value.Text(name));
   }
 
   /** Returns a sentence that names the declaration and the reason. */

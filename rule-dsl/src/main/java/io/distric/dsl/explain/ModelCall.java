@@ -47,6 +47,9 @@ record ModelCall(TrainedModel model, Prediction prediction, List<Value> inputs) 
     if (Comparison.isAbsent(given)) {
       return name + " is missing";
     }
+    if (prediction.standsForMissing(input, given)) {
+      return name + " is " + ReasonText.text(given) + ", which stands for a missing value";
+    }
     if (!Double.isNaN(prediction.number(input, given))) {
       return name + " is " + ReasonText.text(given);
     }

@@ -1,10 +1,14 @@
 package io.distric.dsl.read;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.ModelFile;
 import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.source.SourceText;
+import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -23,9 +27,9 @@ public final class ModelFiles {
   private static final Pattern MENTION =
       Pattern.compile(
           "from[\"']?[:\\s]{0,200}+(?i:"
-              + "r?\"([^\"\\n]{1,200}\\.(?:json|txt))\""
-              + "|'([^'\\n]{1,200}\\.(?:json|txt))'"
-              + "|([^\\s\"',:{}\\[\\]]{1,200}\\.(?:json|txt))(?![\\w.]))");
+              + "r?\"([^\"\\n]{1,200}\\.(?:json|ubj|txt))\""
+              + "|'([^'\\n]{1,200}\\.(?:json|ubj|txt))'"
+              + "|([^\\s\"',:{}\\[\\]]{1,200}\\.(?:json|ubj|txt))(?![\\w.]))");
   private static final Pattern XGBOOST = Pattern.compile("\\W*\\{\\s*\"learner\"\\s*:");
 
   private ModelFiles() {}
@@ -33,6 +37,11 @@ public final class ModelFiles {
   /** Whether a file with this beginning is a model of XGBoost, and so is no rule file in JSON. */
   public static boolean isModel(String start) {
     return XGBOOST.matcher(start).lookingAt();
+  }
+
+  /** Whether a file is UBJSON, whose bytes {@link SourceText#beside} contains in Base64. */
+  public static boolean isBinary(String file) {
+    return file.toLowerCase(Locale.ROOT).endsWith(".ubj");
   }
 
   /** Finds the names of the files that the models of a rule file may use. */
@@ -61,11 +70,24 @@ public final class ModelFiles {
   }
 
   private static TrainedModel filled(TrainedModel model, SourceText source) {
-    return model.withContent(
-        model
-            .content()
-            .or(
-                () ->
-                    Optional.ofNullable(source.beside().get(model.from())).map(ModelFile::ofText)));
+    ModelFile file = model.content().orElseGet(() -> ModelFile.ofPieces(List.of()));
+    String saved = source.beside().get(model.from());
+    if (!file.isRead() && saved != null) {
+      file = file.withBytes(bytes(model.from(), saved));
+    }
+    Optional<String> scores = file.settings().verify().map(source.beside()::get);
+    if (!file.hasScores() && scores.isPresent()) {
+      file = file.withScores(scores.get());
+    }
+    return file.isRead() ? model.withContent(Optional.of(file)) : model;
+  }
+
+  private static byte[] bytes(String name, String saved) {
+    try {
+      return isBinary(name) ? Base64.getDecoder().decode(saved) : saved.getBytes(UTF_8);
+    } catch (IllegalArgumentException e) {
+      // The checker then says what is wrong with the content.
+      return saved.getBytes(UTF_8);
+    }
   }
 }

@@ -66,6 +66,8 @@ public enum DiagnosticCode {
   MODEL_FILE("R289", "the file of a model cannot be used"),
   MODEL_INPUTS("R290", "the inputs of a model do not fit its file"),
   WRONG_RESULTS("R291", "a model or DMN file can give wrong results"),
+  MODEL_SCORES("R292", "a model does not give the scores of its library"),
+  MODEL_ROUNDS("R293", "a model is computed beyond its best round"),
 
   DUPLICATE_ID("R301", "two declarations have the same id"),
   UNKNOWN_WORKFLOW("R302", "unknown workflow"),

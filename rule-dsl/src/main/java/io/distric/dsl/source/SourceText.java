@@ -7,7 +7,7 @@ import java.util.Map;
  *
  * @param name file name or another label, never empty
  * @param beside contents of the CSV files that the rule file uses, by their names in it; for an
- *     xlsx file, its bytes in Base64
+ *     xlsx or ubj file, its bytes in Base64
  */
 public record SourceText(String name, String text, Map<String, String> beside) {
 

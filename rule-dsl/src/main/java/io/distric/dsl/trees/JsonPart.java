@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +19,7 @@ record JsonPart(String text, boolean isNumber, List<JsonPart> items, Map<String,
 
   private static final JsonFactory JSON =
       JsonFactory.builder().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build();
-  private static final JsonPart EMPTY = new JsonPart("", false, List.of(), Map.of());
+  static final JsonPart EMPTY = new JsonPart("", false, List.of(), Map.of());
 
   static JsonPart parse(String text) {
     try (JsonParser parser = JSON.createParser(text)) {
@@ -46,7 +47,11 @@ record JsonPart(String text, boolean isNumber, List<JsonPart> items, Map<String,
     if (token == null) {
       throw ModelException.damaged("its JSON is empty");
     }
-    return new JsonPart(parser.getText(), token.isNumeric(), List.of(), Map.of());
+    return scalar(parser.getText(), token.isNumeric());
+  }
+
+  static JsonPart scalar(String text, boolean isNumber) {
+    return new JsonPart(text, isNumber, List.of(), Map.of());
   }
 
   boolean has(String name) {
@@ -81,8 +86,14 @@ record JsonPart(String text, boolean isNumber, List<JsonPart> items, Map<String,
     return items.stream().map(JsonPart::text).toList();
   }
 
-  /** Returns this text or number as the name of a category. */
+  boolean isInteger() {
+    return isNumber && text.chars().allMatch(c -> c == '-' || Character.isDigit(c));
+  }
+
+  /** Returns this as the name of a category. A number has its shortest spelling: 7, not 7.0. */
   String category() {
-    return isNumber ? ModelInputs.nameOfNumber(text) : text;
+    return isNumber && !isInteger()
+        ? BigDecimal.valueOf(Double.parseDouble(text)).stripTrailingZeros().toPlainString()
+        : text;
   }
 }

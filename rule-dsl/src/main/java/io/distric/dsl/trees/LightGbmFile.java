@@ -39,15 +39,17 @@ final class LightGbmFile {
     }
 
     double[] numbers(String key) {
-      return words(key).stream()
-          .mapToDouble(word -> Double.parseDouble(word.replace("inf", "Infinity")))
-          .toArray();
+      return words(key).stream().mapToDouble(LightGbmFile::number).toArray();
     }
   }
 
   private LightGbmFile() {}
 
-  static TreeModel read(String text) {
+  static TreeModel read(String text, ModelSettings settings) {
+    if (settings.rounds().isPresent() || settings.missing().isPresent()) {
+      throw ModelException.of(
+          "it is from LightGBM, but 'rounds' and 'missing' are settings of XGBoost; remove them");
+    }
     List<String> lines = text.lines().map(String::strip).toList();
     int end = lines.indexOf("end of trees");
     if (end < 0) {
@@ -58,17 +60,23 @@ final class LightGbmFile {
     List<String> objective =
         header.lines().containsKey("objective") ? header.words("objective") : List.of("custom");
     DoubleUnaryOperator link = link(objective);
-    ModelInputs inputs = inputs(header, lines.subList(end, lines.size()));
     checkListed(blocks);
     List<List<TreeNode>> trees = blocks.stream().skip(1).map(LightGbmFile::tree).toList();
+    ModelInputs inputs = inputs(header, lines.subList(end, lines.size()), trees, settings);
     int divisor = header.lines().containsKey("average_output") ? trees.size() : 1;
     boolean classes = Set.of("binary", "cross_entropy").contains(objective.get(0));
     return new TreeModel(
         inputs,
-        new Forest(trees, inputs.count(), false),
-        0,
-        classes ? Output.PROBABILITY : Output.VALUE,
-        sum -> link.applyAsDouble(sum / divisor));
+        new Forest(trees, inputs.count, false),
+        new TreeModel.Objective(
+            0,
+            classes ? Output.PROBABILITY : Output.VALUE,
+            sum -> link.applyAsDouble(sum / divisor)),
+        TreeModel.Training.PLAIN);
+  }
+
+  static double number(String word) {
+    return Double.parseDouble(word.replace("inf", "Infinity").replace("nan", "NaN"));
   }
 
   private static List<Block> blocks(List<String> lines) {
@@ -111,25 +119,19 @@ final class LightGbmFile {
     };
   }
 
-  private static ModelInputs inputs(Block header, List<String> footer) {
+  private static ModelInputs inputs(
+      Block header, List<String> footer, List<List<TreeNode>> trees, ModelSettings settings) {
     List<String> names = header.words("feature_names");
-    List<Integer> categorical = categorical(header, after(footer, "[categorical_feature:"));
-    String json = after(footer, "pandas_categorical:");
-    List<JsonPart> columns = json.isEmpty() ? List.of() : JsonPart.parse(json).items();
-    if (!columns.isEmpty() && columns.size() != categorical.size()) {
-      throw ModelException.of(
-          "the file does not say which inputs its names of categories belong to; train with"
-              + " unordered categories of pandas for all categorical inputs, or with codes");
-    }
-    Map<Integer, Map<String, Integer>> codes = new HashMap<>();
-    for (int i = 0; i < columns.size(); i++) {
-      List<String> categories = columns.get(i).items().stream().map(JsonPart::category).toList();
-      codes.put(categorical.get(i), ModelInputs.codesOf(categories));
-    }
     boolean unnamed =
         IntStream.range(0, names.size()).allMatch(i -> names.get(i).equals("Column_" + i));
-    return new ModelInputs(
-        names.size(), unnamed ? List.of() : names, Set.copyOf(categorical), codes);
+    List<Integer> categorical = categorical(header, after(footer, "[categorical_feature:"));
+    ModelInputs inputs =
+        new ModelInputs(
+            names.size(), unnamed ? List.of() : names, Set.copyOf(categorical), trees, settings);
+    String json = after(footer, "pandas_categorical:");
+    List<JsonPart> lists = json.isEmpty() ? List.of() : JsonPart.parse(json).items();
+    new LightGbmCategories(inputs, lists, header.words("feature_infos")).read();
+    return inputs;
   }
 
   /** The header shows a range for a number, and nothing for an input that training left out. */

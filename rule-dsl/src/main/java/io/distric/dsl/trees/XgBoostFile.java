@@ -1,21 +1,24 @@
 package io.distric.dsl.trees;
 
+import io.distric.dsl.trees.ModelSettings.Rounds;
+import io.distric.dsl.trees.TreeModel.Objective;
 import io.distric.dsl.trees.TreeModel.Output;
 import io.distric.dsl.trees.TreeNode.Missing;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** Reads the JSON that {@code save_model} of XGBoost writes. */
+/** Reads the JSON or UBJSON that {@code save_model} of XGBoost writes. */
 final class XgBoostFile {
 
   private XgBoostFile() {}
 
-  static TreeModel read(JsonPart file) {
+  static TreeModel read(JsonPart file, ModelSettings settings, boolean binary) {
     if (!file.has("learner")) {
       throw ModelException.of(
           file.has("tree_info")
@@ -40,85 +43,92 @@ final class XgBoostFile {
       throw ModelException.unsupported("a model with several targets");
     }
     JsonPart model = booster.get("model");
-    ModelInputs inputs = inputs(learner, model, parameters.get("num_feature").integer());
-    List<List<TreeNode>> trees = usedTrees(learner, model).stream().map(XgBoostFile::tree).toList();
+    List<JsonPart> all = model.get("trees").items();
+    int best = treesUpToBest(learner, model).orElse(all.size());
+    int used = rounds(learner, settings) == Rounds.BEST ? best : all.size();
+    List<List<TreeNode>> trees = all.stream().limit(used).map(XgBoostFile::tree).toList();
+    ModelInputs inputs = inputs(file, trees, settings);
     float base =
         Float.parseFloat(parameters.get("base_score").text().replace("[", "").replace("]", ""));
-    return model(objective, inputs, new Forest(trees, inputs.count(), true), base);
+    return new TreeModel(
+        inputs,
+        new Forest(trees, inputs.count, true),
+        objective(objective, base),
+        new TreeModel.Training(missing(learner, settings), used > best, binary));
   }
 
-  private static TreeModel model(String objective, ModelInputs inputs, Forest forest, float base) {
+  private static Objective objective(String name, float base) {
     float logit = (float) -StrictMath.log(1 / base - 1);
-    return switch (objective) {
-      case "binary:logistic" ->
-          new TreeModel(inputs, forest, logit, Output.PROBABILITY, TreeModel::logistic);
-      case "reg:logistic" ->
-          new TreeModel(inputs, forest, logit, Output.VALUE, TreeModel::logistic);
+    return switch (name) {
+      case "binary:logistic" -> new Objective(logit, Output.PROBABILITY, TreeModel::logistic);
+      case "reg:logistic" -> new Objective(logit, Output.VALUE, TreeModel::logistic);
       case "reg:squarederror",
           "reg:squaredlogerror",
           "reg:absoluteerror",
           "reg:pseudohubererror",
           "reg:quantileerror" ->
-          new TreeModel(inputs, forest, base, Output.VALUE, sum -> sum);
+          new Objective(base, Output.VALUE, sum -> sum);
       case "count:poisson", "reg:gamma", "reg:tweedie" ->
-          new TreeModel(
-              inputs,
-              forest,
-              (float) StrictMath.log(base),
-              Output.VALUE,
-              sum -> (float) StrictMath.exp(sum));
-      default -> throw ModelException.unsupported("the objective " + objective);
+          new Objective(
+              (float) StrictMath.log(base), Output.VALUE, sum -> (float) StrictMath.exp(sum));
+      default -> throw ModelException.unsupported("the objective " + name);
     };
   }
 
   /** After early stopping, the estimators for scikit-learn predict with the best round. */
-  private static List<JsonPart> usedTrees(JsonPart learner, JsonPart model) {
-    List<JsonPart> trees = model.get("trees").items();
+  private static Rounds rounds(JsonPart learner, ModelSettings settings) {
     JsonPart attributes = learner.orEmpty("attributes");
-    if (!attributes.has("scikit_learn") || !attributes.has("best_iteration")) {
-      return trees;
+    if (settings.rounds().equals(Optional.of(Rounds.BEST)) && !attributes.has("best_iteration")) {
+      throw ModelException.of(
+          "it has no best round, because the training had no early stopping; remove 'rounds'");
+    }
+    return settings.rounds().orElse(attributes.has("scikit_learn") ? Rounds.BEST : Rounds.ALL);
+  }
+
+  private static OptionalInt treesUpToBest(JsonPart learner, JsonPart model) {
+    JsonPart attributes = learner.orEmpty("attributes");
+    if (!attributes.has("best_iteration")) {
+      return OptionalInt.empty();
     }
     JsonPart parameters = model.get("gbtree_model_param");
     int perRound =
         parameters.has("num_parallel_tree") ? parameters.get("num_parallel_tree").integer() : 1;
-    long used = (attributes.get("best_iteration").integer() + 1L) * perRound;
-    return trees.subList(0, Math.clamp(used, 0, trees.size()));
+    long trees = (attributes.get("best_iteration").integer() + 1L) * perRound;
+    return OptionalInt.of(Math.clamp(trees, 0, Integer.MAX_VALUE));
   }
 
-  private static ModelInputs inputs(JsonPart learner, JsonPart model, int count) {
+  /** Only the estimators before version 2 save their number for missing values. */
+  private static float missing(JsonPart learner, ModelSettings settings) {
+    if (settings.missing().isPresent()) {
+      return settings.missing().get().floatValue();
+    }
+    String estimator = learner.orEmpty("attributes").orEmpty("scikit_learn").text();
+    JsonPart saved = JsonPart.parse(estimator.isEmpty() ? "{}" : estimator).orEmpty("missing");
+    return saved.isNumber() ? Float.parseFloat(saved.text()) : Float.NaN;
+  }
+
+  private static ModelInputs inputs(
+      JsonPart file, List<List<TreeNode>> trees, ModelSettings settings) {
+    JsonPart learner = file.get("learner");
     List<String> types = learner.orEmpty("feature_types").texts();
-    List<JsonPart> encodings = model.orEmpty("cats").orEmpty("enc").items();
-    Set<Integer> categorical = new HashSet<>();
-    Map<Integer, Map<String, Integer>> codes = new HashMap<>();
-    for (int input = 0; input < types.size(); input++) {
-      if (types.get(input).equals("c")) {
-        categorical.add(input);
-        List<String> names = encodings.isEmpty() ? List.of() : categories(encodings.get(input));
-        if (!names.isEmpty()) {
-          codes.put(input, ModelInputs.codesOf(names));
-        }
-      }
+    ModelInputs inputs =
+        new ModelInputs(
+            learner.get("learner_model_param").get("num_feature").integer(),
+            learner.orEmpty("feature_names").texts(),
+            IntStream.range(0, types.size())
+                .filter(input -> types.get(input).equals("c"))
+                .boxed()
+                .collect(Collectors.toSet()),
+            trees,
+            settings);
+    List<JsonPart> encodings =
+        learner.get("gradient_booster").get("model").orEmpty("cats").orEmpty("enc").items();
+    for (int input = 0; input < inputs.count; input++) {
+      boolean stored = inputs.categorical.contains(input) && !encodings.isEmpty();
+      JsonPart encoding = stored ? encodings.get(input) : JsonPart.EMPTY;
+      new XgBoostCategories(inputs, input, encoding, file.orEmpty("version")).read();
     }
-    return new ModelInputs(count, learner.orEmpty("feature_names").texts(), categorical, codes);
-  }
-
-  /** Texts are one list of bytes, with the offsets at which each begins. */
-  private static List<String> categories(JsonPart encoding) {
-    JsonPart values = encoding.get("values");
-    if (!encoding.has("offsets")) {
-      return values.items().stream().map(JsonPart::category).toList();
-    }
-    byte[] bytes = new byte[values.items().size()];
-    for (int i = 0; i < bytes.length; i++) {
-      bytes[i] = (byte) values.integerAt(i);
-    }
-    JsonPart offsets = encoding.get("offsets");
-    List<String> names = new ArrayList<>();
-    for (int i = 1; i < offsets.items().size(); i++) {
-      int from = offsets.integerAt(i - 1);
-      names.add(new String(bytes, from, offsets.integerAt(i) - from, StandardCharsets.UTF_8));
-    }
-    return names;
+    return inputs;
   }
 
   private static List<TreeNode> tree(JsonPart tree) {

@@ -176,7 +176,7 @@ final class TrainedModelTest {
       textBlock =
           """
           model m from "x.txt" { a: n }                          | it was not found
-          model m from "m.onnx" { a: n }                         | does not end with .json or .txt
+          model m from "m.onnx" { a: n }                         | does not end with .json, .ubj
           model m from "m.txt" { a: n } with { content: ["?"] }  | 'content' is damaged
           model m from "m.txt" { a: n }                          | lacks inputs of its file: 'land'
           model m from "m.txt" { a: n, lamd: c }                 | has the input 'lamd', which

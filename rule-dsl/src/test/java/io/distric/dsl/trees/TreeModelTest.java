@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -83,6 +87,47 @@ class TreeModelTest {
     assertEquals(11.5, predict(XGBOOST.replace("\"attributes\": {", best), 0, 0));
     String estimator = best + ", \"scikit_learn\": \"{}\"";
     assertEquals(1.5, predict(XGBOOST.replace("\"attributes\": {", estimator), 0, 0));
+  }
+
+  @Test
+  void shouldDoubtNamesThatAnEarlyXgBoostHasWritten() {
+    String early = XGBOOST.replace("{\"learner\"", "{\"version\": [3, 2, 0], \"learner\"");
+    assertEquals(1, TreeModel.read(early).doubts().size());
+    assertEquals(List.of(), TreeModel.read(early.replace("-61, -106", "68, 69")).doubts());
+    assertEquals(List.of(), TreeModel.read(early.replace("3, 2, 0", "3, 4, 1")).doubts());
+    assertEquals(1, TreeModel.read(XGBOOST.replace("[0, 2, 4]", "[0, 1, 4]")).doubts().size());
+  }
+
+  @Test
+  void shouldDoubtRoundedAndEqualNamesInLightGbm() {
+    assertEquals(List.of(), TreeModel.read(LIGHTGBM).doubts());
+    assertEquals(
+        1, TreeModel.read(LIGHTGBM.replace("7.0", "1.2345678901234568e+18")).doubts().size());
+    assertEquals(1, TreeModel.read(LIGHTGBM.replace("DE", "7")).doubts().size());
+  }
+
+  @Test
+  void shouldStillComputeAFileWhoseNamesFitNoInput() {
+    String file = LIGHTGBM.replace("-1:0:1", "-1:0:1:5");
+    assertFalse(TreeModel.read(file).doubts().isEmpty());
+    assertEquals(12, predict(file, 1, TreeModel.read(file).category(1, "7")));
+  }
+
+  @Test
+  void shouldRefuseOrReadEachDamagedBinaryFile() throws IOException {
+    byte[] file = Files.readAllBytes(Path.of("src/test/resources/models/xgboost-3.4.2/binary.ubj"));
+    for (int at = 0; at < file.length; at++) {
+      byte[] cut = Arrays.copyOf(file, at);
+      assertThrows(ModelException.class, () -> TreeModel.read(cut, ModelSettings.NONE));
+      byte[] changed = file.clone();
+      changed[at] ^= 0x7F;
+      try {
+        TreeModel.read(changed, ModelSettings.NONE);
+      } catch (ModelException e) {
+        // Any other exception fails the test.
+      }
+    }
+    assertRefused("UBJSON", "{i\0" + "[".repeat(100_000));
   }
 
   @Test

@@ -430,6 +430,9 @@ public enum EngineFeature {
   /** The catalog can have trained models. */
   MODELS(7),
 
+  /** A model can have settings and scores that verify it, UBJSON, and ordered categories. */
+  MODEL_SETTINGS(8),
+
   /**
    * The values of the cluster can have bulk actions, which the leader of the first partition runs.
    */

@@ -97,6 +97,49 @@ final class ModelsNodeTest {
     }
   }
 
+  @Test
+  void shouldRefuseAModelThatDiffersFromItsScores() throws Exception {
+    Path rules = Files.createDirectories(dir.resolve("rules"));
+    Path samples = Path.of("../../rule-dsl/src/test/resources/models/xgboost-3.4.2");
+    Files.copy(samples.resolve("binary.ubj"), rules.resolve("m.ubj"));
+    Files.copy(samples.resolve("binary.csv"), rules.resolve("m.csv"));
+    String model = "model m from \"m.ubj\" verify \"m.csv\" { a: a, city: city, shop: shop }";
+    try (LocalNode node = LocalNode.start(dir, "")) {
+      Files.writeString(rules.resolve("m.distric"), model + " with { missing: 0 }");
+      assertContains("R292", run(node, 1, "apply -f " + rules));
+
+      Files.writeString(rules.resolve("m.distric"), model);
+      run(node, 0, "apply -f " + rules);
+    }
+  }
+
+  @Test
+  void shouldLoadADoubtfulModelButRefuseItsUpload() throws Exception {
+    // given
+    Path rules = rules();
+    save(rules, 5);
+    Path file = rules.resolve("risk.json");
+    Files.writeString(file, Files.readString(file).replace("float", "c"));
+    String finding = "model 'risk' can give wrong results: its input 'seen' has categories";
+
+    // when
+    try (LocalNode node = LocalNode.start(dir, "", "catalog.dir", rules.toString())) {
+
+      // then
+      assertEquals(5, risk(node, "m1"));
+      assertContains(finding, run(node, 1, "doctor"));
+    }
+    try (LocalNode node = LocalNode.start(dir, "")) {
+      assertEquals(5, risk(node, "m2"));
+      assertContains(finding, run(node, 1, "doctor"));
+      String other = "model other from \"risk.json\" { seen: 1 }";
+      Path upload = rules.resolve("other.distric");
+      assertContains("R291", run(node, 1, "apply -f " + Files.writeString(upload, other)));
+      Files.writeString(upload, other + " with { categories: { seen: \"codes\" } }");
+      run(node, 0, "apply -f " + upload);
+    }
+  }
+
   private Path rules() throws IOException {
     Path rules = Files.createDirectories(dir.resolve("rules"));
     Files.writeString(rules.resolve("rules.distric"), RULES);

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
@@ -146,6 +147,12 @@ record ClauseParts(ExpressionBuilder expressions, SyntaxErrors errors, ReadConte
     return CheckedMap.check(map, "the 'with' of " + what, keys, context);
   }
 
+  /** Like {@link #with}, for a map in which all values are constants. */
+  CheckedMap constants(DistricParser.@Nullable WithContext tree, String what, Set<String> keys) {
+    Node.Fields map = tree == null ? NO_OPTIONS : fields(tree.map(), _ -> true);
+    return CheckedMap.check(map, "the 'with' of " + what, keys, context);
+  }
+
   Options options(DistricParser.@Nullable WithContext tree, String what, Set<String> keys) {
     return tree == null ? Options.NONE : options(with(tree, what, keys));
   }
@@ -168,6 +175,10 @@ record ClauseParts(ExpressionBuilder expressions, SyntaxErrors errors, ReadConte
   }
 
   private Node.Fields fields(DistricParser.MapContext tree) {
+    return fields(tree, KNOWN::contains);
+  }
+
+  private Node.Fields fields(DistricParser.MapContext tree, Predicate<String> isConstant) {
     List<Node.Member> members = new ArrayList<>();
     Set<String> seen = new HashSet<>();
     for (DistricParser.PairContext pair : tree.pair()) {
@@ -176,7 +187,7 @@ record ClauseParts(ExpressionBuilder expressions, SyntaxErrors errors, ReadConte
         reportTwice(pair, "the key '" + key + "' is already in this map");
       }
       Expr value = expr(pair.expr());
-      Node node = KNOWN.contains(key) ? node(value) : new Node.Written(value, JsonPointer.ROOT);
+      Node node = isConstant.test(key) ? node(value) : new Node.Written(value, JsonPointer.ROOT);
       members.add(new Node.Member(key, keySpan(pair), node));
     }
     return new Node.Fields(members, expressions.span(tree), JsonPointer.ROOT);

@@ -1,10 +1,11 @@
 package io.distric.dsl.read.language;
 
 import io.distric.dsl.ast.Expr;
-import io.distric.dsl.ast.ModelFile;
 import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.read.expression.PathBuilder;
-import io.distric.dsl.read.mapping.Keys;
+import io.distric.dsl.read.mapping.CheckedMap;
+import io.distric.dsl.read.mapping.ModelSettingsReader;
+import io.distric.dsl.source.DiagnosticCode;
 import io.distric.grammar.DistricParser;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -29,21 +30,26 @@ record TrainedModelBuilder(ClauseParts parts, ClauseComments comments) {
         parts.reportTwice(input, "the model already has the input '" + name + "'");
       }
     }
-    List<String> content = content(tree);
+    CheckedMap with = parts.constants(tree.with(), "a model", ModelSettingsReader.KEYS);
+    Optional<String> verify = Optional.ofNullable(tree.modelScores()).map(this::verify);
     return new TrainedModel(
         parts.name(tree.id()),
         parts.title(tree.title),
         parts.text(tree.origin),
         inputs,
-        content.isEmpty() ? Optional.empty() : Optional.of(ModelFile.ofPieces(content)),
+        new ModelSettingsReader(parts.context(), inputs).read(with, verify),
         comments.byClause(),
         parts.span(tree));
   }
 
-  private List<String> content(DistricParser.TrainedModelContext tree) {
-    if (!parts.with(tree.with(), "a model", Keys.of("content")).has("content")) {
-      return List.of();
+  private String verify(DistricParser.ModelScoresContext tree) {
+    if (!tree.NAME().getText().equals("verify")) {
+      parts.report(
+          DiagnosticCode.BAD_VALUE,
+          tree.NAME().getSymbol(),
+          "'%s' cannot follow the file of a model".formatted(tree.NAME().getText()),
+          "to name a file with the library's scores, write: verify \"scores.csv\"");
     }
-    return parts.context().names(parts.constant(tree.with().map().pair(0).expr()), "content");
+    return parts.text(tree.plainText());
   }
 }

@@ -3,6 +3,7 @@ package io.distric.catalog.folder;
 import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.print.FileFormat;
 import io.distric.dsl.read.CsvTables;
+import io.distric.dsl.read.ModelFiles;
 import io.distric.dsl.source.SourceText;
 import java.io.IOException;
 import java.nio.file.FileSystemLoopException;
@@ -168,6 +169,7 @@ record FolderScan(TreeMap<String, Stamp> files, List<Path> folders, SortedSet<St
     return name.toLowerCase(Locale.ROOT).endsWith(".txt")
         || name.toLowerCase(Locale.ROOT).endsWith(".csv")
         || CsvTables.isWorkbook(name)
+        || ModelFiles.isBinary(name)
         || DmnSource.isDmn(name);
   }
 

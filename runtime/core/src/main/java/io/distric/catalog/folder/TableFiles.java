@@ -93,7 +93,7 @@ public final class TableFiles {
 
   /** Reads the file of a table for {@link SourceText#beside}, in which it has the given name. */
   public static String content(Path file, String name) throws IOException {
-    return CsvTables.isWorkbook(name)
+    return CsvTables.isWorkbook(name) || ModelFiles.isBinary(name)
         ? Base64.getEncoder().encodeToString(Files.readAllBytes(file))
         : text(file);
   }

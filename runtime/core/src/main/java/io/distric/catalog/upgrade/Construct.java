@@ -20,10 +20,13 @@ import io.distric.dsl.ast.SettingWord;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Table;
+import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.expand.Connections;
 import io.distric.dsl.expand.TaskSettings;
 import io.distric.dsl.expand.WorkflowConstants;
+import io.distric.dsl.trees.ModelSettings;
+import io.distric.dsl.trees.TreeModel;
 import io.distric.dsl.value.CronTimes;
 import io.distric.dsl.value.Value;
 import java.util.List;
@@ -66,6 +69,21 @@ public record Construct(
               Decision.class,
               Decision::computes),
           kind(EngineFeature.MODELS, ItemKind.MODEL),
+          item(
+              EngineFeature.MODEL_SETTINGS,
+              "'verify', 'rounds', 'missing' or 'categories'",
+              TrainedModel.class,
+              it -> !it.settings().equals(ModelSettings.NONE)),
+          item(
+              EngineFeature.MODEL_SETTINGS,
+              "UBJSON",
+              TrainedModel.class,
+              it -> it.trees().filter(TreeModel::isBinary).isPresent()),
+          item(
+              EngineFeature.MODEL_SETTINGS,
+              "a file with ordered categories, or with both names and codes",
+              TrainedModel.class,
+              it -> it.trees().filter(TreeModel::hasMixedCategories).isPresent()),
           kind(EngineFeature.CONNECTIONS, ItemKind.CONNECTION),
           setting(EngineFeature.CONNECTION_LIMITS, SettingWord.RATE),
           setting(EngineFeature.CONNECTION_LIMITS, SettingWord.RUNNING),

@@ -13,14 +13,16 @@ import io.distric.command.EngineFeature;
 import io.distric.config.NodeConfig;
 import io.distric.dsl.ast.Dialects;
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.ModelFile;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that searched tables, DMN files and powers need their features. */
+/** Tests that searched tables, DMN files, models and powers need their features. */
 final class DecisionConstructsTest {
 
   private static final String DMN =
@@ -59,6 +61,26 @@ final class DecisionConstructsTest {
         "uses a DMN file");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ', categories: {a: codes}' | null       | uses 'verify', 'rounds', 'missing' or 'categories'
+          ''                         | [["x","y"]] | uses a file with ordered categories
+          """)
+  void shouldRefuseNewKindsOfModelsBelowLevel8(String settings, String names, String use) {
+    String trees =
+        "tree\nobjective=regression\nfeature_names=a\nfeature_infos=[0:1]\nTree=0\nleaf_value=1\n"
+            + "end of trees\npandas_categorical:"
+            + names;
+    assertNeedsLevel(
+        8,
+        "models: [{name: m, from: m.txt, inputs: {a: a}, content: ['%s']%s}]"
+            .formatted(ModelFile.ofText(trees).pieces().getFirst(), settings),
+        use);
+  }
+
   @Test
   void shouldSearchExpressionsIfOnlyPowersAreMissing() {
     Model model = new SourceReader().read(new SourceText("r.distric", "macro sqrt(a) = a")).model();
@@ -67,9 +89,13 @@ final class DecisionConstructsTest {
   }
 
   private void assertNeedsLevel7(String yaml, String use) {
-    harness.level = 6;
+    assertNeedsLevel(7, yaml, use);
+  }
+
+  private void assertNeedsLevel(int level, String yaml, String use) {
+    harness.level = level - 1;
     Problem problem = harness.refused(bundle(yaml));
-    harness.level = 7;
+    harness.level = level;
     harness.done(bundle(yaml));
 
     assertEquals(ProblemCode.UPGRADE_UNFINISHED.code(), problem.code(), problem.detail());

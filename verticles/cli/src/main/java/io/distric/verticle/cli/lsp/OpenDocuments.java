@@ -146,7 +146,7 @@ final class OpenDocuments {
       checkSoon();
       return;
     }
-    if (name.endsWith(".json") || name.endsWith(".txt")) {
+    if (name.endsWith(".json") || name.endsWith(".ubj") || name.endsWith(".txt")) {
       // It can be the file of a model.
       read.clear();
       workspace = null;
