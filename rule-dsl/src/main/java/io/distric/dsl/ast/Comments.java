@@ -56,6 +56,14 @@ public record Comments(SortedMap<String, List<String>> at, Written written) {
     return at.getOrDefault(place, List.of());
   }
 
+  /** Whether a comment such as {@code intended: R378, R344} names the code of a warning. */
+  public boolean intends(String code) {
+    return at.values().stream()
+        .flatMap(List::stream)
+        .map(String::strip)
+        .anyMatch(line -> line.startsWith("intended:") && line.contains(code));
+  }
+
   /** Whether there are no comments. */
   public boolean isEmpty() {
     return at.isEmpty();

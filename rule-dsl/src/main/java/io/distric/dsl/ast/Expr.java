@@ -65,7 +65,14 @@ public sealed interface Expr {
    * @param target a list, map or table
    * @param key a position or name
    */
-  record At(Expr target, Expr key, Span span) implements Expr {}
+  record At(Expr target, Expr key, Span span) implements Expr {
+
+    /** Whether the key has a minus sign. Only then does a negative position count from the end. */
+    public boolean countsFromEnd() {
+      return (key instanceof Unary unary && unary.operator() == UnaryOperator.NEGATE)
+          || (key instanceof Literal(Value.Num(var number), _) && number.signum() < 0);
+    }
+  }
 
   /**
    * A field of a computed value: {@code fx[currency].rate}.

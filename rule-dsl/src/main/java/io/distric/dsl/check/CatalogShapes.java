@@ -1,5 +1,6 @@
 package io.distric.dsl.check;
 
+import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
@@ -13,6 +14,7 @@ import io.distric.dsl.expand.WindowDefinition;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.task.TaskDescription;
+import io.distric.dsl.task.TaskDescriptions;
 import io.distric.dsl.window.Aggregate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,6 +36,7 @@ final class CatalogShapes {
 
   private final DeclaredNames declared;
   private final Sources sources;
+  private final ItemComments comments;
   private final List<Diagnostic> diagnostics;
   private final Set<String> reported = new HashSet<>();
   private final Map<String, ValueShape> constants = new HashMap<>();
@@ -47,6 +50,7 @@ final class CatalogShapes {
   /** The first names of all fields that rules set. */
   private final Set<String> setFields = new HashSet<>();
 
+  private BatchInputs batches = new BatchInputs(List.of(), List.of(), List.of());
   private int childDepth;
 
   /** A workflow, with the shapes of some of its inputs. */
@@ -56,10 +60,12 @@ final class CatalogShapes {
   CatalogShapes(
       DeclaredNames declared,
       Sources sources,
+      ItemComments comments,
       List<Diagnostic> diagnostics,
       List<TaskDescription> tasks) {
     this.declared = declared;
     this.sources = sources;
+    this.comments = comments;
     this.diagnostics = diagnostics;
     tasks.forEach(task -> ofWorkers.put(task.type(), task));
     Set<String> codes =
@@ -99,6 +105,7 @@ final class CatalogShapes {
     AbsentValues absent = new AbsentValues(model, declared, this::diagnosticsOf);
     absent.checkWindows(expanded);
     absent.checkScores(fresh.setters());
+    batches = new BatchInputs(model.rules(), model.workflows(), model.schedules());
     model.workflows().forEach(workflow -> output(workflow.id()));
     checkSchedules(model);
   }
@@ -132,8 +139,13 @@ final class CatalogShapes {
     Workflow workflow = declared.workflow(id).orElse(null);
     if (workflow != null && !outputs.containsKey(id) && childDepth < CHILD_DEPTH_MAX) {
       childDepth++;
-      outputs.put(
-          id, new WorkflowShapes(workflow, this, warnings(Sources.Part.WORKFLOW, id)).check());
+      ShapeWarnings warnings = warnings(Sources.Part.WORKFLOW, id);
+      ValueShape input =
+          Optional.of(id)
+              .filter(_ -> workflow.inputs().isEmpty() && warnings.file().isPresent())
+              .flatMap(batches::of)
+              .orElseGet(() -> StepShapes.declared(workflow.inputs()));
+      outputs.put(id, new WorkflowShapes(workflow, this, warnings).check(input));
       childDepth--;
     }
     return outputs.getOrDefault(id, ValueShape.Unknown.DATA);
@@ -146,7 +158,10 @@ final class CatalogShapes {
       List<Diagnostic> found = new ArrayList<>();
       trials.put(start, found);
       childDepth++;
-      new WorkflowShapes(workflow, this, new ShapeWarnings(Optional.of(""), found, new HashSet<>()))
+      new WorkflowShapes(
+              workflow,
+              this,
+              new ShapeWarnings(Optional.of(""), found, new HashSet<>(), Comments.NONE))
           .check(StepShapes.fields(inputs, ValueShape.Others.ANY));
       childDepth--;
     }
@@ -168,6 +183,11 @@ final class CatalogShapes {
         .flatMap(this::decided)
         .map(StepShapes::decided)
         .orElseGet(() -> StepShapes.result(step.type()));
+  }
+
+  /** Whether a task type is one of the release, and no worker has replaced it. */
+  boolean isBuiltIn(String type) {
+    return !ofWorkers.containsKey(type) && TaskDescriptions.of(type).isPresent();
   }
 
   /** The shape of a score, constant, list, table or window; empty for other names. */
@@ -206,7 +226,7 @@ final class CatalogShapes {
   }
 
   private ShapeWarnings warnings(Sources.Part part, String id) {
-    return new ShapeWarnings(sources.file(part, id), diagnostics, reported);
+    return new ShapeWarnings(sources.file(part, id), diagnostics, reported, comments.of(part, id));
   }
 
   private ItemDiagnostics diagnosticsOf(Rule rule) {

@@ -32,11 +32,13 @@ public final class Checker {
 
   private final DeclaredNames declared;
   private final Sources sources;
+  private final ItemComments comments;
   private final List<Diagnostic> diagnostics = new ArrayList<>();
 
-  private Checker(Model model, Sources sources, Dialects dialects) {
+  private Checker(Model model, ChangedRules fresh, Sources sources, Dialects dialects) {
     this.declared = new DeclaredNames(model, dialects);
     this.sources = sources;
+    this.comments = new ItemComments(model, fresh);
   }
 
   /** Checks a model. Each diagnostic names the file that {@code sources} returns for its part. */
@@ -70,12 +72,16 @@ public final class Checker {
       Sources sources,
       Dialects dialects,
       List<TaskDescription> tasks) {
-    Checker checker = new Checker(model, sources, dialects);
+    Checker checker = new Checker(model, fresh, sources, dialects);
     checker.check(model, fresh);
     if (checker.hasNoErrorAfter(0)) {
-      new CatalogShapes(checker.declared, sources, checker.diagnostics, tasks).check(model, fresh);
+      new CatalogShapes(checker.declared, sources, checker.comments, checker.diagnostics, tasks)
+          .check(model, fresh);
+      KeyChecker.check(model, fresh, checker.declared, checker::diagnosticsOf);
       for (Workflow workflow : model.workflows()) {
         new DecisionSteps(model, checker.diagnosticsOf(Sources.Part.WORKFLOW, workflow.id()))
+            .check(workflow);
+        new TableSteps(model, checker.diagnosticsOf(Sources.Part.WORKFLOW, workflow.id()))
             .check(workflow);
       }
     }
@@ -188,6 +194,6 @@ public final class Checker {
   }
 
   private ItemDiagnostics diagnosticsOf(Sources.Part part, String id) {
-    return new ItemDiagnostics(sources.file(part, id), diagnostics);
+    return new ItemDiagnostics(sources.file(part, id), diagnostics, comments.of(part, id));
   }
 }

@@ -85,6 +85,24 @@ final class CronChecker {
         : Optional.empty();
   }
 
+  /** Describes the first step of a valid expression that is longer than its whole field. */
+  static Optional<String> longStep(String text) {
+    String[] parts = text.strip().split("\\s+", -1);
+    for (int i = 0; i < parts.length; i++) {
+      Field field = FIELDS.get(i);
+      for (String part : parts[i].split(",", -1)) {
+        int slash = part.indexOf('/');
+        if (slash > 0
+            && Integer.parseInt(part.substring(slash + 1)) > field.high() - field.low() + 1) {
+          return Optional.of(
+              "'%s' selects only one %s, because a step does not go beyond %d"
+                  .formatted(part, field.name(), field.high()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
   private static int number(String text, Field field) {
     int word = field.words().indexOf(text.toLowerCase(Locale.ROOT));
     if (word >= 0) {

@@ -1,5 +1,6 @@
 package io.distric.dsl.check;
 
+import io.distric.dsl.ast.Comments;
 import io.distric.dsl.source.Diagnostic;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Severity;
@@ -17,28 +18,39 @@ final class ItemDiagnostics {
   private final List<Diagnostic> sink;
   private final boolean warns;
   private final boolean lenient;
+  private final Comments comments;
   private int errors;
 
   ItemDiagnostics(Optional<String> file, List<Diagnostic> sink) {
-    this(file, sink, true, false);
+    this(file, sink, Comments.NONE);
+  }
+
+  /** Drops each {@link #doubt} that the comments of the part call intended. */
+  ItemDiagnostics(Optional<String> file, List<Diagnostic> sink, Comments comments) {
+    this(file, sink, true, false, comments);
   }
 
   private ItemDiagnostics(
-      Optional<String> file, List<Diagnostic> sink, boolean warns, boolean lenient) {
+      Optional<String> file,
+      List<Diagnostic> sink,
+      boolean warns,
+      boolean lenient,
+      Comments comments) {
     this.file = file;
     this.sink = sink;
     this.warns = warns;
     this.lenient = lenient;
+    this.comments = comments;
   }
 
   /** Returns an object for the same part that drops warnings. */
   ItemDiagnostics errorsOnly() {
-    return new ItemDiagnostics(file, sink, false, lenient);
+    return new ItemDiagnostics(file, sink, false, lenient, comments);
   }
 
   /** Returns an object for the same part that reports errors as warnings. */
   ItemDiagnostics asWarnings() {
-    return new ItemDiagnostics(file, sink, warns, true);
+    return new ItemDiagnostics(file, sink, warns, true, comments);
   }
 
   /** The number of errors that were reported through this object. */
@@ -66,6 +78,13 @@ final class ItemDiagnostics {
   void warning(DiagnosticCode code, Span span, String message, String hint) {
     if (showsWarnings()) {
       add(Severity.WARNING, code, span, message, hint);
+    }
+  }
+
+  /** Adds a warning about something that an author can mean, and says how to turn it off. */
+  void doubt(DiagnosticCode code, Span span, String message, String hint) {
+    if (!comments.intends(code.code())) {
+      warning(code, span, message, code.unlessIntended(hint));
     }
   }
 

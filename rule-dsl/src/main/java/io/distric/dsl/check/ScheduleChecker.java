@@ -6,7 +6,9 @@ import io.distric.dsl.expand.ScheduledRule;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.value.CronTimes;
 import io.distric.dsl.value.Value;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +47,9 @@ final class ScheduleChecker {
               .formatted(schedule.id()),
           "if one of them should be enough, write two schedules");
     }
+    if (fault.isEmpty()) {
+      checkTimes(schedule, diagnostics);
+    }
     checkWord(schedule, Schedule.OVERLAP, OVERLAP, diagnostics);
     checkWord(schedule, Schedule.MISSED, MISSED, diagnostics);
     if (declared.workflow(schedule.workflow()).isPresent()) {
@@ -58,6 +63,26 @@ final class ScheduleChecker {
               .formatted(schedule.id(), schedule.workflow()),
           declared.workflowHint(schedule.workflow()));
     }
+  }
+
+  private static void checkTimes(Schedule schedule, ItemDiagnostics diagnostics) {
+    String name = "schedule '" + schedule.id() + "'";
+    if (new CronTimes(schedule.cron(), "UTC").after(Instant.EPOCH).isEmpty()) {
+      diagnostics.doubt(
+          DiagnosticCode.BAD_SCHEDULE,
+          schedule.span(),
+          name + " never runs, because no date fits '" + schedule.cron() + "'",
+          "write a day that the months have, or L for their last day");
+    }
+    CronChecker.longStep(schedule.cron())
+        .ifPresent(
+            step ->
+                diagnostics.doubt(
+                    DiagnosticCode.BAD_SCHEDULE,
+                    schedule.span(),
+                    "in " + name + ", " + step,
+                    "list the values; every 90 minutes needs two schedules, \"0 */3 * * *\" and"
+                        + " \"30 1/3 * * *\""));
   }
 
   /** Any other name would be a missing field of the message. */

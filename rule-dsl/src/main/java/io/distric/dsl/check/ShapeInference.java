@@ -94,7 +94,11 @@ final class ShapeInference {
 
   /** Checks that a value can equal each of some others. */
   void cases(Shaped value, List<Expr> cases) {
-    cases.forEach(each -> comparisons.equality(each, value, shaped(each)));
+    for (Expr each : cases) {
+      Shaped other = shaped(each);
+      comparisons.equality(each, value, other);
+      names.equality(value, other);
+    }
   }
 
   Shaped shaped(Expr expr) {
@@ -121,7 +125,13 @@ final class ShapeInference {
     if (member && test.right() instanceof Expr.ListOf(var all, _)) {
       cases(left, all);
     } else {
-      comparisons.check(test, left, compared(test.right()));
+      Shaped right = compared(test.right());
+      comparisons.check(test, left, right);
+      if (test.operator() == Expr.BinaryOperator.EQUAL
+          || test.operator() == Expr.BinaryOperator.NOT_EQUAL) {
+        names.equality(left, right);
+        names.equality(right, left);
+      }
     }
     return ValueShape.of(Kind.BOOLEAN);
   }

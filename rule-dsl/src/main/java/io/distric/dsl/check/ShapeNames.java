@@ -15,4 +15,7 @@ interface ShapeNames {
   default Optional<ValueShape> whole(Expr read) {
     return Optional.empty();
   }
+
+  /** Checks a test for equality further, if the first side is a name with known values. */
+  default void equality(Shaped read, Shaped value) {}
 }

@@ -1,18 +1,22 @@
 package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.value.Value;
 import java.util.List;
 import java.util.Set;
 
 /** Finds the shapes of fields and elements, and warns of those that a value never has. */
 record ShapeParts(ShapeWarnings warnings) {
 
+  private static final String RESULT = "result";
+
   /** Follows a path. For a path with {@code [*]}, the result is the shape of one element. */
   ValueShape path(Expr.Path path, ValueShape head) {
     ValueShape shape = head;
-    for (int i = 1; i < path.segments().size() && !(shape instanceof ValueShape.Unknown); i++) {
+    for (int i = 1; i < path.segments().size() && hasKnownParts(shape); i++) {
       Shaped target = new Shaped(new Expr.Path(path.segments().subList(0, i), path.span()), shape);
       shape =
           path.segments().get(i) instanceof Expr.Segment.Name(var name)
@@ -22,7 +26,20 @@ record ShapeParts(ShapeWarnings warnings) {
     return shape;
   }
 
+  private static boolean hasKnownParts(ValueShape shape) {
+    return shape == ValueShape.Unknown.RESULT || !(shape instanceof ValueShape.Unknown);
+  }
+
   ValueShape field(Expr read, Shaped target, String name) {
+    if (target.shape() == ValueShape.Unknown.RESULT) {
+      if (name.equals(RESULT)) {
+        doubt(
+            read,
+            target.shown() + " is already the result of the step, and has no field 'result'",
+            "remove .result after " + target.shown());
+      }
+      return ValueShape.Unknown.DATA;
+    }
     if (target.shape() instanceof ValueShape.Unknown) {
       return target.shape();
     }
@@ -52,8 +69,8 @@ record ShapeParts(ShapeWarnings warnings) {
     Set<String> names = fields.known().keySet();
     boolean doubtful =
         switch (fields.others()) {
-          case NONE, UNDECLARED -> true;
-          case RARE -> Suggestion.nearest(name, names).isPresent();
+          case NONE, UNDECLARED, UNEXPECTED -> true;
+          case RARE -> name.equals(RESULT) || Suggestion.nearest(name, names).isPresent();
           case ANY -> false;
         };
     if (!doubtful) {
@@ -63,6 +80,11 @@ record ShapeParts(ShapeWarnings warnings) {
       String reason = "%s has no field '%s'".formatted(target.shown(), name);
       return warnings.missing(read, reason, nameHint(target, fields, name));
     }
+    if (fields.others() == ValueShape.Others.UNEXPECTED) {
+      String message = "%s has no field '%s'".formatted(target.shown(), name);
+      doubt(read, message, nameHint(target, fields, name));
+      return ValueShape.Unknown.ANY;
+    }
     warnings.warn(
         DiagnosticCode.UNKNOWN_FIELD,
         read,
@@ -71,11 +93,21 @@ record ShapeParts(ShapeWarnings warnings) {
     return ValueShape.Unknown.ANY;
   }
 
+  private void doubt(Expr read, String message, String hint) {
+    DiagnosticCode code = DiagnosticCode.UNKNOWN_FIELD;
+    warnings.warn(code, read, message, code.unlessIntended(hint));
+  }
+
   /** Authors often leave out a level, such as {@code result} or {@code body}. */
   private static String nameHint(Shaped target, ValueShape.Fields fields, String name) {
     Set<String> names = fields.known().keySet();
     if (Suggestion.nearest(name, names).isEmpty()) {
-      for (String level : List.of("result", "body")) {
+      if (fields.known().get(StartOptions.ITEMS)
+              instanceof ValueShape.Items(ValueShape.Fields item, _)
+          && item.known().containsKey(name)) {
+        return "did you mean %s.items[0].%s?".formatted(target.shown(), name);
+      }
+      for (String level : List.of(RESULT, "body")) {
         ValueShape inner = fields.known().get(level);
         if (inner instanceof ValueShape.Unknown
             || (inner instanceof ValueShape.Fields map && map.known().containsKey(name))) {
@@ -100,8 +132,29 @@ record ShapeParts(ShapeWarnings warnings) {
     if (target.shape() instanceof ValueShape.Rows(var row)) {
       return row;
     }
-    if (!key.kind().isOneOf(Kind.ANY, Kind.NUMBER, Kind.TEXT) || target.kind() == Kind.MAP) {
+    if (!key.kind().isOneOf(Kind.ANY, Kind.NUMBER, Kind.TEXT)) {
+      // The keys of windows and live tables can have all types, and their shapes are unknown.
+      return target.kind() == Kind.LIST || target.shape() == ValueShape.Unknown.DATA
+          ? warnings.missing(read, key.described(), "write a position, such as [0], or a name")
+          : ValueShape.Unknown.ANY;
+    }
+    if (target.kind() == Kind.MAP) {
       return ValueShape.Unknown.ANY;
+    }
+    if (key.shape() instanceof ValueShape.Constant(Value.Num(var number))) {
+      boolean isList = target.kind() == Kind.LIST;
+      if (number.scale() > 0 && (isList || target.shape() == ValueShape.Unknown.DATA)) {
+        return warnings.missing(
+            read,
+            "a position is a whole number",
+            "write a position, such as [1], or the name of a field in quotes");
+      }
+      if (number.signum() < 0 && isList && !read.countsFromEnd()) {
+        return warnings.missing(
+            read,
+            "a position counts from the end only if it is written with a minus sign",
+            "write [%s]".formatted(number.toPlainString()));
+      }
     }
     if (target.kind() == Kind.LIST && key.kind() == Kind.TEXT) {
       return warnings.missing(

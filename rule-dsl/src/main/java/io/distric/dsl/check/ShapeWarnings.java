@@ -1,5 +1,6 @@
 package io.distric.dsl.check;
 
+import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.Diagnostic;
@@ -14,8 +15,10 @@ import java.util.Set;
  *
  * @param file the file of the part; empty if it is in the catalog
  * @param reported the {@link #place places} that have a warning about their meaning
+ * @param comments the comments of the part
  */
-record ShapeWarnings(Optional<String> file, List<Diagnostic> sink, Set<String> reported) {
+record ShapeWarnings(
+    Optional<String> file, List<Diagnostic> sink, Set<String> reported, Comments comments) {
 
   static String place(String file, Span span) {
     return file + span;
@@ -33,7 +36,9 @@ record ShapeWarnings(Optional<String> file, List<Diagnostic> sink, Set<String> r
 
   /** Reports each place once, because all parts of an expanded macro have the place of its call. */
   void warn(DiagnosticCode code, Expr at, String message, String hint) {
-    if (file.isPresent() && reported.add(place(file.get(), at.span()))) {
+    if (file.isPresent()
+        && !comments.intends(code.code())
+        && reported.add(place(file.get(), at.span()))) {
       new ItemDiagnostics(file, sink).warning(code, at.span(), message, hint);
     }
   }

@@ -17,13 +17,6 @@ final class StepShapes {
   static final ValueShape INSTANCE =
       fields(Map.of("id", TEXT, "started_by", TEXT), ValueShape.Others.NONE);
 
-  /** Tasks can add fields to their errors. */
-  static final ValueShape ERROR =
-      fields(Map.of("code", TEXT, "message", TEXT, "task", TEXT), ValueShape.Others.RARE);
-
-  private static final ValueShape STEP_ERROR =
-      fields(Map.of("code", TEXT, "message", TEXT), ValueShape.Others.RARE);
-
   private static final ValueShape STATUS =
       new ValueShape.Words(
           List.of("pending", "running", "completed", "failed", "cancelled", "skipped"));
@@ -31,9 +24,9 @@ final class StepShapes {
   private StepShapes() {}
 
   /** The shape that an expression reads under the id of a step. */
-  static ValueShape step(Step step, ValueShape result) {
+  static ValueShape step(Step step, ValueShape result, ValueShape error) {
     Map<String, ValueShape> known =
-        new HashMap<>(Map.of("status", STATUS, "result", result, "error", STEP_ERROR));
+        new HashMap<>(Map.of("status", STATUS, "result", result, "error", error));
     if (step instanceof Step.Wait pause && pause.signal().isPresent()) {
       known.put("sender", TEXT);
       known.put("signal", new ValueShape.Words(pause.signals()));

@@ -1,6 +1,7 @@
 package io.distric.dsl.check;
 
 import io.distric.dsl.ast.Decision;
+import io.distric.dsl.ast.DmnSource;
 import io.distric.dsl.ast.Table;
 import io.distric.dsl.ast.TrainedModel;
 import java.util.LinkedHashMap;
@@ -19,10 +20,14 @@ final class TableShapes {
     if (columns.size() <= table.keys().size()) {
       return Optional.empty();
     }
+    return Optional.of(new ValueShape.Rows(withNames(columns)));
+  }
+
+  /** A map of which only the names are known. */
+  static ValueShape withNames(List<String> names) {
     Map<String, ValueShape> known = new LinkedHashMap<>();
-    columns.forEach(column -> known.put(column, ValueShape.Unknown.ANY));
-    return Optional.of(
-        new ValueShape.Rows(new ValueShape.Fields(known, ValueShape.Others.NONE, false)));
+    names.forEach(name -> known.put(name, ValueShape.Unknown.ANY));
+    return new ValueShape.Fields(known, ValueShape.Others.NONE, false);
   }
 
   /** See {@link TrainedModel#results}. */
@@ -38,7 +43,12 @@ final class TableShapes {
   /** See {@link Decision#result}. */
   static ValueShape result(Decision decision) {
     if (decision.dmn().isPresent()) {
-      return ValueShape.Unknown.ANY;
+      return decision
+          .dmn()
+          .flatMap(DmnSource::translation)
+          .flatMap(DmnSource.Translation::fields)
+          .map(TableShapes::withNames)
+          .orElse(ValueShape.Unknown.ANY);
     }
     Map<String, ValueShape> known = new LinkedHashMap<>();
     for (Decision.Column column : decision.then()) {

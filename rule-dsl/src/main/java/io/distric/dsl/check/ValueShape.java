@@ -21,7 +21,9 @@ sealed interface ValueShape {
     /** Any value. */
     ANY,
     /** Any value from JSON without a declared type. Operators do not convert it to a time. */
-    DATA
+    DATA,
+    /** The result of a step in the result of its loop. It has no level {@code result}. */
+    RESULT
   }
 
   /** Any boolean, number, text, time or duration. */
@@ -86,6 +88,8 @@ sealed interface ValueShape {
     NONE,
     /** A declaration lists the fields, but senders can add others. */
     UNDECLARED,
+    /** Nothing in the catalog gives it others, but a client or a task of a user could. */
+    UNEXPECTED,
     /** It can have them, but a name that is similar to a known one is probably misspelt. */
     RARE,
     /** It can have all names. */

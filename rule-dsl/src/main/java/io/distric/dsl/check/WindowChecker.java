@@ -9,9 +9,11 @@ import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.DiagnosticCode;
 import io.distric.dsl.source.Span;
 import io.distric.dsl.source.Suggestion;
+import io.distric.dsl.value.Times;
 import io.distric.dsl.window.Aggregate;
 import io.distric.dsl.window.WindowCodec;
 import io.distric.dsl.window.WindowPeriod;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.HashSet;
 import java.util.Optional;
@@ -125,6 +127,15 @@ final class WindowChecker {
           "cannot have 'late' " + ExpressionPrinter.shown(late),
           "write a duration from 1s to %dd, as in 'late 6h'"
               .formatted(WindowDefinition.LENGTH_MAX.toDays()));
+    } else if (window.period().orElse(null) instanceof WindowPeriod.Sliding(long length)
+        && window.late().get().toMillis() > length) {
+      String over = Times.spell(Duration.ofMillis(length));
+      diagnostics.doubt(
+          DiagnosticCode.LATE_BEYOND_WINDOW,
+          late.span(),
+          "window '%s' accepts times that are %s late, but a message that is %s older than another one of its key sees only itself"
+              .formatted(window.name(), ExpressionPrinter.shown(late), over),
+          "write late %s, so that older messages count at their receipt".formatted(over));
     }
   }
 

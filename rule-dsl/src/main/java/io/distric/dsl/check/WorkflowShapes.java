@@ -1,9 +1,11 @@
 package io.distric.dsl.check;
 
 import io.distric.dsl.ast.ComputedTimes;
+import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.value.Value;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,7 @@ final class WorkflowShapes implements ShapeNames {
   private final CatalogShapes catalog;
   private final ShapeInference shapes;
   private final PassedValues passed;
+  private final ErrorShapes errors;
   private final Map<String, ValueShape> fixed = new HashMap<>();
   private final Map<String, ValueShape> elements = new HashMap<>();
   private final Map<String, Step> steps = new HashMap<>();
@@ -30,19 +33,15 @@ final class WorkflowShapes implements ShapeNames {
     this.catalog = catalog;
     this.shapes = new ShapeInference(this, warnings);
     this.passed = new PassedValues(shapes, catalog, warnings);
+    this.errors = new ErrorShapes(workflow, catalog, warnings);
   }
 
   /** Checks all expressions, and returns the shape of the output. */
-  ValueShape check() {
-    return check(StepShapes.declared(workflow.inputs()));
-  }
-
-  /** Does the same for an input with another shape than the declared one. */
   ValueShape check(ValueShape input) {
     fixed.put("input", input);
     fixed.put("message", ValueShape.Unknown.DATA);
     fixed.put("instance", StepShapes.INSTANCE);
-    fixed.put("error", StepShapes.ERROR);
+    fixed.put("error", errors.ofWorkflow());
     if (!workflow.configuration().isEmpty()) {
       fixed.put("configuration", shapes.entries(workflow.configuration()));
     }
@@ -68,7 +67,16 @@ final class WorkflowShapes implements ShapeNames {
     Step step = steps.get(name);
     return step == null
         ? catalog.named(name).orElse(ValueShape.Unknown.ANY)
-        : StepShapes.step(step, result(step));
+        : StepShapes.step(step, result(step), errors.of(step));
+  }
+
+  @Override
+  public void equality(Shaped read, Shaped value) {
+    if (read.expr() instanceof Expr.Path path
+        && !elements.containsKey(path.head())
+        && value.shape() instanceof ValueShape.Constant(Value.Text(var text))) {
+      errors.compare(path, steps.get(path.head()), value.expr(), text);
+    }
   }
 
   private ValueShape result(Step step) {
@@ -90,8 +98,17 @@ final class WorkflowShapes implements ShapeNames {
 
   private ValueShape resultsOf(List<Step> inside) {
     Map<String, ValueShape> known = new HashMap<>();
-    Step.all(inside).forEach(step -> known.put(step.id(), result(step)));
+    Step.all(inside).forEach(step -> known.put(step.id(), inLoop(step)));
     return StepShapes.fields(known, ValueShape.Others.NONE);
+  }
+
+  /** The names in the result of an echo are known before its parameters have been visited. */
+  private ValueShape inLoop(Step step) {
+    ValueShape result = result(step);
+    if (result == ValueShape.Unknown.ANY && step instanceof Step.Task echo) {
+      return TableShapes.withNames(echo.params().stream().map(Expr.Entry::key).toList());
+    }
+    return result == ValueShape.Unknown.DATA ? ValueShape.Unknown.RESULT : result;
   }
 
   private void step(Step step) {

@@ -138,7 +138,9 @@ final class ExpressionWriter {
     switch (expr) {
       case Expr.Literal(var value, _) -> constant(value, VALUE);
       case Expr.Path path -> path(path);
-      case Expr.At(var target, var key, _) -> binary(ClassDescriptors.PATHS, "at", target, key);
+      case Expr.At at ->
+          binary(
+              ClassDescriptors.PATHS, at.countsFromEnd() ? "fromEnd" : "at", at.target(), at.key());
       case Expr.Member(var target, var name, _) -> {
         value(target);
         PathSteps.walk(code, List.of(new Expr.Segment.Name(name)));

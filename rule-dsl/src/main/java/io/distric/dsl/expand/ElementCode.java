@@ -97,11 +97,7 @@ final class ElementCode {
         Part object = part(target);
         yield run -> Paths.field(object.value(run), name);
       }
-      case Expr.At(var target, var key, _) -> {
-        Part whole = part(target);
-        Part selector = part(key);
-        yield run -> Paths.at(whole.value(run), run.paid(selector.value(run)));
-      }
+      case Expr.At at -> at(at);
       case Expr.Unary(var operator, var operand, _) -> {
         Part inner = part(operand);
         yield operator == Expr.UnaryOperator.NOT
@@ -296,5 +292,13 @@ final class ElementCode {
 
   private static Part not(Part condition, boolean negated) {
     return negated ? run -> Truth.value(Truth.not(Truth.of(condition.value(run)))) : condition;
+  }
+
+  private Part at(Expr.At at) {
+    Part whole = part(at.target());
+    Part selector = part(at.key());
+    return at.countsFromEnd()
+        ? run -> Paths.fromEnd(whole.value(run), run.paid(selector.value(run)))
+        : run -> Paths.at(whole.value(run), run.paid(selector.value(run)));
   }
 }

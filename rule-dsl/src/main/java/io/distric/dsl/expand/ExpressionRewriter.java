@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.source.Span;
+import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -27,8 +28,8 @@ public record ExpressionRewriter(UnaryOperator<Expr> change) {
     return switch (expr) {
       case Expr.Literal(var value, _) -> new Expr.Literal(value, span);
       case Expr.Path(var segments, _) -> new Expr.Path(segments, span);
-      case Expr.At(var target, var key, _) ->
-          new Expr.At(change.apply(target), change.apply(key), span);
+      case Expr.At at ->
+          withSign(at, new Expr.At(change.apply(at.target()), change.apply(at.key()), span));
       case Expr.Member(var target, var name, _) ->
           new Expr.Member(change.apply(target), name, span);
       case Expr.Unary(var operator, var operand, _) ->
@@ -54,6 +55,17 @@ public record ExpressionRewriter(UnaryOperator<Expr> change) {
       case Expr.Template(var parts, _) ->
           new Expr.Template(parts.stream().map(change).toList(), span);
     };
+  }
+
+  /** The minus sign of a let or an argument must not make a position count from the end. */
+  private static Expr withSign(Expr.At written, Expr.At changed) {
+    if (written.countsFromEnd() || !changed.countsFromEnd()) {
+      return changed;
+    }
+    Span span = changed.key().span();
+    Expr zero = new Expr.Literal(Value.Num.of(0), span);
+    Expr sum = new Expr.Binary(Expr.BinaryOperator.ADD, changed.key(), zero, span);
+    return new Expr.At(changed.target(), sum, changed.span());
   }
 
   List<Expr.Entry> entries(List<Expr.Entry> entries) {

@@ -168,10 +168,12 @@ final class InspectionCode {
       Part object = followed(target);
       return run -> Paths.field(object.value(run), name);
     }
-    if (expr instanceof Expr.At(var target, var key, _)) {
-      Part whole = followed(target);
-      Part selector = part(key);
-      return run -> Paths.at(whole.value(run), run.paid(selector.value(run)));
+    if (expr instanceof Expr.At at) {
+      Part whole = followed(at.target());
+      Part selector = part(at.key());
+      return at.countsFromEnd()
+          ? run -> Paths.fromEnd(whole.value(run), run.paid(selector.value(run)))
+          : run -> Paths.at(whole.value(run), run.paid(selector.value(run)));
     }
     return part(expr);
   }

@@ -156,7 +156,18 @@ public final class CsvTables {
         isWorkbook(table.from().orElse(""))
             ? new SheetRows(content, table.keys())
             : CsvRows.open(content, table.keys())) {
+      if (file instanceof SheetRows sheet) {
+        sheet.hiddenColumn().ifPresent(doubt -> warnOfHidden(table, doubt));
+      }
       return areColumns(file.columns(), table) ? fill(table, file, stripsKeys) : table;
+    }
+  }
+
+  private void warnOfHidden(Table table, BadCell doubt) {
+    DiagnosticCode code = DiagnosticCode.TABLE_FILE;
+    if (!table.comments().intends(code.code())) {
+      String message = table.from().orElse("") + ": " + doubt.getMessage();
+      diagnostics.warning(code, table.span(), "", message, doubt.hint());
     }
   }
 

@@ -124,6 +124,10 @@ record DecisionFile(Decision decision, Diagnostics diagnostics) {
     for (Column column : decision.columns()) {
       positions.add(position(header, column));
     }
+    sheet
+        .hiddenColumn(header, positions, DiagnosticCode.BAD_CELL)
+        .filter(_ -> !decision.comments().intends(DiagnosticCode.BAD_CELL.code()))
+        .ifPresent(doubt -> warn(file() + ": ", doubt));
     List<Decision.Row> rows = new ArrayList<>();
     for (Sheet.Line line : sheet.lines()) {
       if (line.number() > header.number() && isRow(sheet, line, header, positions)) {

@@ -3,9 +3,12 @@ package io.distric.dsl.read;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.distric.dsl.read.mapping.BadCell;
 import io.distric.dsl.read.mapping.CellValues.Points;
+import io.distric.dsl.source.DiagnosticCode;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The cells of a CSV file, or of one sheet of a workbook.
@@ -13,8 +16,9 @@ import java.util.List;
  * @param name empty for a CSV file
  * @param hidden whether a spreadsheet does not show it
  * @param lines the rows that have cells
+ * @param hiddenColumns the columns that a spreadsheet does not show, from 0
  */
-record Sheet(String name, boolean hidden, List<Line> lines) {
+record Sheet(String name, boolean hidden, List<Line> lines, BitSet hiddenColumns) {
 
   static final String AS_TEXT = "format the column as text, and enter the cell again";
 
@@ -108,7 +112,20 @@ record Sheet(String name, boolean hidden, List<Line> lines) {
     } catch (IOException e) {
       throw new BadCell(String.valueOf(e.getMessage()), "");
     }
-    return new Sheet("", false, lines);
+    return new Sheet("", false, lines, new BitSet());
+  }
+
+  /** Describes the first of some columns that is hidden, although the table reads it. */
+  Optional<BadCell> hiddenColumn(Line header, List<Integer> positions, DiagnosticCode code) {
+    return positions.stream()
+        .filter(hiddenColumns::get)
+        .findFirst()
+        .map(
+            at ->
+                new BadCell(
+                    "the column '%s' (cell %s of sheet '%s') is hidden, but is read"
+                        .formatted(header.cell(at).text(), address(at, header.number()), name),
+                    code.unlessIntended("show the column, or give its name to a visible one")));
   }
 
   /** Returns an address such as B7. Columns count from 0. */

@@ -1,9 +1,11 @@
 package io.distric.dsl.read;
 
 import io.distric.dsl.read.mapping.BadCell;
+import io.distric.dsl.source.DiagnosticCode;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -18,6 +20,7 @@ final class SheetRows implements FileRows {
   private final List<Integer> positions;
   private final List<String> columns;
   private final Iterator<Sheet.Line> rows;
+  private final Optional<BadCell> hidden;
   private Sheet.Line current;
 
   SheetRows(String base64, List<String> keys) throws BadCell {
@@ -33,7 +36,13 @@ final class SheetRows implements FileRows {
             .toList();
     this.columns = header.columns(positions.stream().map(at -> first.cell(at).text()).toList());
     this.rows = found.lines().stream().filter(it -> it.number() > first.number()).iterator();
+    this.hidden = found.hiddenColumn(first, positions, DiagnosticCode.TABLE_FILE);
     this.current = first;
+  }
+
+  /** Describes the first column that is read although it is hidden. */
+  Optional<BadCell> hiddenColumn() {
+    return hidden;
   }
 
   @Override

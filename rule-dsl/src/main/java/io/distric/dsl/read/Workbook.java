@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -29,9 +30,12 @@ final class Workbook {
 
   private static final Pattern ADDRESS = Pattern.compile("([A-Z]{1,3})([0-9]{1,7})");
 
+  private static final Pattern COLUMN = Pattern.compile("[1-9][0-9]{0,4}");
+
   private final XlsxParts parts;
   private final XlsxCells cells = new XlsxCells();
   private int cellsLeft = CELLS_MAX;
+  private BitSet hiddenColumns = new BitSet();
 
   /** The position of the last cell, because cells need not have an address. */
   private Address last = new Address(-1, 0);
@@ -100,8 +104,10 @@ final class Workbook {
     }
     List<Sheet> sheets = new ArrayList<>();
     for (Map.Entry<String, String> sheet : namesByPart.entrySet()) {
+      hiddenColumns = new BitSet();
+      List<Sheet.Line> lines = lines(sheet.getKey());
       sheets.add(
-          new Sheet(sheet.getValue(), hidden.contains(sheet.getValue()), lines(sheet.getKey())));
+          new Sheet(sheet.getValue(), hidden.contains(sheet.getValue()), lines, hiddenColumns));
     }
     return sheets;
   }
@@ -173,11 +179,25 @@ final class Workbook {
           put(rows, last, entry);
         }
       }
+      case "col" -> noteHidden(xml);
       case "mergeCell" -> {
         String[] corners = attribute(xml, "ref").split(":", -1);
         merge(rows, Address.of(corners[0]), Address.of(corners[corners.length - 1]));
       }
       default -> {}
+    }
+  }
+
+  /** A column without width is as invisible as a hidden one. Ranges count from 1. */
+  private void noteHidden(XMLStreamReader columns) {
+    String first = attribute(columns, "min");
+    String end = attribute(columns, "max");
+    boolean isHidden =
+        Set.of("1", "true").contains(attribute(columns, "hidden"))
+            || Set.of("0", "0.0").contains(attribute(columns, "width"));
+    if (isHidden && COLUMN.matcher(first).matches() && COLUMN.matcher(end).matches()) {
+      int from = Integer.parseInt(first);
+      hiddenColumns.set(from - 1, Math.max(from, Integer.parseInt(end)));
     }
   }
 

@@ -103,9 +103,13 @@ public enum DiagnosticCode {
   UNKNOWN_SIGNAL("R341", "the workflow never waits for this signal"),
   RECEIVER_WITHOUT_KEY("R342", "the instances of the workflow have no business key"),
   SIGNAL_PER_PARTITION("R343", "a signal reaches only the instances of its partition"),
+  SIGNAL_NOT_KEPT("R344", "a failed instance would miss the signal"),
+  OTHER_KEY_FORM("R345", "the key of a signal has another form than that of its workflow"),
   BAD_LABEL("R375", "invalid label"),
   UNKNOWN_LABEL("R376", "the workflow does not declare this label"),
   BAD_SELECTION("R377", "labels cannot be combined with key or keep"),
+  CONSTANT_KEY("R378", "a key or label is the same for all messages"),
+  SHARED_IDEMPOTENCY_KEY("R379", "several effects have one idempotency key"),
   BAD_DECISION("R365", "invalid columns or rows of a decision"),
   BAD_CELL("R366", "a cell of a decision is invalid or in doubt"),
   DECISION_FILE("R367", "the file of a decision cannot be used"),
@@ -124,6 +128,7 @@ public enum DiagnosticCode {
   STILL_READ("R358", "a rule reads a window or live table that the change removes"),
   KEY_REMOVED("R359", "a rule reads a live table by a field that an earlier rule removes"),
   WINDOW_OF_OTHER_MESSAGES("R360", "the messages of a rule never have this window"),
+  LATE_BEYOND_WINDOW("R361", "late is longer than its window"),
 
   DUPLICATE_STEP("R401", "two tasks have the same id"),
   UNKNOWN_AFTER("R402", "'after' names an unknown task"),
@@ -233,6 +238,14 @@ public enum DiagnosticCode {
   /** An explanation and a solution. */
   public String help() {
     return DiagnosticHelp.of(code);
+  }
+
+  /** Adds to the hint of a warning how an author turns it off. */
+  public String unlessIntended(String hint) {
+    return (hint.endsWith("?") ? hint + " If" : hint + "; if")
+        + " it is intended, add the comment 'intended: "
+        + code
+        + "' to the declaration";
   }
 
   /** Finds a code such as {@code R204}. */

@@ -33,15 +33,25 @@ public final class Paths {
   }
 
   /**
-   * Returns a field or element by a computed key: a name for objects, a whole number for lists. The
-   * position -1 is the last element.
+   * Returns a field or element by a computed key: a name for objects, a whole number for lists. A
+   * negative position is missing.
    */
   public static Value at(Value target, Value key) {
+    return at(target, key, false);
+  }
+
+  /** Does the same for a key with a minus sign: the position -1 is the last element. */
+  public static Value fromEnd(Value target, Value key) {
+    return at(target, key, true);
+  }
+
+  private static Value at(Value target, Value key, boolean hasSign) {
     return switch (key) {
       case Text name -> field(target, name.value());
       case Num number when target instanceof Fields ->
           field(target, JsonWriter.spell(number.value()));
-      case Num position when isIndex(position) -> counted(target, position.value().intValue());
+      case Num position when isIndex(position) ->
+          counted(target, position.value().intValue(), hasSign);
       case Num _, Value.Bool _, Value.Time _, Value.Length _, Items _, Fields _ -> MISSING;
       case Value.Missing _, Value.Null _ -> MISSING;
     };
@@ -86,10 +96,18 @@ public final class Paths {
     found.add(value);
   }
 
-  private static Value counted(Value target, int position) {
-    return position < 0 && target instanceof Items(var elements) && !EarlierMeaning.applies()
+  private static Value counted(Value target, int position, boolean hasSign) {
+    return position < 0 && target instanceof Items(var elements) && countsFromEnd(hasSign)
         ? element(target, elements.size() + position)
         : element(target, position);
+  }
+
+  private static boolean countsFromEnd(boolean hasSign) {
+    return switch (EarlierMeaning.stage()) {
+      case LEVEL_6 -> false;
+      case LEVEL_7 -> true;
+      case CURRENT -> hasSign;
+    };
   }
 
   private static boolean isIndex(Num number) {

@@ -29,6 +29,7 @@ public final class WindowState {
   private final TreeMap<Long, KeyTable> windows = new TreeMap<>();
   private final TreeMap<Long, KeyTable> fills = new TreeMap<>();
   private final ByteWriter buffer = new ByteWriter();
+  private long outdated;
 
   /**
    * The size of a window.
@@ -120,6 +121,14 @@ public final class WindowState {
     return stored != null && step <= KeyRecord.newestStep(stored) - WindowShape.STEPS;
   }
 
+  /**
+   * Returns how often a message was not counted because it was {@link #isTooLate too late}.
+   * Snapshots do not contain this number.
+   */
+  public long outdated() {
+    return outdated;
+  }
+
   private byte[] apply(WindowAccess access, long receivedAt, TimeBounds bounds, boolean stores) {
     long timeMillis = access.time(receivedAt);
     WindowShape shape = access.window();
@@ -140,6 +149,7 @@ public final class WindowState {
       return shape.detailed() ? read.toBytes(read, timeMillis, buffer) : read.toBytes(buffer);
     }
     byte[] updated = KeyUpdate.counted(old, access, inputs, step, buffer);
+    outdated += stores && tooLate ? 1 : 0;
     if (stores && !tooLate) {
       KeyTable target = table == null ? create(shape) : table;
       target.use(shape);

@@ -31,7 +31,7 @@ final class DeclaredShapesTest {
       }
       workflow typed {
         input { items: list<{ sku: string, count?: int }> }
-        key "k"
+        key "all"
         wait answer: signal("paid") with { payload: { amount: "decimal", "note?": "string" } }
       }
       workflow orders { task t: core.noop if input.p > input.q }

@@ -58,7 +58,8 @@ final class ExpressionFilesTest {
       sum(items, i => i.price * i.count)                        | 220
       sum(items, i => length(i.kind))                           | missing
       [avg(items, i => i.count), min(items, i => -i.price), max(items[*].price, p => p % n)] | [2,-150,6]
-      [items[-1].price, items[-3].count, items[-4], none[-1], items[n - 9].kind] | [5,1,null,null,"gift"]
+      [items[-1].price, items[-3].count, items[-4], none[-1], items[-(9 - n)].kind] | [5,1,null,null,"gift"]
+      [items[n - 9], map([0, 1], i => [7, 8][i - 1]), map([1], i => [7, 8][-i])] | [null,[null,7],[8]]
       map(items, i => i.tags[-1])                               | ["b",null,null]
       [duration("P1DT2H"), timestamp(at) + "PT30M", 12h == "PT12H"] | ["26h","2026-03-29T01:00:00Z",true]
       avg(none)                                                 | missing

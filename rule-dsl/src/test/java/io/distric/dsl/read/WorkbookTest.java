@@ -55,6 +55,23 @@ final class WorkbookTest {
     assertEquals("{\"DE\":{\"c\":\"DE\",\"r (EUR)\":1}}", rows(read(TABLE)));
   }
 
+  @ParameterizedTest
+  @CsvSource({"hidden='1'", "hidden='true'", "width='0'"})
+  void shouldWarnOfAHiddenColumnThatIsRead(String attribute) {
+    // given
+    sheets("hidden", "c,r,r (new)~DE,9,1", "x");
+    String cells = parts.get("xl/w/new.xml");
+    parts.put("xl/w/new.xml", "<col min='2' max='2' %s/>".formatted(attribute) + cells);
+
+    // then
+    assertReports("the column 'r' (cell B1 of sheet 'New') is hidden", read(DECISION));
+    assertReports("the column 'r' (cell B1 of sheet 'New') is hidden", read(TABLE));
+    assertEquals(List.of("9"), results(read("// intended: R366\n" + DECISION)));
+    assertEquals(List.of(), read("// intended: R324\n" + TABLE).diagnostics());
+    parts.put("xl/w/new.xml", "<col min='3' max='16384' %s/>".formatted(attribute) + cells);
+    assertEquals(List.of("9"), results(read(DECISION)));
+  }
+
   @Test
   void shouldNotChooseBetweenVisibleSheets() {
     sheets("visible", "c,r~DE,1", "c,r~DE,9");

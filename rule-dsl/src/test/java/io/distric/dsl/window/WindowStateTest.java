@@ -181,6 +181,22 @@ class WindowStateTest {
   }
 
   @Test
+  void shouldCountTheMessagesThatAreOlderThanTheWindowOfTheirKey() {
+    // given
+    WindowCodec window =
+        new WindowCodec(
+            new WindowShape(1, "w", HOUR, List.of()), new WindowPeriod.Sliding(HOUR), List.of());
+
+    // when
+    for (long time : List.of(10 * HOUR, 10 * HOUR - HOUR / 2, 8 * HOUR, 8 * HOUR)) {
+      var _ = apply(window, "a", time, Value.Null.NULL);
+    }
+
+    // then
+    assertEquals(2, state.outdated());
+  }
+
+  @Test
   void shouldEndCalendarPeriodsAtTheNextUnit() {
     long time = Instant.parse("2026-02-11T10:10:00Z").toEpochMilli();
     ZoneId zone = ZoneId.of("Asia/Kolkata");

@@ -1,6 +1,7 @@
 package io.distric.api;
 
 import io.distric.command.Labels;
+import io.distric.command.Spellings;
 import io.distric.command.TaggedFields;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Value;
@@ -94,6 +95,25 @@ public record InstanceFilter(
         open, workflow, null, null, null, 0, Long.MAX_VALUE, Set.of(), null, null);
   }
 
+  /** Returns the filter with another business key and other labels. */
+  public InstanceFilter with(@Nullable String key, Labels others) {
+    return new InstanceFilter(
+        statuses,
+        workflow,
+        ruleId,
+        messageId,
+        errorCode,
+        createdFrom,
+        createdBefore,
+        taskStatuses,
+        parent,
+        key,
+        waitingFor,
+        others,
+        search,
+        paused);
+  }
+
   private static Set<Status> copy(Set<Status> statuses) {
     return statuses.isEmpty()
         ? Set.of()
@@ -113,9 +133,10 @@ public record InstanceFilter(
         && matchesParent(instance.parent())
         && (waitingFor == null || waitsFor(instance, waitingFor))
         && (businessKey == null
-            || businessKey.equals(instance.fields().text(TaggedFields.Field.BUSINESS_KEY)))
+            || Spellings.finds(
+                businessKey, instance.fields().text(TaggedFields.Field.BUSINESS_KEY)))
         && (!paused || instance.fields().bytes(TaggedFields.Field.PAUSE) != null)
-        && labels.areIn(instance.fields())
+        && labels.areIn(instance.fields(), true)
         && (search == null
             || search.matches(instance.id(), instance.messageId(), instance.fields()))
         && (taskStatuses.isEmpty()

@@ -296,6 +296,12 @@ public enum EngineFeature {
   /** A workflow can declare its business key. */
   WORKFLOW_KEYS(6),
 
+  /**
+   * Labels and business keys that are declared as times or durations get their standard spelling,
+   * and each other spelling finds them.
+   */
+  TYPED_KEYS(8),
+
   /** A wait can have several signals and a condition, and stores the name of its signal. */
   SIGNAL_CHOICE(6),
 
@@ -390,6 +396,9 @@ public enum EngineFeature {
    * read, and negative positions count from the end of a list.
    */
   TYPED_EXPRESSIONS(7),
+
+  /** A negative position counts from the end only if it is written with a minus sign. */
+  MINUS_POSITIONS(8),
 
   /**
    * A known id of an endpoint gets its first receipt with any body, and can be remembered for

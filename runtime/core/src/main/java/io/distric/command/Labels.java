@@ -4,6 +4,7 @@ import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
 import io.distric.dsl.ast.Label;
 import io.distric.dsl.value.Value;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -75,9 +76,40 @@ public record Labels(SortedMap<String, String> values) {
     return values.entrySet().stream().map(it -> it.getKey() + ':' + it.getValue()).toList();
   }
 
+  /**
+   * Returns for each label the {@link #pairs} that a search for it finds.
+   *
+   * @param anySpelling see {@link Spellings}; false: only the given text
+   */
+  public List<List<String>> searched(boolean anySpelling) {
+    List<List<String>> searched = new ArrayList<>();
+    values.forEach(
+        (name, value) -> {
+          List<String> texts = anySpelling ? Spellings.of(value) : List.of(value);
+          searched.add(texts.stream().map(text -> name + ':' + text).toList());
+        });
+    return searched;
+  }
+
   /** Returns whether the fields of an instance have all of these labels. */
-  public boolean areIn(TaggedFields fields) {
-    return isEmpty() || of(fields).values.entrySet().containsAll(values.entrySet());
+  public boolean areIn(TaggedFields fields, boolean anySpelling) {
+    if (isEmpty()) {
+      return true;
+    }
+    SortedMap<String, String> stored = of(fields).values;
+    return values.entrySet().stream()
+        .allMatch(
+            it ->
+                anySpelling
+                    ? Spellings.finds(it.getValue(), stored.get(it.getKey()))
+                    : it.getValue().equals(stored.get(it.getKey())));
+  }
+
+  /** Returns the labels with the standard spellings of their times and durations. */
+  public Labels standard() {
+    SortedMap<String, String> standard = new TreeMap<>(values);
+    standard.replaceAll((_, value) -> Spellings.standard(value));
+    return new Labels(standard);
   }
 
   /** Returns whether one instance could have both these and other labels. */

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The state machine of the log {@code facts}. Thread-safe: a reader waits while an entry is
@@ -29,6 +30,8 @@ public final class FactsMachine implements LogMachine {
 
   /** The index of the entry after which {@link #tables} were taken. */
   private long tablesIndex;
+
+  private final AtomicLong outdated = new AtomicLong();
 
   /** Holds the entry that is applied. Only the apply thread uses it. */
   private byte[] buffer = {};
@@ -53,7 +56,9 @@ public final class FactsMachine implements LogMachine {
     List<FactsCommand> commands = FactsCodec.decode(new WireReader(buffer, 0, length));
     List<FactsOutcome> outcomes = new ArrayList<>(commands.size());
     synchronized (this) {
+      long before = state.windows.state().outdated();
       commands.forEach(command -> outcomes.add(state.apply(command)));
+      outdated.addAndGet(state.windows.state().outdated() - before);
       use(state, index);
     }
     return new Applied(outcomes);
@@ -116,6 +121,11 @@ public final class FactsMachine implements LogMachine {
 
   public FactsGauges gauges() {
     return gauges;
+  }
+
+  /** Returns how often this process has seen a message that was too old for a window's key. */
+  public long outdated() {
+    return outdated.get();
   }
 
   /**

@@ -87,6 +87,9 @@ public final class Metrics {
   /** Counter: messages that a window counted at their receipt, because they had no valid time. */
   public static final String WINDOW_UNTIMED = "distric.window.untimed";
 
+  /** Counter: messages that were older than the whole window of their key. */
+  public static final String WINDOW_OUTDATED = "distric.window.outdated";
+
   /** Gauge: memory of the kept messages that used a window or got a reply. */
   public static final String KEPT_BYTES = "distric.kept.bytes";
 

@@ -83,7 +83,7 @@ public final class InstanceLists {
   private List<UUID> ids(InstanceFilter filter, UUID before, int limit) {
     return filter.labels().isEmpty()
         ? state.openIndex.newest(filter, before, limit)
-        : state.labels.newest(filter.workflow(), filter.labels(), before, limit);
+        : state.labels.newest(filter.workflow(), filter.labels().searched(true), before, limit);
   }
 
   /** Returns the counts of each workflow that has open instances or dead letters. */

@@ -207,10 +207,19 @@ public final class PartitionEngine {
   /** Leaves out the budget, which a task that runs already may have started without. */
   private <T> T withMeaning(Supplier<T> decision) {
     return EarlierMeaning.call(
-        !state.has(EngineFeature.TYPED_EXPRESSIONS),
+        meaning(),
         state.has(EngineFeature.SHORT_TIMESTAMPS)
             ? decision
             : () -> ScopedValue.where(Times.COMPLETE_ONLY, true).call(decision::get));
+  }
+
+  private EarlierMeaning.Stage meaning() {
+    if (state.has(EngineFeature.MINUS_POSITIONS)) {
+      return EarlierMeaning.Stage.CURRENT;
+    }
+    return state.has(EngineFeature.TYPED_EXPRESSIONS)
+        ? EarlierMeaning.Stage.LEVEL_7
+        : EarlierMeaning.Stage.LEVEL_6;
   }
 
   /** Returns the assignments of the tasks that run in some worker sessions, to send them again. */
@@ -384,7 +393,7 @@ public final class PartitionEngine {
    * one that has started. Null if there is none.
    */
   public @Nullable UUID withKey(String workflow, String businessKey) {
-    return state.keys.find(workflow, businessKey);
+    return state.keys.find(workflow, state.keyInUse(workflow, businessKey));
   }
 
   /**

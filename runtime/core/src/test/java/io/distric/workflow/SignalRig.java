@@ -22,7 +22,11 @@ public final class SignalRig {
   private int messages;
 
   public SignalRig(String workflows) {
-    this.world = new TestWorld(workflows);
+    this(new TestWorld(workflows));
+  }
+
+  public SignalRig(TestWorld world) {
+    this.world = world;
   }
 
   public static RuleSignal signal(

@@ -116,6 +116,28 @@ final class TypedExpressionsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"7, 2", "8, 0"})
+  void shouldCountFromTheEndOnlyWithAMinusSign(int level, int computed) {
+    // given
+    String workflow =
+        """
+        workflow main {
+          configuration { v: [1, 2][0 - 1] ?? 0 }
+          task a: t.a { v: [1, 2][0 - 1] ?? 0 }
+          output { v: [[1, 2][input.n - 2] ?? 0, configuration.v, [1, 2][-input.n]] }
+        }
+        """;
+    TestWorld world = new TestWorld(workflow, level);
+
+    // when
+    world.start("{'n':1}");
+
+    // then
+    assertEquals("{'v':[%1$d,%1$d,2]}".formatted(computed), world.output());
+    assertEquals(List.of("a " + computed), world.requests);
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       quoteCharacter = '~',

@@ -34,7 +34,13 @@ final class LabelsNodeTest {
         - id: fraud
           when: type == "fraud"
           actions: [{cancel: dunning, labels: {region: eu, customer: {ref: customer}}}]
+        - {id: book, when: slot is present, actions: [{workflow: slot, params: {at: {ref: slot}, price: {ref: price}}}]}
       workflows:
+        - id: slot
+          input: {at: timestamp, price: decimal}
+          key: {ref: input.at}
+          labels: {at: {ref: input.at}, price: {ref: input.price}}
+          tasks: [{id: end, wait: {signal: closed}}]
         - id: dunning
           labels: {customer: {ref: input.customer}, region: eu}
           tasks: [{id: end, wait: {signal: closed}}]
@@ -71,6 +77,29 @@ final class LabelsNodeTest {
     assertEquals(Map.of("customer", customer, "region", "eu"), open.getFirst().labels());
     assertEquals("delivered 2", signal.status() + " " + signal.reached().orElseThrow());
     assertEquals(2, client.instances().list(filter.where("status", "completed")).toList().size());
+  }
+
+  @Test
+  void shouldListTypedValuesByEachSpelling() {
+    // given
+    node.send("{\"slot\": \"2026-01-15T12:00:00+01:00\", \"price\": 10.50}");
+    String at = "2026-01-15T11:00:00.000Z";
+
+    // when
+    List<Instance> found =
+        client
+            .instances()
+            .list(
+                InstanceFilter.ALL
+                    .label("at", at)
+                    .label("price", "10.50")
+                    .where("business_key", at))
+            .toList();
+
+    // then
+    assertEquals(
+        List.of(Map.of("at", "2026-01-15T11:00:00Z", "price", "10.5")),
+        found.stream().map(Instance::labels).toList());
   }
 
   @Test

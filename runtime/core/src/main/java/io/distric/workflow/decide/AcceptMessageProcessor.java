@@ -369,7 +369,7 @@ final class AcceptMessageProcessor {
     if (!plan.labels.isEmpty()) {
       DeclaredKey.Start start =
           new DeclaredKey.Start(input, message.payload(), message.receivedAt());
-      fields = DeclaredLabels.replace(fields, plan, context.language(), start);
+      fields = DeclaredLabels.replace(fields, plan, context.level(), context.language(), start);
     }
     long notBefore =
         context.has(EngineFeature.DELAYED_STARTS) ? StartRule.of(fields).notBefore() : 0;
@@ -424,7 +424,7 @@ final class AcceptMessageProcessor {
    * Adds the business key of the workflow, unless the start gives one. An instance with a business
    * key also stores the key of its partition, because a retry must start it where its signals go.
    */
-  private static TaggedFields withKeys(
+  private TaggedFields withKeys(
       TaggedFields fields,
       EntryContext context,
       AcceptMessage message,
@@ -442,7 +442,7 @@ final class AcceptMessageProcessor {
     return key == null || !context.has(EngineFeature.WORKFLOW_KEYS)
         ? fields
         : fields
-            .with(TaggedFields.Field.BUSINESS_KEY, key)
+            .with(TaggedFields.Field.BUSINESS_KEY, state.keyOfStart(plan, key))
             .with(TaggedFields.Field.MESSAGE_KEY, message.key());
   }
 

@@ -114,7 +114,7 @@ final class BroadcastProcessor {
       return report(broadcast, SignalStatus.REFUSED, null, reason);
     }
     Broadcast rest =
-        state.broadcasts.mayOverlap(broadcast)
+        state.broadcasts.mayOverlap(broadcast, state.findsAnySpelling())
             ? broadcast
             : step(broadcast, Math.max(STEP_MIN, STEP_MAX - visited), NEW_BROADCASTS);
     if (rest != null) {
@@ -162,7 +162,8 @@ final class BroadcastProcessor {
     if (key != null) {
       return state.keys.newest(workflow, key, from.sequenceEnd(), limit);
     }
-    return state.labels.newest(workflow, broadcast.reach().labels(), from.idEnd(), limit).stream()
+    List<List<String>> labels = broadcast.reach().labels().searched(state.findsAnySpelling());
+    return state.labels.newest(workflow, labels, from.idEnd(), limit).stream()
         .map(id -> Objects.requireNonNull(state.instances.get(id)).header)
         .toList();
   }
@@ -173,7 +174,7 @@ final class BroadcastProcessor {
     for (InstanceHeader candidate : candidates.subList(0, Math.min(limit, candidates.size()))) {
       // An earlier receiver may have ended this one.
       InstanceState instance = state.instances.get(candidate.high, candidate.low);
-      boolean selected = instance != null && rest.selects(instance);
+      boolean selected = instance != null && rest.selects(instance, state.findsAnySpelling());
       if (instance != null && selected) {
         if (waitsForAudit(rest, instance)) {
           return rest.dueAt(state.now + PAUSE_MILLIS);

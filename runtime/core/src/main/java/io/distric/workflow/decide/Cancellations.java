@@ -45,7 +45,7 @@ final class Cancellations {
   /** Returns whether a broadcast is going to cancel an instance that waits for its start. */
   boolean isAhead(Broadcast broadcast, InstanceState pending) {
     return broadcast.reach().cancels()
-        && broadcast.isOnItsWayTo(pending)
+        && broadcast.isOnItsWayTo(pending, state.findsAnySpelling())
         && Guards.signal(pending.header.plan, broadcast.routed().signal().requester()) == null;
   }
 

@@ -185,7 +185,7 @@ public final class EntryProcessor {
   private void takeKeptSignals(Decision decision) {
     for (InstanceDraft draft : decision.drafts) {
       if (state.instances.get(draft.header.high, draft.header.low) == null
-          && state.keptSignals.first(draft.header) != null
+          && state.keptSignals.first(draft.header, state.findsAnySpelling()) != null
           && !DeadLetterUndos.leavesSignals(draft)) {
         decision.followUps.add(new FollowUp.TakeKept(draft.id()));
       }

@@ -5,7 +5,9 @@ import io.distric.api.InstanceRecord;
 import io.distric.api.InstanceRecord.TaskRecord;
 import io.distric.api.Status;
 import io.distric.command.ChildWorkflows;
+import io.distric.command.EngineFeature;
 import io.distric.command.PauseMark;
+import io.distric.command.Spellings;
 import io.distric.command.TaggedFields;
 import io.distric.command.ViolationText;
 import io.distric.dsl.value.Value;
@@ -165,7 +167,10 @@ final class MoveComparison {
     String declared = DeclaredKey.of(moved.plan, level, language, moved.startValues());
     boolean differs =
         !Objects.equals(declared, DeclaredKey.of(old.plan, level, language, old.startValues()))
-            && !Objects.equals(declared, old.start.key());
+            && !Objects.equals(declared, old.start.key())
+            && !(declared != null
+                && EngineFeature.TYPED_KEYS.isIn(level)
+                && Spellings.finds(declared, old.start.key()));
     if (differs && old.plan.body == null) {
       String place = place(Objects.requireNonNull(before.get(old.id())));
       String detail =

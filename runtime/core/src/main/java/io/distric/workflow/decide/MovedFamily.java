@@ -171,7 +171,7 @@ final class MovedFamily {
         .with(
             MovedTimers.deadline(old, target),
             InputChecks.withViolations(fields, context, plan, target.input))
-        .relabelled(context.language());
+        .relabelled(context.level(), context.language());
   }
 
   private void addNested(InstanceState nested, InstanceDraft outer, PlanNode node) {

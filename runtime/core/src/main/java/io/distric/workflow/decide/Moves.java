@@ -109,7 +109,8 @@ final class Moves {
           refused(instance, move.version(), verdict.refusal()).message());
       return null;
     }
-    return new Allowed(header.relabelled(decision.context.language()), verdict);
+    return new Allowed(
+        header.relabelled(decision.context.level(), decision.context.language()), verdict);
   }
 
   private InstanceHeader header(

@@ -192,7 +192,11 @@ final class NestedStarts {
         new DeclaredKey.Start(
             input, message(outer.decision, outer.header), outer.header.receivedAt);
     String key = DeclaredKey.of(child, outer.context.level(), outer.context.language(), start);
-    return DeclaredLabels.replace(fields, child, outer.context.language(), start)
+    if (key != null && outer.context.has(EngineFeature.TYPED_KEYS)) {
+      key = DeclaredKey.standard(child, key);
+    }
+    return DeclaredLabels.replace(
+            fields, child, outer.context.level(), outer.context.language(), start)
         .with(Field.BUSINESS_KEY, key)
         .with(Field.CHILD_KEY, key);
   }

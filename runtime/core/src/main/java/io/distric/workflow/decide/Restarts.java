@@ -82,7 +82,11 @@ final class Restarts {
     Requester sender = sender(message, run);
     TaggedFields rest =
         Starter.joined(fields.without(Field.EARLIER_INPUT), sender.name(), sender.isUnidentified());
-    return declared != null && declared.equals(fields.text(Field.BUSINESS_KEY))
+    String key = fields.text(Field.BUSINESS_KEY);
+    boolean hasTypes = context.has(EngineFeature.TYPED_KEYS);
+    return declared != null
+            && (declared.equals(key)
+                || (hasTypes && DeclaredKey.standard(plan, declared).equals(key)))
         ? rest.without(Field.BUSINESS_KEY)
         : rest;
   }

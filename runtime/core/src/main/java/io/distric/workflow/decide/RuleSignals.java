@@ -7,6 +7,7 @@ import io.distric.command.EngineFeature;
 import io.distric.command.MessageSignals;
 import io.distric.command.MessageSignals.RuleSignal;
 import io.distric.command.Reach;
+import io.distric.command.Spellings;
 import io.distric.workflow.state.Broadcast;
 import io.distric.workflow.state.EngineState;
 import io.distric.workflow.state.InstanceHeader;
@@ -123,9 +124,12 @@ final class RuleSignals {
     return null;
   }
 
-  private static boolean isFor(RoutedSignal routed, InstanceHeader instance) {
-    return routed.key() != null
-        && routed.key().equals(instance.start.key())
+  private boolean isFor(RoutedSignal routed, InstanceHeader instance) {
+    String key = routed.key();
+    return key != null
+        && (state.findsAnySpelling()
+            ? Spellings.finds(key, instance.start.key())
+            : key.equals(instance.start.key()))
         && routed.workflow().equals(instance.plan.workflow);
   }
 
@@ -184,7 +188,12 @@ final class RuleSignals {
   private Broadcast broadcast(Action action) {
     // A message can cancel old instances and start their successor.
     long end = action.reach.cancels() ? firstStarted : state.nextSequence;
-    return Broadcast.of(action.routed, action.reach, end, state.now);
+    String key = action.routed.key();
+    RoutedSignal routed =
+        key == null
+            ? action.routed
+            : action.routed.to(state.keyInUse(action.routed.workflow(), key));
+    return Broadcast.of(routed, action.reach, end, state.now);
   }
 
   private SignalReceipt route(Decision decision, RoutedSignal routed) {
@@ -214,7 +223,10 @@ final class RuleSignals {
       return null;
     }
     List<InstanceState> open =
-        state.keys.first(routed.workflow(), key, CANDIDATES_MAX).stream()
+        state
+            .keys
+            .first(routed.workflow(), state.keyInUse(routed.workflow(), key), CANDIDATES_MAX)
+            .stream()
             .map(header -> Objects.requireNonNull(state.instances.get(header.high, header.low)))
             .toList();
     if (open.size() <= 1) {
@@ -234,7 +246,7 @@ final class RuleSignals {
   /** Gives an instance the first signal that was kept for it, and plans the next one. */
   static void handOver(Decision decision, InstanceState receiver, EngineState state) {
     KeptSignals kept = state.keptSignals;
-    KeptSignals.Kept first = kept.first(receiver.header);
+    KeptSignals.Kept first = kept.first(receiver.header, state.findsAnySpelling());
     if (first == null) {
       return;
     }

@@ -2,11 +2,14 @@ package io.distric.workflow.plan;
 
 import io.distric.command.EngineFeature;
 import io.distric.command.KeyText;
+import io.distric.command.Spellings;
+import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Workflow;
+import io.distric.dsl.expand.TimeType;
 import io.distric.dsl.value.Scope;
 import io.distric.dsl.value.Value;
 import java.time.Instant;
-import java.util.Objects;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the business key that a workflow declares, before its instance exists. */
@@ -40,6 +43,20 @@ public final class DeclaredKey implements Scope {
         : KeyText.of(plan.key.evaluate(new DeclaredKey(plan, language, start)));
   }
 
+  /** Returns the standard spelling of a key, if the workflow declares it as a time or duration. */
+  public static String standard(WorkflowPlan plan, String key) {
+    return plan.source.key().map(declared -> standard(plan, declared, key)).orElse(key);
+  }
+
+  /** Returns the standard spelling of a text, if the expression that gives it is a time. */
+  static String standard(WorkflowPlan plan, Expr declared, String text) {
+    String standard = Spellings.standard(text);
+    return standard.equals(text)
+            || plan.types.alone().rewriter(List.of()).type(declared) == TimeType.Scalar.TIME
+        ? standard
+        : text;
+  }
+
   /**
    * Returns the key that an instance would get, or null. Compiles the workflow.
    *
@@ -60,8 +77,8 @@ public final class DeclaredKey implements Scope {
     Start complete =
         new Start(
             plan.inputDefaults.complete(start.input, language), start.message, start.receivedAt);
-    return KeyText.of(
-        Objects.requireNonNull(plan.key).evaluate(new DeclaredKey(plan, language, complete)));
+    String key = of(plan, EngineFeature.LEVEL_MAX, language, complete);
+    return key == null ? null : standard(plan, key);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.distric.workflow.plan;
 
+import io.distric.command.EngineFeature;
 import io.distric.command.Labels;
 import io.distric.command.TaggedFields;
 import io.distric.command.ViolationText;
@@ -47,15 +48,19 @@ public final class DeclaredLabels {
    * @param start its input must contain the defaults
    */
   public static TaggedFields replace(
-      TaggedFields fields, WorkflowPlan plan, WorkflowLanguage language, DeclaredKey.Start start) {
+      TaggedFields fields,
+      WorkflowPlan plan,
+      int level,
+      WorkflowLanguage language,
+      DeclaredKey.Start start) {
     TaggedFields others =
         fields.without(TaggedFields.Field.LABELS).without(TaggedFields.Field.LABEL_FAULTS);
     return plan.labels.isEmpty()
         ? others
-        : plan.labels.addTo(others, new DeclaredKey(plan, language, start));
+        : plan.labels.addTo(others, plan, level, new DeclaredKey(plan, language, start));
   }
 
-  private TaggedFields addTo(TaggedFields fields, Scope start) {
+  private TaggedFields addTo(TaggedFields fields, WorkflowPlan plan, int level, Scope start) {
     SortedMap<String, String> valid = new TreeMap<>();
     List<Violation> faults = new ArrayList<>(0);
     for (int i = 0; i < names.size(); i++) {
@@ -67,7 +72,9 @@ public final class DeclaredLabels {
                 "/labels/" + names.get(i),
                 Label.fault(value) + ", so the instance lacks this label"));
       } else {
-        valid.put(names.get(i), text);
+        Expr declared = plan.source.labels().get(i).value();
+        boolean hasTypes = EngineFeature.TYPED_KEYS.isIn(level);
+        valid.put(names.get(i), hasTypes ? DeclaredKey.standard(plan, declared, text) : text);
       }
     }
     return new Labels(valid)

@@ -15,15 +15,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The values that are the same in all instances of one version of a workflow. A plan outlives a
- * change of the engine level, so it has the values of both meanings.
- *
- * @param earlier the values with the {@link EarlierMeaning}
+ * change of the engine level, so it has the values of each {@link EarlierMeaning}.
  */
-public record FixedValues(Values current, Values earlier) {
+public record FixedValues(Values current, Values ofLevel7, Values ofLevel6) {
 
   private static final Values EMPTY = new Values(null, new TreeMap<>());
 
-  static final FixedValues NONE = new FixedValues(EMPTY, EMPTY);
+  static final FixedValues NONE = new FixedValues(EMPTY, EMPTY, EMPTY);
 
   /**
    * The values of one meaning.
@@ -37,18 +35,28 @@ public record FixedValues(Values current, Values earlier) {
     Supplier<Values> values =
         () -> new Values(configuration(workflow, language), constants(workflow, language));
     Values current = EarlierMeaning.call(false, values);
-    Values earlier = EarlierMeaning.call(true, values);
-    return new FixedValues(current, earlier.equals(current) ? current : earlier);
+    Values seven = EarlierMeaning.call(EarlierMeaning.Stage.LEVEL_7, values);
+    Values six = EarlierMeaning.call(EarlierMeaning.Stage.LEVEL_6, values);
+    return new FixedValues(
+        current, seven.equals(current) ? current : seven, six.equals(current) ? current : six);
+  }
+
+  private Values inUse() {
+    return switch (EarlierMeaning.stage()) {
+      case LEVEL_6 -> ofLevel6;
+      case LEVEL_7 -> ofLevel7;
+      case CURRENT -> current;
+    };
   }
 
   /** Returns the clause {@code configuration}, or null. */
   public @Nullable Value configuration() {
-    return (EarlierMeaning.applies() ? earlier : current).configuration();
+    return inUse().configuration();
   }
 
   /** Returns the constants and lists of the catalog that the expressions read. */
   public SortedMap<String, Value> constants() {
-    return (EarlierMeaning.applies() ? earlier : current).constants();
+    return inUse().constants();
   }
 
   private static @Nullable Value configuration(Workflow workflow, WorkflowLanguage language) {

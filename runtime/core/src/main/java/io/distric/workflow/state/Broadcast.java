@@ -32,8 +32,12 @@ public record Broadcast(RoutedSignal routed, Reach reach, Position position) {
     return new Broadcast(routed, reach, new Position(sequenceEnd, last, false, now));
   }
 
-  /** Returns whether the action is for a candidate in its current state. */
-  public boolean selects(InstanceState instance) {
+  /**
+   * Returns whether the action is for a candidate in its current state.
+   *
+   * @param anySpelling see {@link EngineState#findsAnySpelling}
+   */
+  public boolean selects(InstanceState instance, boolean anySpelling) {
     InstanceHeader header = instance.header;
     // A cancellation would stop the steps of on_failure in an instance that is already ending.
     boolean open =
@@ -43,18 +47,20 @@ public record Broadcast(RoutedSignal routed, Reach reach, Position position) {
     return open
         && header.plan.body == null
         && header.sequence < position.sequenceEnd
-        && reach.labels().areIn(header.fields);
+        && reach.labels().areIn(header.fields, anySpelling);
   }
 
   /** Returns whether the broadcast has yet to visit an instance, and would select it. */
-  public boolean isOnItsWayTo(InstanceState instance) {
+  public boolean isOnItsWayTo(InstanceState instance, boolean anySpelling) {
     InstanceHeader header = instance.header;
     String key = routed.key();
     boolean candidate =
         key == null
             ? !reach.labels().isEmpty() && header.id().compareTo(position.idEnd) < 0
             : key.equals(header.start.key());
-    return candidate && routed.workflow().equals(header.plan.workflow) && selects(instance);
+    return candidate
+        && routed.workflow().equals(header.plan.workflow)
+        && selects(instance, anySpelling);
   }
 
   /** Returns the broadcast after a candidate. */
@@ -76,11 +82,13 @@ public record Broadcast(RoutedSignal routed, Reach reach, Position position) {
   }
 
   /** Returns whether one instance could be selected by both broadcasts. */
-  boolean mayOverlap(Broadcast other) {
+  boolean mayOverlap(Broadcast other, boolean anySpelling) {
     String key = routed.key();
     return routed.workflow().equals(other.routed.workflow())
         && (key == null || other.routed.key() == null || key.equals(other.routed.key()))
-        && reach.labels().agreeWith(other.reach.labels());
+        && (anySpelling
+            ? reach.labels().standard().agreeWith(other.reach.labels().standard())
+            : reach.labels().agreeWith(other.reach.labels()));
   }
 
   /** Returns an event about one instance, or about the whole broadcast. */

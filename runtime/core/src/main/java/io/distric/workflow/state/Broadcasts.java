@@ -43,8 +43,8 @@ public final class Broadcasts implements StatePart<Broadcasts.Change> {
   }
 
   /** Returns whether a new broadcast could overtake another one on the way to an instance. */
-  public boolean mayOverlap(Broadcast next) {
-    return queue.stream().anyMatch(next::mayOverlap);
+  public boolean mayOverlap(Broadcast next, boolean anySpelling) {
+    return queue.stream().anyMatch(it -> next.mayOverlap(it, anySpelling));
   }
 
   @Override

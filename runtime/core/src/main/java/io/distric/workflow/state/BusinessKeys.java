@@ -2,6 +2,8 @@ package io.distric.workflow.state;
 
 import io.distric.command.KeyLimit;
 import io.distric.command.KeyLimit.OnRunning;
+import io.distric.command.Spellings;
+import io.distric.dsl.ast.Workflow;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -108,6 +110,24 @@ public final class BusinessKeys {
   public @Nullable UUID find(String workflow, String key) {
     List<UUID> open = between(workflow, key, Stage.STARTED, Stage.DELAYED, 1);
     return open.isEmpty() ? null : open.getFirst();
+  }
+
+  /** Returns the standard spelling of a key if only that has open instances, else the key. */
+  String spelling(String workflow, String key) {
+    String time = Spellings.standard(key);
+    String standard = time.equals(key) ? Spellings.ofNumber(key) : time;
+    if (standard.equals(key) || find(workflow, key) != null) {
+      return key;
+    }
+    return first(workflow, standard, 1).stream()
+            .map(header -> header.plan.source)
+            .anyMatch(it -> !time.equals(key) || hasNumberAsKey(it))
+        ? standard
+        : key;
+  }
+
+  private static boolean hasNumberAsKey(Workflow workflow) {
+    return workflow.key().filter(key -> Spellings.isNumber(workflow, key)).isPresent();
   }
 
   /** Returns the first open instances with a key, in the order of {@link #find}. */

@@ -29,7 +29,7 @@ public final class DeepStack {
     try {
       return task.get();
     } catch (StackOverflowError _) {
-      boolean earlier = EarlierMeaning.applies();
+      EarlierMeaning.Stage earlier = EarlierMeaning.stage();
       long budget = StepBudget.bytesMax();
       Supplier<T> same = () -> StepBudget.call(budget, () -> EarlierMeaning.call(earlier, task));
       return join(

@@ -3,7 +3,10 @@ package io.distric.workflow.state;
 import io.distric.api.TaskDemand;
 import io.distric.command.EngineFeature;
 import io.distric.command.EngineLimits;
+import io.distric.command.Spellings;
+import io.distric.workflow.plan.DeclaredKey;
 import io.distric.workflow.plan.WorkflowLanguage;
+import io.distric.workflow.plan.WorkflowPlan;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -134,6 +137,31 @@ public final class EngineState {
   /** Returns whether the engine level has a feature. */
   public boolean has(EngineFeature feature) {
     return feature.isIn(level);
+  }
+
+  /**
+   * Returns whether a search for a time also finds its standard spelling, see {@link Spellings}.
+   */
+  public boolean findsAnySpelling() {
+    return has(EngineFeature.TYPED_KEYS);
+  }
+
+  /**
+   * Returns the business key of a new instance. It keeps another spelling than the standard one
+   * only while an open instance or a cooldown has it, so that their limits apply.
+   */
+  public String keyOfStart(WorkflowPlan plan, String key) {
+    String standard = findsAnySpelling() ? DeclaredKey.standard(plan, key) : key;
+    return standard.equals(key)
+            || keys.find(plan.workflow, key) != null
+            || cooldowns.find(new Cooldowns.Key(plan.workflow, key), now) != null
+        ? key
+        : standard;
+  }
+
+  /** Returns the business key of the open instances that a search for a key finds. */
+  public String keyInUse(String workflow, String searched) {
+    return findsAnySpelling() ? keys.spelling(workflow, searched) : searched;
   }
 
   /**

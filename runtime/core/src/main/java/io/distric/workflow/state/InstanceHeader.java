@@ -160,9 +160,9 @@ public final class InstanceHeader implements Timed {
   }
 
   /** Returns the properties with the labels that the current plan and input give. */
-  public InstanceHeader relabelled(WorkflowLanguage language) {
+  public InstanceHeader relabelled(int level, WorkflowLanguage language) {
     DeclaredKey.Start values = new DeclaredKey.Start(input, message, receivedAt);
-    TaggedFields changed = DeclaredLabels.replace(fields, plan, language, values);
+    TaggedFields changed = DeclaredLabels.replace(fields, plan, level, language, values);
     return changed.equals(fields) ? this : with(plan, deadline, changed, idempotencyKey, history);
   }
 

@@ -2,11 +2,14 @@ package io.distric.workflow.state;
 
 import io.distric.codec.WireReader;
 import io.distric.codec.WireWriter;
+import io.distric.command.Spellings;
+import io.distric.dsl.value.EarlierMeaning;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +25,10 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
       new TreeSet<>(
           Comparator.<Kept>comparingLong(kept -> kept.routed.expiresAt())
               .thenComparing(Kept::position));
+
+  /** The signals whose keys are other spellings of times, see {@link #respelt}. */
+  private final TreeMap<Position, Kept> byStandardKey = new TreeMap<>();
+
   private final TreeMap<String, Long> bytesBySender = new TreeMap<>();
   private long bytes;
 
@@ -59,11 +66,37 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
     return byExpiry.isEmpty() ? Long.MAX_VALUE : byExpiry.first().routed.expiresAt();
   }
 
-  /** Returns the first signal for an instance, or null. */
-  public @Nullable Kept first(InstanceHeader instance) {
+  /**
+   * Returns the first signal for an instance, or null. Signals with the same spelling of the key
+   * keep their order.
+   *
+   * @param anySpelling see {@link EngineState#findsAnySpelling}
+   */
+  public @Nullable Kept first(InstanceHeader instance, boolean anySpelling) {
     String key = instance.start.key();
-    var first = key == null ? null : of(instance.plan.workflow, key).firstEntry();
+    if (key == null) {
+      return null;
+    }
+    String workflow = instance.plan.workflow;
+    var first = of(workflow, key).firstEntry();
+    if (first == null && anySpelling && !byStandardKey.isEmpty()) {
+      Position from = new Position(workflow, key + '\0', 0);
+      first =
+          byStandardKey
+              .subMap(from, true, new Position(workflow, key + '\1', 0), false)
+              .firstEntry();
+    }
     return first == null ? null : first.getValue();
+  }
+
+  /** Puts the standard spelling in front of a key that has another one. */
+  private static Optional<Position> respelt(Position position) {
+    // The index must be the same after a restore, whatever the level at the arrival was.
+    String standard = EarlierMeaning.call(false, () -> Spellings.standard(position.key));
+    return standard.equals(position.key)
+        ? Optional.empty()
+        : Optional.of(
+            new Position(position.workflow, standard + '\0' + position.key, position.number));
   }
 
   private NavigableMap<Position, Kept> of(String workflow, String key) {
@@ -151,11 +184,13 @@ public final class KeptSignals implements StatePart<KeptSignals.Change> {
     switch (change) {
       case Kept kept -> {
         byKey.put(kept.position, kept);
+        respelt(kept.position).ifPresent(it -> byStandardKey.put(it, kept));
         byExpiry.add(kept);
         count(kept, kept.routed.bytes());
       }
       case Removed(Kept kept) -> {
         byKey.remove(kept.position);
+        respelt(kept.position).ifPresent(byStandardKey::remove);
         byExpiry.remove(kept);
         count(kept, -kept.routed.bytes());
       }

@@ -76,29 +76,28 @@ public final class LabelIndex {
    * caller has to check the other labels. Without labels, the result is empty.
    *
    * @param workflow null: all workflows
+   * @param labels the result of {@link Labels#searched}
    */
-  public List<UUID> newest(@Nullable String workflow, Labels labels, UUID before, int limit) {
-    List<String> pairs = labels.pairs();
+  public List<UUID> newest(
+      @Nullable String workflow, List<List<String>> labels, UUID before, int limit) {
     List<Iterator<UUID>> sequences = new ArrayList<>();
     for (Map<String, SortedIds> known :
         (workflow == null ? workflows : workflows.subMap(workflow, workflow + '\0')).values()) {
-      SortedIds rarest = rarest(known, pairs);
-      if (rarest != null) {
-        sequences.add(rarest.before(before));
-      }
+      rarest(known, labels).forEach(ids -> sequences.add(ids.before(before)));
     }
     return SortedMerge.highest(sequences, limit);
   }
 
-  private static @Nullable SortedIds rarest(Map<String, SortedIds> known, List<String> labels) {
-    SortedIds rarest = null;
-    for (String label : labels) {
-      SortedIds ids = known.get(label);
-      if (ids == null) {
-        return null;
-      }
-      if (rarest == null || ids.size() < rarest.size()) {
+  /** Returns the ids for each spelling of the rarest label. */
+  private static List<SortedIds> rarest(Map<String, SortedIds> known, List<List<String>> labels) {
+    List<SortedIds> rarest = List.of();
+    long least = Long.MAX_VALUE;
+    for (List<String> spellings : labels) {
+      List<SortedIds> ids = spellings.stream().map(known::get).filter(Objects::nonNull).toList();
+      long size = ids.stream().mapToLong(SortedIds::size).sum();
+      if (size < least) {
         rarest = ids;
+        least = size;
       }
     }
     return rarest;

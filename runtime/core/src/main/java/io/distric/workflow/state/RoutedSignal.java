@@ -77,4 +77,9 @@ public record RoutedSignal(
     return new RoutedSignal(
         NestedCodec.readSignal(in), in.text(), in.text(), in.text(), in.textOrNull(), in.signed());
   }
+
+  /** Returns the signal for another business key. */
+  public RoutedSignal to(String other) {
+    return new RoutedSignal(signal, messageId, ruleId, workflow, other, expiresAt);
+  }
 }

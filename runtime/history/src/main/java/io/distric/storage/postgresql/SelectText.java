@@ -2,8 +2,11 @@ package io.distric.storage.postgresql;
 
 import io.distric.api.InstanceFilter;
 import io.distric.api.Status;
+import io.distric.command.Spellings;
 import io.distric.storage.HistoryBackend;
 import io.vertx.sqlclient.Tuple;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -22,14 +25,20 @@ record SelectText(String text, Tuple parameters) {
     equal(where, values, text, "rule_id", filter.ruleId());
     equal(where, values, text, "message_id", filter.messageId());
     equal(where, values, text, "error_code", filter.errorCode());
-    equal(where, values, text, "business_key", filter.businessKey());
+    String key = filter.businessKey();
+    if (key != null) {
+      where.append(" and business_key");
+      spellings(where, values, text, key);
+    }
     for (var label : filter.labels().values().entrySet()) {
       add(
           where,
           values,
           "id in (select id from distric_labels where id < $1 and name = ",
           label.getKey());
-      add(where, values, "value = ", text.of(label.getValue())).append(')');
+      where.append(" and value");
+      spellings(where, values, text, label.getValue());
+      where.append(')');
     }
     if (!filter.statuses().isEmpty()) {
       add(
@@ -57,6 +66,19 @@ record SelectText(String text, Tuple parameters) {
     values.addInteger(limit);
     where.append(" order by id desc limit $").append(values.size());
     return new SelectText(where.toString(), values);
+  }
+
+  /** A single value uses {@code =}, with which an index also gives the order of the ids. */
+  private static void spellings(StringBuilder where, Tuple values, ColumnText text, String value) {
+    List<String> parameters = new ArrayList<>();
+    for (String spelling : Spellings.of(value)) {
+      values.addValue(text.of(spelling));
+      parameters.add("$" + values.size());
+    }
+    where.append(
+        parameters.size() == 1
+            ? " = " + parameters.getFirst()
+            : " in (" + String.join(", ", parameters) + ")");
   }
 
   private static void equal(

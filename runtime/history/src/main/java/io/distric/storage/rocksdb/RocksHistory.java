@@ -204,7 +204,7 @@ final class RocksHistory implements HistoryBackend {
   /** Skips to the ids that the index has for all labels, and reads only their instances. */
   private Found labelled(RocksIterator cursor, InstanceFilter filter, UUID before, int limit)
       throws IOException, RocksDBException {
-    List<String> labels = filter.labels().pairs();
+    List<List<String>> labels = filter.labels().searched(true);
     UUID oldest = HistoryBackend.firstId(filter.createdFrom());
     List<InstanceRecord> found = new ArrayList<>();
     UUID reached = before;
@@ -224,6 +224,19 @@ final class RocksHistory implements HistoryBackend {
     return new Found(found, null);
   }
 
+  /** Returns the highest id with any spelling of a label that is lower than another id, or null. */
+  private static @Nullable UUID previous(RocksIterator cursor, List<String> label, UUID before)
+      throws RocksDBException {
+    UUID highest = null;
+    for (String spelling : label) {
+      UUID id = previous(cursor, spelling, before);
+      if (id != null && (highest == null || id.compareTo(highest) > 0)) {
+        highest = id;
+      }
+    }
+    return highest;
+  }
+
   /** Returns the highest id with a label that is lower than another id, or null. */
   private static @Nullable UUID previous(RocksIterator cursor, String label, UUID before)
       throws RocksDBException {
@@ -238,9 +251,13 @@ final class RocksHistory implements HistoryBackend {
         : null;
   }
 
-  private boolean hasAll(List<String> labels, UUID id) throws RocksDBException {
-    for (String label : labels) {
-      if (database.get(Keys.label(label, id)) == null) {
+  private boolean hasAll(List<List<String>> labels, UUID id) throws RocksDBException {
+    for (List<String> spellings : labels) {
+      boolean found = false;
+      for (String label : spellings) {
+        found |= database.get(Keys.label(label, id)) != null;
+      }
+      if (!found) {
         return false;
       }
     }

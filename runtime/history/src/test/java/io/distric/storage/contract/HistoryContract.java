@@ -195,6 +195,29 @@ public interface HistoryContract {
   }
 
   @Test
+  default void shouldSelectATimeByItsTextAndByItsStandardSpelling() throws Exception {
+    try (TestHistory history = open()) {
+      // given
+      String local = "2026-01-15T12:00:00+01:00";
+      List<InstanceRecord> ended = new ArrayList<>();
+      for (String time : List.of(local, "2026-01-15T11:00:00Z", local, "2026-01-15T12:00:00Z")) {
+        InstanceRecord keyed = TestInstances.withKey(ended.size(), time);
+        ended.add(TestInstances.labelled(keyed, "at:" + time, "plan:1"));
+      }
+      history.end(ended);
+      history.awaitStored();
+
+      // when, then
+      for (InstanceFilter filter :
+          List.of(
+              withLabels(Labels.parse(List.of("at:" + local, "plan:1"))),
+              InstanceFilter.ALL.with(local, Labels.NONE))) {
+        assertEquals(newestFirst(ended.subList(0, 3)), ids(history.list(filter, 2)));
+      }
+    }
+  }
+
+  @Test
   default void shouldSearchKeysAndLabels() throws Exception {
     try (TestHistory history = open()) {
       // given

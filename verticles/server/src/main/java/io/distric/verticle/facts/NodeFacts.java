@@ -60,6 +60,8 @@ final class NodeFacts {
     registry.gauge(Metrics.KEPT_BYTES, machine, it -> it.gauges().keptBytes());
     FunctionCounter.builder(Metrics.WINDOW_EVICTED, machine, it -> it.gauges().evictedKeys())
         .register(registry);
+    FunctionCounter.builder(Metrics.WINDOW_OUTDATED, machine, FactsMachine::outdated)
+        .register(registry);
     FunctionCounter.builder(Metrics.WINDOW_IDS_DROPPED, machine, it -> it.gauges().droppedIds())
         .register(registry);
     Gauge.builder(Metrics.IDS_FORGOTTEN_AGE, machine, NodeFacts::forgottenAgeSeconds)

@@ -1,6 +1,7 @@
 package io.distric.verticle.instances;
 
 import io.distric.api.InstanceSearch;
+import io.distric.command.Spellings;
 import io.distric.workflow.state.DeadLetter;
 import io.distric.workflow.state.DeadLetterFilter;
 import java.util.Locale;
@@ -29,7 +30,7 @@ public record DeadLetterSelection(
   /** Returns whether a dead letter meets all conditions. */
   public boolean matches(DeadLetter letter) {
     return cause.matches(letter.cause())
-        && (businessKey == null || businessKey.equals(letter.businessKey()))
+        && (businessKey == null || Spellings.finds(businessKey, letter.businessKey()))
         && (search == null
             || search.matches(letter.instance(), letter.messageId(), letter.fields()))
         && (errorText == null || lower(letter.error().message()).contains(lower(errorText)))

@@ -2,12 +2,18 @@ package io.distric.verticle.instances;
 
 import io.distric.access.NamePatterns;
 import io.distric.api.InstanceFilter;
+import io.distric.command.Labels;
+import io.distric.command.Spellings;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Step;
+import io.distric.dsl.ast.TaskConnection;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.source.Suggestion;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +68,36 @@ public record FilterNames(Supplier<List<Workflow>> catalog) {
                     owner + " has no wait for the signal",
                     signal,
                     steps.stream().flatMap(FilterNames::signals)));
+  }
+
+  /**
+   * Returns a filter with the standard spelling of each value that all its workflows declare as a
+   * number.
+   */
+  public InstanceFilter withNumbers(InstanceFilter filter) {
+    String key = filter.businessKey();
+    if (key == null && filter.labels().isEmpty()) {
+      return filter;
+    }
+    SortedMap<String, String> labels = new TreeMap<>(filter.labels().values());
+    labels.replaceAll(
+        (name, value) -> spelt(filter, value, it -> TaskConnection.find(it.labels(), name)));
+    return filter.with(key == null ? null : spelt(filter, key, Workflow::key), new Labels(labels));
+  }
+
+  private String spelt(
+      InstanceFilter filter, String value, Function<Workflow, Optional<Expr>> declared) {
+    String number = Spellings.ofNumber(value);
+    if (number.equals(value)) {
+      return value;
+    }
+    List<Boolean> areNumbers =
+        catalog.get().stream()
+            .filter(it -> filter.workflow() == null || it.id().equals(filter.workflow()))
+            .flatMap(it -> declared.apply(it).map(expr -> Spellings.isNumber(it, expr)).stream())
+            .distinct()
+            .toList();
+    return areNumbers.equals(List.of(true)) ? number : value;
   }
 
   private static Optional<Unknown> check(

@@ -177,8 +177,8 @@ public final class InstanceRoutes implements Routes {
     NamePatterns allowed = call.workflows();
     Reasons reasons = new Reasons(queries, supply());
     ScopedPages pages = new ScopedPages(queries, allowed, request.exclusions(), reasons);
-    InstanceQueries.Page page =
-        attention ? needingAttention(request, pages) : selected(request, pages);
+    PageRequest spelt = withNumbers(request, pages);
+    InstanceQueries.Page page = attention ? needingAttention(spelt, pages) : selected(spelt, pages);
     if (page.instances().isEmpty() && request.cursor().isEmpty()) {
       names
           .unknown(request.filter(), null, allowed)
@@ -190,6 +190,16 @@ public final class InstanceRoutes implements Routes {
       writer.writeListed(out, instance, notes.of(instance, reasons));
     }
     return end(out, page.next());
+  }
+
+  /** An instance can have a text in place of a declared number, so the given spelling wins. */
+  private PageRequest withNumbers(PageRequest request, ScopedPages pages) throws IOException {
+    InstanceFilter standard = names.withNumbers(request.filter());
+    return standard.equals(request.filter())
+            || !page(pages, request.filter(), "", 1).instances().isEmpty()
+        ? request
+        : new PageRequest(
+            standard, request.exclusions(), request.statuses(), request.cursor(), request.limit());
   }
 
   private InstanceQueries.Page selected(PageRequest request, ScopedPages pages) throws IOException {
@@ -219,9 +229,9 @@ public final class InstanceRoutes implements Routes {
   }
 
   private JsonText tasks(PageRequest request, NamePatterns allowed) throws IOException {
-    TaskPage tasks = TaskPage.of(request, writer);
     ScopedPages pages =
         new ScopedPages(queries, allowed, request.exclusions(), new Reasons(queries, supply()));
+    TaskPage tasks = TaskPage.of(withNumbers(request, pages), writer);
     JsonText out = new JsonText(4096);
     out.object().name("tasks").list();
     String next =

@@ -1,0 +1,63 @@
+package io.distric.dsl.compile;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.distric.dsl.ast.Dialects;
+import io.distric.dsl.ast.Model;
+import io.distric.dsl.match.DecoderLimits;
+import io.distric.dsl.read.ReadResult;
+import io.distric.dsl.read.SourceReader;
+import io.distric.dsl.source.SourceText;
+import io.distric.dsl.testing.TestRunner;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A position counts from the end only with a minus sign, wherever its value comes from. */
+final class NegativePositionsTest {
+
+  private static final String RULE =
+      """
+      const XS = [5, 10, 20]
+      const LAST = -1
+      macro pick(i) = XS[i]
+      macro back(i) = XS[-i]
+      rule r { let fixed = -1  let minus = -one  when (%1$s ?? 0) == %2$d  reply { v: %1$s ?? 0 } }
+      test "t" { given { level: 0, one: 1 }  expect reply { v: %2$d } }
+      """;
+
+  @ParameterizedTest
+  @CsvSource({
+    "XS[level - 1], 0",
+    "XS[LAST], 0",
+    "XS[fixed], 0",
+    "XS[minus], 0",
+    "pick(-1), 0",
+    "pick(-one), 0",
+    "XS[-1], 20",
+    "XS[-one], 20",
+    "XS[-(one + 1)], 10",
+    "XS[-LAST], 10",
+    "back(1), 20"
+  })
+  void shouldReadTheElement(String read, int expected) {
+    // given
+    SourceText source = new SourceText("a.distric", RULE.formatted(read, expected));
+    ReadResult result = new SourceReader().read(source);
+    assertEquals(List.of(), result.diagnostics());
+    Model model = result.model();
+    TestRunner runner =
+        new TestRunner(
+            model,
+            new MatcherCompiler(DecoderLimits.STANDARD),
+            Dialects.NONE,
+            _ -> {
+              throw new AssertionError("no workflow runs");
+            },
+            false);
+
+    // when, then
+    assertEquals(List.of(), runner.run(model.tests().getFirst(), Instant.EPOCH).failures());
+  }
+}
